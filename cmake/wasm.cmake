@@ -64,13 +64,13 @@ endforeach()
 
 # The commands for Node: zkp-commands.wasm, and emscripten's code for its threads in zkp-commands.cjs.
 file(GLOB sources CONFIGURE_DEPENDS src/apps/zkp/*.cpp)
-list(FILTER sources INCLUDE REGEX "/(main_wasm|audit_|calldata|ceremony_|file_|groth16_|key_|plonkish_|powersoftau_|prepare_|\
-proof_system_|proof_verdict|r1cs_|streamed_|witness_|wtns_|zkey_)[a-z_]*\\.cpp$")
+list(FILTER sources INCLUDE REGEX "/(main_wasm|audit_|calldata|ceremony_|curve_|file_|key_|powersoftau_|prepare_|\
+proof_system_|proof_verdict|r1cs_|setup_|streamed_|witness_|wtns_|zkey_)[a-z_]*\\.cpp$")
 add_executable(zkp-commands ${sources})
 set_target_properties(zkp-commands PROPERTIES SUFFIX .cjs RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 target_compile_options(zkp-commands PRIVATE ${ZKP_QUICK})
 zkp_precompile(zkp-commands)
-zkp_targets(modules cli/command cli/node prover/audit prover/ceremony/powers prover/explain)
+zkp_targets(modules cli/command cli/node prover/per_curve/tools)
 target_link_libraries(zkp-commands PRIVATE zkp_simd128 ${modules})
 target_link_options(zkp-commands PRIVATE -Wl,--whole-archive,$<TARGET_FILE:zkp_cli_node>,--no-whole-archive
   -pthread -Wno-pthreads-mem-growth -sPROXY_TO_PTHREAD -sENVIRONMENT=node -sMIN_NODE_VERSION=180000 -sMODULARIZE -sFILESYSTEM=0

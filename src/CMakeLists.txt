@@ -48,7 +48,8 @@ zkp_module(prover/curve DEPS prover/backend prover/parallel)
 zkp_module(prover/poly DEPS prover/curve)
 zkp_module(prover/team DEPS prover/curve)
 zkp_module(prover/job DEPS prover/backend)
-zkp_module(prover/circuit DEPS prover/field)
+zkp_module(prover/values DEPS prover/field)
+zkp_module(prover/circuit DEPS prover/values)
 zkp_module(prover/formats/generic DEPS base/os)
 zkp_module(prover/formats DEPS prover/formats/generic prover/curve prover/circuit base/json)
 zkp_module(prover/witness/circom DEPS prover/circuit base/json statement TEST_DEPS prover/formats)
@@ -60,28 +61,31 @@ zkp_module(prover/witness DEPS prover/witness/unrolled
 zkp_module(prover/solidity DEPS base/json)
 file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.ejs)
 zkp_texts(prover/solidity templates.h templates ${templates})
-zkp_module(prover/systems DEPS prover prover/formats prover/job)
+zkp_module(prover/digest DEPS prover/parallel)
+target_include_directories(zkp_prover_digest SYSTEM PRIVATE ${ZKP_XXHASH})
+zkp_module(prover/safety DEPS base TEST_DEPS prover/engine prover/ceremony/powers prover/systems/groth16/ceremony)
+zkp_module(prover/safety/rules DEPS prover/safety prover/formats prover/poly)
+zkp_module(prover/systems DEPS prover prover/digest prover/job prover/safety prover/values)
 zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly prover/team)
 zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16
   TEST_DEPS prover/systems/groth16/ceremony prover/solidity)
-zkp_module(prover/systems/groth16/private_proving DEPS prover/systems/groth16
+zkp_module(prover/systems/groth16/private_proving DEPS prover/systems prover/systems/groth16
   TEST_DEPS prover/systems/groth16/formats prover/circuit/catalogue)
 zkp_module(prover/systems/groth16/preparation DEPS prover/systems/groth16)
 zkp_module(prover/systems/groth16/system
-  DEPS prover/systems prover/systems/groth16/formats prover/systems/groth16/preparation
+  DEPS prover/safety/rules prover/systems/groth16/formats prover/systems/groth16/preparation
        prover/systems/groth16/private_proving
   TEST_DEPS prover/circuit/catalogue)
 # What PLONK and FFLONK share. Its tests are for both.
-zkp_module(prover/systems/plonkish DEPS prover/systems prover/poly prover/team
+zkp_module(prover/systems/plonkish DEPS prover/systems prover/safety/rules prover/poly prover/team
   TEST_DEPS prover/systems/plonk prover/systems/fflonk prover/systems/groth16)
 zkp_module(prover/systems/plonk DEPS prover/systems/plonkish)
 zkp_module(prover/systems/fflonk DEPS prover/systems/plonkish)
-zkp_module(prover/engine DEPS prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk prover/witness)
-target_include_directories(zkp_prover_engine SYSTEM PRIVATE ${ZKP_XXHASH})
-zkp_module(prover/safety DEPS prover/engine TEST_DEPS prover/ceremony/powers prover/systems/groth16/ceremony)
+zkp_module(prover/per_curve DEPS prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk prover/witness)
+zkp_module(prover/engine DEPS prover/per_curve)
 
 # The prover for other programs. cmake/libraries.cmake makes libraries of these, and of bindings/node.
-zkp_module(bindings DEPS files prover/safety)
+zkp_module(bindings DEPS files prover/engine)
 zkp_module(bindings/c DEPS bindings)
 target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 zkp_module(cli/output_files DEPS files)
@@ -100,16 +104,19 @@ zkp_module(base/crypto WASM blake2b_wasm sha256_wasm DEPS base/os OpenSSL::Crypt
 zkp_module(base/log WASM none DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
 
 # The ceremonies of the prover's wing.
-zkp_module(prover/tools DEPS base/os)
-zkp_module(prover/ceremony DEPS prover/tools prover/formats prover/job prover/poly base/crypto)
-zkp_module(prover/ceremony/powers DEPS prover/ceremony)
-zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/formats prover/ceremony
+zkp_module(prover/explain/sources DEPS base)
+zkp_module(prover/tools DEPS prover/systems prover/formats/generic prover/explain/sources base/crypto base/json)
+zkp_module(prover/ceremony DEPS prover/tools prover/formats prover/poly)
+zkp_module(prover/ceremony/powers DEPS prover/ceremony prover/safety/rules)
+zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/system prover/ceremony
   TEST_DEPS prover/ceremony/powers)
 if(TARGET prover_systems_groth16_ceremony_test)  # its erasure_test.cpp searches what operator delete gets
   target_link_options(prover_systems_groth16_ceremony_test PRIVATE LINKER:--wrap=_ZdlPvm,--wrap=_ZdlPvmSt11align_val_t)
 endif()
-zkp_module(prover/explain DEPS prover/formats prover/witness)
-zkp_module(prover/audit DEPS prover/safety prover/solidity prover/systems/groth16/ceremony)
+zkp_module(prover/per_curve/setups DEPS prover/per_curve prover/systems/groth16/ceremony)
+zkp_module(prover/explain DEPS prover/explain/sources prover/formats prover/witness)
+zkp_module(prover/audit DEPS prover/engine prover/per_curve/setups prover/solidity)
+zkp_module(prover/per_curve/tools DEPS prover/audit prover/ceremony/powers prover/explain)
 
 # What the programs share.
 zkp_module(cli/output WASM answer progress_line report table voice
@@ -141,7 +148,8 @@ file(GLOB families CONFIGURE_DEPENDS prover/circuit/catalogue/*_family.cpp)
 set_source_files_properties(${families} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(prover/witness/saved DEPS prover/witness/unrolled base/crypto)
 zkp_module(prover/checking
-  DEPS prover/safety prover/solidity prover/circuit/catalogue prover/systems/groth16/ceremony base/log)
+  DEPS prover/engine prover/solidity prover/circuit/catalogue prover/per_curve/setups base/log)
+zkp_module(prover/per_curve/bench DEPS prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness)
 zkp_module(prover/proving
   DEPS prover/engine prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness/saved base/log)
 
@@ -256,8 +264,8 @@ zkp_module(cli/doctor DEPS cli/client TEST_DEPS network/http)
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
 zkp_program(zkp
-  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/audit prover/ceremony/powers
-       prover/checking prover/explain)
+  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/per_curve/bench
+       prover/per_curve/tools)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

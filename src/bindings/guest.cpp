@@ -33,7 +33,7 @@ base::Result<prover::engine::Options> default_options() {
 base::Result<HeldKey> HeldKey::load(files::HeldFile file, unsigned threads) {
   ZKP_TRY(auto key, prover::engine::load_key(file.bytes(), threads));
   auto cache = std::make_unique<KeyCache>(*key);
-  ZKP_TRY(auto flaws, prover::safety::find_flaws({.zkey = file.bytes()}));
+  ZKP_TRY(auto flaws, prover::engine::find_flaws({.zkey = file.bytes()}));
   return HeldKey{std::move(file), std::move(key), std::move(cache), std::move(flaws)};
 }
 

@@ -25,28 +25,29 @@ base::Result<base::SharedBytes> KeyCache::read(const std::string& path) {
 
 base::Status KeyCache::use(base::SharedBytes file, const std::string& name,
                            const engine::Options& options) {
-  auto cache = engine::Cache::read(file, options.threads);
+  auto cache = engine::Cache::read(std::move(file), options.threads);
   if (!cache.ok()) return unusable(name, cache.error());
-  auto next = std::make_shared<const InUse>(InUse{std::move(file), *std::move(cache), name});
+  return install({*std::move(cache), name}, options);
+}
 
+base::Status KeyCache::install(InUse next, const engine::Options& options) {
   const std::scoped_lock replacing(replacing_);
   if (options.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
-  const base::Status used = next->cache.use_for(key_, options.threads);
-  if (!used.ok()) return unusable(name, used.error());
-  decltype(in_use_) replaced = std::move(next);  // is freed after the lock
+  auto shared = std::make_shared<const InUse>(std::move(next));
+  const base::Status used = shared->cache.use_for(key_, options.threads);
+  if (!used.ok()) return unusable(shared->name, used.error());
+  decltype(in_use_) replaced = std::move(shared);  // The old cache is freed after the lock.
   const std::scoped_lock lock(mutex_);
   std::swap(in_use_, replaced);
   return {};
 }
 
 void KeyCache::use_beside(const std::string& key_path, const engine::Options& options,
-                          Read read_file) {
-  const std::string path = key_path + std::string(engine::kCacheSuffix);
-  std::error_code unknown;
-  if (!std::filesystem::exists(path, unknown)) return;
+                          engine::Cache::ReadFile read_file) {
+  const std::string path = engine::cache_path_of(key_path);
   const base::Status used = without_exceptions([&]() -> base::Status {
-    ZKP_TRY(auto file, read_file(path));
-    return use(std::move(file), path, options);
+    ZKP_TRY(auto cache, engine::Cache::read_beside(key_path, options.threads, read_file));
+    return cache ? install({*std::move(cache), path}, options) : base::Status();
   });
   if (used.ok()) return;
   const std::scoped_lock lock(mutex_);

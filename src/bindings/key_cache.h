@@ -12,11 +12,9 @@ namespace zkp::bindings {
 class KeyCache {
  public:
   struct InUse {
-    base::SharedBytes file;
     prover::engine::Cache cache;
     std::string name;  // for messages
   };
-  using Read = base::Result<base::SharedBytes> (*)(const std::string& path);
 
   // Into the memory of the process. Errors: see HeldFile::read().
   static base::Result<base::SharedBytes> read(const std::string& path);
@@ -30,12 +28,14 @@ class KeyCache {
                    const prover::engine::Options& options);
   // Uses the file beside the key's, if there is one. If that fails, in_use() says why.
   void use_beside(const std::string& key_path, const prover::engine::Options& options,
-                  Read read_file = read);
+                  prover::engine::Cache::ReadFile read_file = read);
 
   // not_found if there never was one. Frees a cache that the key has refuted.
   base::Result<std::shared_ptr<const InUse>> in_use() const;
 
  private:
+  base::Status install(InUse next, const prover::engine::Options& options);
+
   const prover::LoadedKey& key_;
   std::mutex replacing_;  // held for long, so proofs must not need it
 

@@ -9,7 +9,6 @@
 #include "cli/output_files/output_files.h"
 #include "files/about_file.h"
 #include "files/user_file.h"
-#include "prover/systems/groth16/system/groth16_system.h"
 
 namespace zkp::apps {
 namespace {
@@ -19,11 +18,6 @@ using files::Kind;
 struct Arguments {
   std::string zkey, witness, proof, public_signals;
 };
-
-base::Result<base::SharedBytes> map_cache(const std::string& path) {
-  ZKP_TRY(auto file, base::MappedFile::open(path));
-  return base::SharedBytes::of(std::move(file));
-}
 
 void warn_if_unused(const bindings::KeyCache& cache) {
   const auto in_use = cache.in_use();
@@ -40,14 +34,14 @@ base::Status prove(const Arguments& arguments) {
   ZKP_TRY(const auto zkey, files::UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
   ZKP_TRY_FILE(const auto key, arguments.zkey,
-               prover::groth16::proof_system().load_key(zkey.bytes()));
+               bindings::groth16_for(zkey.bytes()).load_key(zkey.bytes()));
   ZKP_TRY_FILE(const auto flaws, arguments.zkey,
-               prover::safety::find_flaws({.zkey = zkey.bytes()}));
+               prover::engine::find_flaws({.zkey = zkey.bytes()}));
   for (const prover::safety::Flaw& flaw : prover::safety::public_flaws(flaws)) {
     fmt::print(stderr, "Warning: {}: {}\n", arguments.zkey, flaw.text);
   }
   bindings::KeyCache cache(*key);
-  cache.use_beside(arguments.zkey, options, map_cache);
+  cache.use_beside(arguments.zkey, options, prover::engine::Cache::map_file);
   ZKP_TRY_FILE(const auto proof, arguments.witness, bindings::compact_proof(*key, wtns.bytes()));
   warn_if_unused(cache);
   return out.save({base::as_bytes(proof.proof_json), base::as_bytes(proof.public_signals_json)});

@@ -6,9 +6,9 @@
 #include <nlohmann/json.hpp>
 
 #include "apps/zkp/commands.h"
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/streamed_output.h"
 #include "cli/output/table.h"
-#include "prover/audit/audit.h"
 
 namespace zkp::apps {
 namespace {
@@ -92,6 +92,17 @@ void print_text(const audit::Report& report) {
   }
 }
 
+// The first key decides, and the readers refuse the files of other curves.
+const prover::Curve& curve_to_audit(const audit::Files& files) {
+  namespace engine = prover::engine;
+  if (!files.zkeys.empty()) return engine::curve_of_file(files.zkeys.front().bytes);
+  if (!files.verification_keys.empty()) {
+    return engine::curve_of_json(base::as_text(files.verification_keys.front().bytes));
+  }
+  const std::optional<audit::File>& other = files.r1cs ? files.r1cs : files.ptau;
+  return other ? engine::curve_of_file(other->bytes) : engine::default_curve();
+}
+
 base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
                                         const Environment& environment) {
   std::vector<UserFile> opened;
@@ -105,9 +116,9 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
     opened.push_back(std::move(file));
   }
   ProgressLine progress("audit");
-  return audit::audit(files,
-                      {.trusts_powers = arguments.trust_powers, .is_strict = arguments.strict},
-                      watched_job(environment, progress));
+  return tools_of(curve_to_audit(files))
+      .audit(files, {.trusts_powers = arguments.trust_powers, .is_strict = arguments.strict},
+             watched_job(environment, progress));
 }
 
 // Only faults of the files are failed_precondition.

@@ -35,6 +35,19 @@ std::string read_as_parse_int(const std::string& argument) {
   return std::to_string(number);
 }
 
+void declare_entropy(CLI::App& command, std::string& entropy) {
+  command
+      .add_option("-e,--entropy", entropy,
+                  "Any text; hashed together with random bytes of the operating system")
+      ->envname("ZKP_ENTROPY");
+}
+
+base::Result<prover::ceremony::Seed> seed_for(const prover::ceremony::Parameters& parameters,
+                                              std::string_view entropy, const prover::Job& job) {
+  if (!parameters.beacon) return prover::ceremony::seed_of(job.random, entropy);
+  return prover::ceremony::seed_of(*parameters.beacon, job.stop, job.progress);
+}
+
 void BeaconWords::declare(CLI::App& command) {
   using prover::ceremony::Beacon;
   command.add_option("value", value, "Random value (hexadecimal)")->required();

@@ -5,7 +5,7 @@
 #include <CLI/CLI.hpp>
 
 #include "base/result.h"
-#include "prover/ceremony/parameters.h"
+#include "prover/tools/contribution.h"
 
 // The arguments that both phases of a ceremony have.
 namespace zkp::apps {
@@ -13,6 +13,13 @@ namespace zkp::apps {
 // For CLI::Option::transform(). snarkjs reads numbers with JavaScript's parseInt(): "010" is 10, "0x10"
 // is 16, and what follows the digits is ignored. Returns other texts unchanged.
 std::string read_as_parse_int(const std::string& argument);
+
+// Adds the option --entropy.
+void declare_entropy(CLI::App& command, std::string& entropy);
+
+// Returns the seed of the beacon if there is one, and otherwise a random one.
+base::Result<prover::ceremony::Seed> seed_for(const prover::ceremony::Parameters& parameters,
+                                              std::string_view entropy, const prover::Job& job);
 
 struct BeaconWords {
   std::string value;

@@ -4,7 +4,7 @@
 
 #include "base/bytes.h"
 #include "cli/output/voice.h"
-#include "prover/systems/groth16/ceremony/key_contributions.h"
+#include "prover/tools/contribution.h"
 
 namespace zkp::apps {
 

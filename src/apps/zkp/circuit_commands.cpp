@@ -6,17 +6,16 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/network_names.h"
+#include "apps/zkp/streamed_output.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/client/uploads.h"
 #include "cli/output/progress_line.h"
 #include "cli/views/views.h"
-#include "prover/checking/universal_key.h"
-#include "prover/formats/r1cs.h"
-#include "prover/systems/groth16/ceremony/verify_key.h"
 #include "statement/statement.h"
 
 namespace zkp::apps {
@@ -114,41 +113,33 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
   return send_with_uploads(api, request, [&](const HttpRequest& sent) { return api.call(sent); });
 }
 
-// The network checks the rest: that the key follows from its tau and the circuit.
-base::Status check_tau(const CircuitOptions& options, const UserFile& zkey, const UserFile& ptau) {
-  const base::Status same = prover::check_same_tau(zkey.bytes(), ptau.bytes());
-  if (!same.ok()) return about_file(options.zkey, same.error());
-  fmt::print(stderr, "{}: made from these powers of tau\n", options.zkey);
-  return {};
-}
-
 // Verifies the ceremony before the upload. The network cannot do this, because it does not know
 // which powers of tau the user trusts. Returns whether these are unsafe.
 base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& uploads,
                                   const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
   ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
-  const auto flaws = prover::safety::find_flaws({.zkey = zkey.bytes(), .ptau = ptau.bytes()});
+  const auto flaws = prover::engine::find_flaws({.zkey = zkey.bytes(), .ptau = ptau.bytes()});
   if (flaws.ok()) warn_of(options.zkey, *flaws);
   const bool has_unsafe_powers =
       flaws.ok() && std::ranges::count(*flaws, std::optional(prover::safety::Phase::powers_of_tau),
                                        &prover::safety::Flaw::repaired_in) > 0;
-  if (prover::is_universal_key(zkey.bytes())) {
-    ZKP_CHECK(check_tau(options, zkey, ptau));
-    return has_unsafe_powers;
-  }
-  ZKP_TRY_FILE(const auto system, options.r1cs, prover::formats::read_r1cs(r1cs.bytes()));
+  const prover::KeySetup& setup = setup_of_key(zkey.bytes());
   ProgressLine progress("verify");
-  ZKP_TRY_FILE(const auto contributions, options.zkey,
-               prover::ceremony::verify_key(system, ptau.bytes(), zkey.bytes(),
-                                            {.kernels = environment.kernels,
-                                             .random = environment.random,
-                                             .stop = environment.stop,
-                                             .progress = progress.listener()}));
+  const auto contributions = setup.verify_origin(r1cs.bytes(), ptau.bytes(), zkey.bytes(),
+                                                 watched_job(environment, progress));
   progress.end();
-  fmt::print(stderr, "{}: {} of this circuit and these powers of tau, {} contributions\n",
-             options.zkey, flaws.ok() && flaws->empty() ? "valid key" : "unsafe key",
-             contributions.list.size());
+  if (!contributions.ok()) {
+    const bool is_about_r1cs = contributions.error().subject == base::Subject::r1cs;
+    return about_file(is_about_r1cs ? options.r1cs : options.zkey, contributions.error());
+  }
+  if (setup.ceremony() == nullptr) {  // The network checks that the key fits its tau and circuit.
+    fmt::print(stderr, "{}: made from these powers of tau\n", options.zkey);
+  } else {
+    fmt::print(stderr, "{}: {} of this circuit and these powers of tau, {} contributions\n",
+               options.zkey, flaws.ok() && flaws->empty() ? "valid key" : "unsafe key",
+               *contributions);
+  }
   return has_unsafe_powers;
 }
 
@@ -156,7 +147,9 @@ base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& 
 base::Status add(const CircuitOptions& options, const Environment& environment) {
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
   ZKP_TRY(const Uploads uploads, open_uploads(options));
-  if (!options.input.empty()) ZKP_CHECK(read_input_file(uploads.at("input"), options.input));
+  if (!options.input.empty())
+    ZKP_CHECK(read_input_file(prover::engine::curve_of_file(uploads.at("zkey").bytes()),
+                              uploads.at("input"), options.input));
   ZKP_TRY(const bool has_unsafe_powers, options.ptau.empty()
                                             ? base::Result<bool>(false)
                                             : check_ceremony(options, uploads, environment));

@@ -7,7 +7,8 @@ namespace zkp::apps {
 // Each function adds its commands to `app`. Parsing the command line stores the selected one in
 // `chosen`. REQUIRES: `chosen` outlives the parsing.
 void add_proof_system_commands(CLI::App& app, Chosen& chosen);
-void add_groth16_setup_command(CLI::App& groth16, Chosen& chosen);
+// The group has the name of its proof system.
+void add_setup_command(CLI::App& group, Chosen& chosen);
 void add_zkey_commands(CLI::App& app, Chosen& chosen);
 void add_wtns_commands(CLI::App& app, Chosen& chosen);
 void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen);  // subcommands of `zkp zkey`

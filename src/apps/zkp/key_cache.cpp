@@ -2,19 +2,13 @@
 
 #include <fmt/format.h>
 
-#include "base/os/file.h"
 #include "cli/output/voice.h"
 
 namespace zkp::apps {
 
 KeyCache::KeyCache(std::string zkey_path, unsigned threads)
     : zkey_path_(std::move(zkey_path)), threads_(threads) {
-  const std::string path = cache_path_of(zkey_path_);
-  if (std::error_code none; !std::filesystem::exists(path, none)) return;
-  auto file = base::MappedFile::open(path);
-  auto cache = file.ok()
-                   ? prover::engine::Cache::read(base::SharedBytes::of(*std::move(file)), threads)
-                   : file.error();
+  auto cache = prover::engine::Cache::read_beside(zkey_path_, threads);
   if (cache.ok()) {
     cache_ = *std::move(cache);
   } else {
@@ -29,7 +23,7 @@ void KeyCache::use_for(const prover::LoadedKey& key) const {
   }
 }
 
-void KeyCache::use_for(const prover::engine::Program& program) const {
+void KeyCache::use_for(const prover::WitnessProgram& program) const {
   if (cache_) cache_->use_for(program);
 }
 
@@ -41,7 +35,7 @@ void KeyCache::warn_if_refuted(const prover::LoadedKey& key) const {
 void KeyCache::ignore(std::string_view reason) const {
   say_warning("zkp: ",
               fmt::format("{} is not used: {}. `zkp zkey prepare` makes a new one",
-                          cache_path_of(zkey_path_), reason),
+                          prover::engine::cache_path_of(zkey_path_), reason),
               base::Reason::unusable_cache);
 }
 

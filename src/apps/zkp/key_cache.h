@@ -15,7 +15,7 @@ class KeyCache {
   KeyCache(std::string zkey_path, unsigned threads);
 
   void use_for(const prover::LoadedKey& key) const;
-  void use_for(const prover::engine::Program& program) const;
+  void use_for(const prover::WitnessProgram& program) const;
   // Call it after a proof.
   void warn_if_refuted(const prover::LoadedKey& key) const;
 
@@ -26,9 +26,5 @@ class KeyCache {
   unsigned threads_;
   std::optional<prover::engine::Cache> cache_;
 };
-
-inline std::string cache_path_of(const std::string& zkey_path) {
-  return zkey_path + std::string(prover::engine::kCacheSuffix);
-}
 
 }  // namespace zkp::apps

@@ -10,15 +10,12 @@
 #include "apps/zkp/streamed_output.h"
 #include "cli/output/table.h"
 #include "cli/output/voice.h"
-#include "prover/formats/r1cs.h"
-#include "prover/systems/groth16/ceremony/contribute.h"
-#include "prover/systems/groth16/ceremony/verify_key.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace ceremony = prover::ceremony;
-namespace formats = prover::formats;
+using prover::KeyCeremony;
 
 struct ContributeArguments {
   std::string in, out, name, entropy;
@@ -34,13 +31,12 @@ base::Status contribute(const ContributeArguments& arguments,
   ZKP_TRY(const auto zkey, UserFile::open(arguments.in, Kind::zkey));
   ProgressLine progress("contribute");
   const auto options = watched_job(environment, progress);
-  ZKP_TRY(ceremony::ChaCha generator,
-          beacon ? ceremony::generator_of(*beacon, options.stop, options.progress)
-                 : ceremony::generator_of(environment.random, arguments.entropy));
-  ceremony::ContributionHashes made;
+  ZKP_TRY(const ceremony::Seed seed, seed_for(parameters, arguments.entropy, options));
+  prover::ContributionHashes made;
   const auto write_key = [&](std::size_t, const base::Append& append) -> base::Status {
-    ZKP_TRY_FILE(made, arguments.in,
-                 ceremony::contribute(zkey.bytes(), generator, parameters, append, options));
+    ZKP_TRY_FILE(
+        made, arguments.in,
+        ceremony_of(zkey.bytes()).contribute(zkey.bytes(), seed, parameters, append, options));
     return {};
   };
   ZKP_CHECK(out.save_pieces(write_key));
@@ -79,16 +75,17 @@ struct VerifyKeyArguments {
 };
 
 // Refuses an unsafe key, unless the arguments allow it. Returns the last line of the report.
-base::Result<std::string> judge_verified_key(const prover::safety::Evidence& evidence,
-                                             const VerifyKeyArguments& arguments) {
-  ZKP_TRY(const prover::safety::Flaws flaws, prover::safety::find_flaws(evidence));
+base::Result<std::string> accept_if_safe(const prover::safety::Evidence& evidence,
+                                         const VerifyKeyArguments& arguments) {
+  ZKP_TRY(const prover::safety::Flaws flaws, prover::engine::find_flaws(evidence));
   for (const prover::safety::Flaw& flaw : flaws) {
     const bool is_first = flaw.kind == prover::safety::Flaw::Kind::no_phase_2;
     if (arguments.allow_insecure_setup || (is_first && arguments.allow_first_key)) continue;
-    return ceremony::invalid_key(flaw.text +
-                                 ", or accept it for tests with --allow-insecure-setup or "
-                                 "ZKP_ALLOW_INSECURE_SETUP=true")
-        .with(base::Reason::unsafe_key);
+    return fault_in(base::Subject::zkey, base::Reason::unsafe_key,
+                    flaw.text +
+                        ", or accept it for tests with --allow-insecure-setup or "
+                        "ZKP_ALLOW_INSECURE_SETUP=true",
+                    base::ErrorCode::failed_precondition);
   }
   warn_of(arguments.zkey, flaws);
   return std::string(
@@ -99,15 +96,15 @@ base::Result<std::string> judge_verified_key(const prover::safety::Evidence& evi
             "safe");
 }
 
-void report_contributions(const ceremony::KeyContributions& contributions) {
+void report_contributions(const prover::KeyHistory& history) {
   constexpr const char* kRule = "-------------------------";
-  report_hash("circuit", contributions.circuit_hash);
-  say(stdout, {hash_text("Circuit Hash: ", contributions.circuit_hash)});
-  for (std::size_t i = contributions.list.size(); i-- > 0;) {
-    const ceremony::KeyContribution& contribution = contributions.list[i];
+  report_hash("circuit", history.circuit_hash);
+  say(stdout, {hash_text("Circuit Hash: ", history.circuit_hash)});
+  for (std::size_t i = history.contributions.size(); i-- > 0;) {
+    const auto& contribution = history.contributions[i];
     const std::string title =
         fmt::format("contribution #{} {}:", i + 1, printable(contribution.parameters.name));
-    say(stdout, {kRule, hash_text(title, hash_of(contribution))});
+    say(stdout, {kRule, hash_text(title, contribution.hash)});
     say(stdout, beacon_lines(contribution.parameters));
   }
   say(stdout, {kRule});
@@ -122,45 +119,46 @@ base::Result<Value> saying_refusal(base::Result<Value> result) {
   return result;
 }
 
-template <class Origin>
-base::Status verify_against(const Origin& origin, const VerifyKeyArguments& arguments,
+base::Status verify_against(const KeyCeremony& phase_2, KeyCeremony::Origin origin,
+                            base::ByteView origin_file, const VerifyKeyArguments& arguments,
                             const Environment& environment) {
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ProgressLine progress("verify");
-  ZKP_TRY(const auto contributions,
-          saying_refusal(ceremony::verify_key(origin, ptau.bytes(), zkey.bytes(),
-                                              watched_job(environment, progress),
-                                              ceremony::FirstKey::accept)));
+  const auto verified = saying_refusal(
+      phase_2.verify({origin, origin_file, ptau.bytes(), zkey.bytes(), /*accepts_first_key=*/true},
+                     watched_job(environment, progress)));
   progress.end();
-  ZKP_TRY(const std::string verdict, saying_refusal(judge_verified_key(
-                                         {.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));
-  if (contributions.is_before_snarkjs_0_7) {
+  if (!verified.ok())
+    return about_inputs({{base::Subject::r1cs, arguments.origin}}, verified.error());
+  const prover::KeyHistory& history = *verified;
+  ZKP_TRY(const std::string verdict,
+          saying_refusal(accept_if_safe({.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));
+  if (history.is_before_snarkjs_0_7) {
     warn({arguments.zkey,
           "snarkjs 0.6 or older made this key. That does no harm, but `zkey verify` of later "
           "versions refuses its circuit hash"});
   }
-  if constexpr (std::is_same_v<Origin, prover::circuit::ConstraintSystem>) {
-    say_as_snarkjs(stdout, setup_entries(contributions.circuit_hash));
+  if (origin == KeyCeremony::Origin::circuit) {
+    say_as_snarkjs(stdout, setup_entries(history.circuit_hash));
   }
-  report_contributions(contributions);
+  report_contributions(history);
   say_as_zkp(stdout, {verdict});
   say_as_snarkjs(stdout, {"ZKey Ok!"});
   return {};
 }
 
 base::Status verify_key(const VerifyKeyArguments& arguments, const Environment& environment) {
-  ZKP_TRY(const auto r1cs, open_r1cs(arguments.origin));
-  ZKP_TRY_FILE(const auto system, arguments.origin, formats::read_r1cs(r1cs.bytes()));
-  return verify_against(system, arguments, environment);
+  ZKP_TRY(const auto r1cs, R1csFile::open(arguments.origin));
+  return verify_against(ceremony_of(r1cs.tools), KeyCeremony::Origin::circuit, r1cs.bytes(),
+                        arguments, environment);
 }
 
 base::Status verify_key_from_first(const VerifyKeyArguments& arguments,
                                    const Environment& environment) {
-  ZKP_TRY(const auto first, UserFile::open(arguments.origin, Kind::zkey));
-  ZKP_TRY_FILE(const auto layout, arguments.origin,
-               prover::groth16::ZkeyLayout::parse(first.bytes()));
-  return verify_against(layout, arguments, environment);
+  ZKP_TRY(const auto first, CeremonyKey::open(arguments.origin));
+  return verify_against(first.ceremony, KeyCeremony::Origin::first_key, first.bytes(), arguments,
+                        environment);
 }
 
 }  // namespace
@@ -182,10 +180,7 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
       zkey, chosen, "contribute", "Add a contribution with a random secret, which is then deleted",
       [=](CLI::App& command, ContributeArguments& arguments) {
         declare_files(command, arguments);
-        command
-            .add_option("-e,--entropy", arguments.entropy,
-                        "Any text; hashed together with random bytes of the operating system")
-            ->envname("ZKP_ENTROPY");
+        declare_entropy(command, arguments.entropy);
       },
       contribute_randomness);
   add_command<BeaconArguments>(

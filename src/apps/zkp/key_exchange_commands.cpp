@@ -5,22 +5,19 @@
 
 #include <fmt/format.h>
 
+#include "apps/zkp/ceremony_arguments.h"
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/commands.h"
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/key_warnings.h"
-#include "apps/zkp/powersoftau_run.h"
 #include "apps/zkp/streamed_output.h"
 #include "cli/output/voice.h"
 #include "files/unpack.h"
-#include "prover/systems/groth16/ceremony/bellman.h"
-#include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/zkey_json.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace ceremony = prover::ceremony;
-namespace groth16 = prover::groth16;
 
 struct KeyExportArguments {
   std::string zkey, out;
@@ -29,11 +26,11 @@ struct KeyExportArguments {
 base::Status export_key_json(const KeyExportArguments& arguments, const Environment& environment) {
   ZKP_TRY(auto out,
           OutputFiles::open({{arguments.out, Kind::json}}, {arguments.zkey}, environment.stop));
-  ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
-  ZKP_TRY_FILE(const auto key, arguments.zkey, groth16::ZkeyLayout::parse(zkey.bytes()));
+  ZKP_TRY(const auto zkey, CeremonyKey::open(arguments.zkey));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
-  return save_streamed(out, {{base::Subject::zkey, arguments.zkey}}, environment,
-                       [&](const base::Append& append) { return write_zkey_json(key, append); });
+  return save_streamed(
+      out, {{base::Subject::zkey, arguments.zkey}}, environment,
+      [&](const base::Append& append) { return zkey.ceremony.export_json(zkey.bytes(), append); });
 }
 
 // Leaves out the flaws that the next contribution repairs.
@@ -44,28 +41,29 @@ void warn_of_lasting_flaws(const std::string& path, const prover::safety::Eviden
 base::Status export_key_bellman(const KeyExportArguments& arguments,
                                 const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out}}, {arguments.zkey}, environment.stop));
-  ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
-  ZKP_TRY_FILE(const auto key, arguments.zkey, groth16::ZkeyLayout::parse(zkey.bytes()));
+  ZKP_TRY(const auto zkey, CeremonyKey::open(arguments.zkey));
   warn_of_lasting_flaws(arguments.zkey, {.zkey = zkey.bytes()});
   ProgressLine progress("export");
-  return save_streamed(
-      out, {{base::Subject::zkey, arguments.zkey}}, environment, [&](const base::Append& append) {
-        return ceremony::export_bellman(key, append, watched_job(environment, progress));
-      });
+  return save_streamed(out, {{base::Subject::zkey, arguments.zkey}}, environment,
+                       [&](const base::Append& append) {
+                         return zkey.ceremony.export_bellman(zkey.bytes(), append,
+                                                             watched_job(environment, progress));
+                       });
 }
 
 struct BellmanFile {
   std::variant<base::MappedFile, UserFile> content;
-  ceremony::BellmanLayout layout;
+  std::unique_ptr<const prover::BellmanParameters> parameters;
 };
 
 // The format has no magic bytes, and may begin like any other. So its own reader gets the first look.
-base::Result<BellmanFile> open_bellman_file(const std::string& path) {
+base::Result<BellmanFile> open_bellman_file(const prover::KeyCeremony& phase_2,
+                                            const std::string& path) {
   std::error_code missing;
   if (path != "-" && std::filesystem::is_regular_file(path, missing)) {
     ZKP_TRY(auto file, base::MappedFile::open(path));
-    auto layout = ceremony::BellmanLayout::parse(file.bytes());
-    if (layout.ok()) return BellmanFile{std::move(file), *std::move(layout)};
+    auto parameters = phase_2.read_bellman(file.bytes());
+    if (parameters.ok()) return BellmanFile{std::move(file), *std::move(parameters)};
     if (const Kind kind = files::kind_of_content(file.bytes()); kind != Kind::unknown) {
       return about_file(
           path, base::Error{base::ErrorCode::invalid_argument,
@@ -75,8 +73,8 @@ base::Result<BellmanFile> open_bellman_file(const std::string& path) {
     }
   }
   ZKP_TRY(auto file, UserFile::open(path, Kind::unknown));
-  ZKP_TRY_FILE(auto layout, path, ceremony::BellmanLayout::parse(file.bytes()));
-  return BellmanFile{std::move(file), std::move(layout)};
+  ZKP_TRY_FILE(auto parameters, path, phase_2.read_bellman(file.bytes()));
+  return BellmanFile{std::move(file), std::move(parameters)};
 }
 
 struct BellmanContributeArguments {
@@ -85,32 +83,30 @@ struct BellmanContributeArguments {
 
 base::Status contribute_bellman(const BellmanContributeArguments& arguments,
                                 const Environment& environment) {
-  ZKP_CHECK(check_curve_name(arguments.curve));
+  ZKP_TRY(const auto* tools, tools_of_curve_named(arguments.curve));
   const std::string path =
       arguments.out.empty() ? with_extension(arguments.in, "response") : arguments.out;
   // The response may replace the parameters: it has all their contributions.
   ZKP_TRY(auto out, OutputFiles::open({{path}}, {}, environment.stop));
-  ZKP_TRY(const BellmanFile parameters,
-          about(base::Subject::mpcparams, open_bellman_file(arguments.in)));
-  ZKP_TRY_FILE(const auto key, arguments.in, ceremony::read_bellman_key(parameters.layout));
-  warn_of_lasting_flaws(arguments.in, {.verification_key_json = write_verification_key_json(key)});
-  ceremony::ChaCha generator = ceremony::generator_of(environment.random, arguments.entropy);
+  ZKP_TRY(const BellmanFile file,
+          about(base::Subject::mpcparams, open_bellman_file(ceremony_of(*tools), arguments.in)));
+  ZKP_TRY_FILE(const auto key, arguments.in, file.parameters->verification_key_json());
+  warn_of_lasting_flaws(arguments.in, {.verification_key_json = key});
+  const ceremony::Seed seed = ceremony::seed_of(environment.random, arguments.entropy);
   ProgressLine progress("contribute");
-  ceremony::TranscriptHash hash{};
+  prover::ContributionHashes made{};
   const auto write = [&](const base::Append& append) -> base::Status {
-    ZKP_TRY(hash, ceremony::contribute_to_bellman(parameters.layout, generator, append,
-                                                  watched_job(environment, progress)));
+    ZKP_TRY(made, file.parameters->contribute(seed, append, watched_job(environment, progress)));
     return {};
   };
   ZKP_CHECK(save_streamed(
       out, {{base::Subject::mpcparams, arguments.in}, {base::Subject::zkey, arguments.in}},
       environment, write));
   progress.end();
-  report_hash("circuit", parameters.layout.contributions.circuit_hash);
-  report_hash("contribution", hash);
-  say_as_zkp(out.messages(),
-             {hash_text("Circuit Hash: ", parameters.layout.contributions.circuit_hash)});
-  say(out.messages(), {hash_text("Contribution Hash: ", hash)});
+  report_hash("circuit", made.circuit_hash);
+  report_hash("contribution", made.contribution_hash);
+  say_as_zkp(out.messages(), {hash_text("Circuit Hash: ", made.circuit_hash)});
+  say(out.messages(), {hash_text("Contribution Hash: ", made.contribution_hash)});
   return {};
 }
 
@@ -123,15 +119,14 @@ base::Status import_key_bellman(const BellmanImportArguments& arguments,
   // The new key may replace the old one: it has all its contributions.
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out, Kind::zkey}}, {arguments.parameters},
                                       environment.stop));
-  ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
-  ZKP_TRY_FILE(const auto key, arguments.zkey, groth16::ZkeyLayout::parse(zkey.bytes()));
-  ZKP_TRY(const BellmanFile parameters,
-          about(base::Subject::mpcparams, open_bellman_file(arguments.parameters)));
+  ZKP_TRY(const auto zkey, CeremonyKey::open(arguments.zkey));
+  ZKP_TRY(const BellmanFile file,
+          about(base::Subject::mpcparams, open_bellman_file(zkey.ceremony, arguments.parameters)));
   ProgressLine progress("import");
-  std::vector<ceremony::KeyContribution> added;
+  std::vector<ceremony::TranscriptHash> added;
   const auto write = [&](const base::Append& append) -> base::Status {
-    ZKP_TRY(added, ceremony::import_bellman(key, parameters.layout, arguments.name, append,
-                                            watched_job(environment, progress)));
+    ZKP_TRY(added, file.parameters->import_into(zkey.bytes(), arguments.name, append,
+                                                watched_job(environment, progress)));
     return {};
   };
   ZKP_CHECK(save_streamed(
@@ -146,8 +141,8 @@ base::Status import_key_bellman(const BellmanImportArguments& arguments,
     flaws = after_contribution(std::move(flaws), prover::safety::Phase::key, false);
   }
   warn_of(arguments.out, flaws);
-  for (const ceremony::KeyContribution& contribution : added) {
-    say_as_zkp(out.messages(), {hash_text("Contribution Hash: ", hash_of(contribution))});
+  for (const ceremony::TranscriptHash& hash : added) {
+    say_as_zkp(out.messages(), {hash_text("Contribution Hash: ", hash)});
   }
   return {};
 }
@@ -180,10 +175,7 @@ void add_key_exchange_commands(CLI::App& zkey, Chosen& chosen) {
         command.add_option("in", arguments.in, "Parameters from `zkey export bellman`")->required();
         add_file_argument(command, "out", arguments.out,
                           "Response to write (default: `in` with the extension .response)");
-        command
-            .add_option("-e,--entropy", arguments.entropy,
-                        "Any text; hashed together with random bytes of the operating system")
-            ->envname("ZKP_ENTROPY");
+        declare_entropy(command, arguments.entropy);
       },
       contribute_bellman);
   add_command<BellmanImportArguments>(

@@ -1,13 +1,14 @@
 #include "apps/zkp/key_warnings.h"
 
 #include "cli/command/command.h"
+#include "prover/engine/systems.h"
 
 namespace zkp::apps {
 
 namespace safety = prover::safety;
 
 safety::Flaws flaws_of(const std::string& path, const safety::Evidence& evidence) {
-  auto flaws = safety::find_flaws(evidence);
+  auto flaws = prover::engine::find_flaws(evidence);
   if (flaws.ok()) return *std::move(flaws);
   warn({path, "it is not known whether this is safe: " + flaws.error().message});
   return {};

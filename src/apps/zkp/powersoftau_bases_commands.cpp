@@ -4,21 +4,21 @@
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
 #include "cli/output/voice.h"
-#include "prover/ceremony/powers/lagrange_writer.h"
 
 namespace zkp::apps {
 namespace {
 
-namespace powers = prover::ceremony::powers;
+using prover::ceremony::BasesWriter;
+using prover::ceremony::WorkFile;
 
-struct PreparePowersArguments {
+struct BasesArguments {
   std::string in, out;
 };
 
 // Returns the fraction of the work that was found finished.
-base::Result<double> prepare_into_file(const powers::LagrangeWriter& writer,
-                                       const std::filesystem::path& path,
-                                       const std::string& input) {
+base::Result<double> write_bases_to_file(const BasesWriter& writer,
+                                         const std::filesystem::path& path,
+                                         const std::string& input) {
   constexpr std::size_t kMaxNameBytes = 230;
   const std::string name = path.filename().native().substr(0, kMaxNameBytes);
   const std::filesystem::path part_path = path.parent_path() / (name + ".unfinished");
@@ -30,8 +30,8 @@ base::Result<double> prepare_into_file(const powers::LagrangeWriter& writer,
                                      used.native())};
     }
   }
-  ZKP_TRY(auto part, powers::WorkFile::open(part_path));
-  ZKP_TRY(auto notes, powers::WorkFile::open(notes_path));
+  ZKP_TRY(auto part, WorkFile::open(part_path));
+  ZKP_TRY(auto notes, WorkFile::open(notes_path));
   const auto found = writer.run(part, notes);
   if (!found.ok()) {
     base::Error error = found.error();
@@ -45,24 +45,25 @@ base::Result<double> prepare_into_file(const powers::LagrangeWriter& writer,
   return found;
 }
 
-base::Result<double> prepare_into_stream(const powers::LagrangeWriter& writer, PtauOutput& out) {
-  ZKP_TRY(auto part, powers::WorkFile::open_unnamed(PtauOutput::temporary_folder()));
-  ZKP_TRY(auto notes, powers::WorkFile::open_unnamed(PtauOutput::temporary_folder()));
+base::Result<double> write_bases_to_stream(const BasesWriter& writer, PtauOutput& out) {
+  ZKP_TRY(auto part, WorkFile::open_unnamed(PtauOutput::temporary_folder()));
+  ZKP_TRY(auto notes, WorkFile::open_unnamed(PtauOutput::temporary_folder()));
   ZKP_TRY(const double found, writer.run(part, notes));
   ZKP_CHECK(out.stream(writer.size_bytes(),
                        [&](auto offset, auto piece) { return part.read(offset, piece); }));
   return found;
 }
 
-template <powers::LagrangeWriter::Bases kBases>
-base::Status prepare_powers(const PreparePowersArguments& arguments, const PowersRun& run) {
+template <BasesWriter::Bases kBases>
+base::Status add_bases(const BasesArguments& arguments, const PowersRun& run) {
   // The new file may replace the old one: it has all its content.
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
-  const auto writer = powers::LagrangeWriter::plan(ptau.bytes(), kBases, run.job, run.pieces);
+  const auto& powers = powers_of(ptau.bytes());
+  const auto writer = powers.plan_bases(ptau.bytes(), kBases, run.job, run.pieces);
   if (!writer.ok()) return about_input(arguments.in, writer.error());
-  ZKP_TRY(const double found, out.file() ? prepare_into_file(*writer, *out.file(), arguments.in)
-                                         : prepare_into_stream(*writer, out));
+  ZKP_TRY(const double found, out.file() ? write_bases_to_file(**writer, *out.file(), arguments.in)
+                                         : write_bases_to_stream(**writer, out));
   run.progress.end();
   if (found > 0) {
     say(out.messages(),
@@ -70,7 +71,8 @@ base::Status prepare_powers(const PreparePowersArguments& arguments, const Power
                      100 * found)});
   }
   warn_of(arguments.out, flaws_of(arguments.in, {.ptau = ptau.bytes()}));
-  if (writer->input().power < writer->input().ceremony_power) {
+  const auto header = powers.read_header(ptau.bytes(), /*needs_bases=*/false);
+  if (header.ok() && header->power < header->ceremony_power) {
     warn({arguments.out, "it does not say that its input was truncated, so `verify` refuses it"});
   }
   return {};
@@ -79,19 +81,19 @@ base::Status prepare_powers(const PreparePowersArguments& arguments, const Power
 }  // namespace
 
 void add_powers_bases_commands(CLI::App& powersoftau, Chosen& chosen) {
-  using Bases = powers::LagrangeWriter::Bases;
-  const auto declare = [](CLI::App& command, PreparePowersArguments& arguments) {
+  using Bases = BasesWriter::Bases;
+  const auto declare = [](CLI::App& command, BasesArguments& arguments) {
     command.add_option("in", arguments.in, "Powers of tau (.ptau)")->required();
     command.add_option("out", arguments.out, "Prepared powers of tau to write (.ptau)")->required();
   };
-  add_powers_command<PreparePowersArguments>(
+  add_powers_command<BasesArguments>(
       *add_command_group(powersoftau, "prepare", "Finish a ceremony"), chosen, "phase2",
       "Add the Lagrange bases, which setups need; continues after an interruption", declare,
-      prepare_powers<Bases::all>);
-  add_powers_command<PreparePowersArguments>(
+      add_bases<Bases::all>);
+  add_powers_command<BasesArguments>(
       powersoftau, chosen, "convert",
       "Add the Lagrange basis that files prepared by early versions of snarkjs lack", declare,
-      prepare_powers<Bases::largest>);
+      add_bases<Bases::largest>);
 }
 
 }  // namespace zkp::apps

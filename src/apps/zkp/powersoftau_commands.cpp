@@ -8,17 +8,11 @@
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
 #include "cli/output/table.h"
-#include "prover/ceremony/first_challenge.h"
-#include "prover/ceremony/powers/copies.h"
-#include "prover/ceremony/verify_powers.h"
-#include "prover/formats/ptau_layout.h"
-#include "prover/safety/ceremony_record.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace ceremony = prover::ceremony;
-namespace powers = prover::ceremony::powers;
 
 struct NewPowersArguments {
   std::string curve, ptau;
@@ -26,16 +20,17 @@ struct NewPowersArguments {
 };
 
 base::Status start_powers(const NewPowersArguments& arguments, const PowersRun& run) {
-  ZKP_CHECK(check_curve_name(arguments.curve));
+  ZKP_TRY(const auto* tools, tools_of_curve_named(arguments.curve));
   const std::string path = arguments.ptau.empty()
                                ? fmt::format("powersOfTau{}_0000.ptau", arguments.power)
                                : arguments.ptau;
   ZKP_TRY(auto out, OutputFiles::open({{path, Kind::ptau}}, {}, run.job.stop));
-  ZKP_CHECK(out.save_pieces([&](std::size_t, const base::Append& append) {
-    return powers::write_new(arguments.power, append, run.job);
+  ceremony::TranscriptHash hash{};
+  ZKP_CHECK(out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
+    ZKP_TRY(hash, tools->powers_of_tau().start(arguments.power, append, run.job));
+    return {};
   }));
   run.progress.end();
-  const ceremony::TranscriptHash hash = ceremony::first_challenge(arguments.power);
   report_hash("next_challenge", hash);
   say_as_zkp(out.messages(), {hash_text("First Contribution Hash: ", hash)});
   say_as_snarkjs(out.messages(), {hash_text("First Contribution Hash:", hash)});
@@ -52,7 +47,7 @@ void report_contributions(const ceremony::PowersReport& report) {
   say_as_snarkjs(stdout, {"Powers Of tau file OK!",
                           hash_text("Next challenge hash: ", report.next_challenge)});
   for (std::size_t i = report.contributions.size(); i-- > 0;) {
-    const ceremony::PowersContribution& contribution = report.contributions[i];
+    const ceremony::PowersRecord& contribution = report.contributions[i];
     const auto& challenge =
         i == 0 ? report.first_challenge : report.contributions[i - 1].next_challenge;
     if (i + 1 < report.contributions.size()) say_as_snarkjs(stdout, {"Powers Of tau file OK!"});
@@ -87,21 +82,15 @@ void report_verdict(const ceremony::PowersReport& report, bool is_safe) {
   say_as_snarkjs(stdout, {"Powers of Tau Ok!"});
 }
 
-bool lists_no_contribution(base::ByteView ptau) {
-  const auto layout = prover::formats::PtauLayout::parse_powers(ptau);
-  if (!layout.ok()) return false;
-  const auto record = prover::safety::read_phase_1_record(layout->contributions);
-  return record.ok() && record->listed_count == 0;
-}
-
 base::Status verify_powers(const VerifyPowersArguments& arguments, const PowersRun& run) {
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
-  if (lists_no_contribution(ptau.bytes())) {
+  const ceremony::PowersOfTau& powers = powers_of(ptau.bytes());
+  const auto header = powers.read_header(ptau.bytes(), /*needs_bases=*/false);
+  if (header.ok() && header->lists_no_contribution) {
     say_as_snarkjs(stdout, {"This file has no contribution! It cannot be used in production"},
                    EntryLevel::error);
   }
-  ZKP_TRY_FILE(const auto report, arguments.ptau,
-               ceremony::verify_powers(ptau.bytes(), run.job, run.pieces));
+  ZKP_TRY_FILE(const auto report, arguments.ptau, powers.verify(ptau.bytes(), run.job, run.pieces));
   run.progress.end();
   const prover::safety::Flaws flaws = flaws_of(arguments.ptau, {.ptau = ptau.bytes()});
   warn_of(arguments.ptau, flaws);
@@ -118,18 +107,19 @@ struct TruncateArguments {
 
 base::Status truncate_powers(const TruncateArguments& arguments, const PowersRun& run) {
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
-  ZKP_TRY_FILE(const auto layout, arguments.ptau,
-               prover::formats::PtauLayout::parse_with_bases(ptau.bytes()));
+  const ceremony::PowersOfTau& powers = powers_of(ptau.bytes());
+  ZKP_TRY_FILE(const auto header, arguments.ptau,
+               powers.read_header(ptau.bytes(), /*needs_bases=*/true));
   const std::string prefix = arguments.prefix.value_or(
       std::filesystem::path(arguments.ptau).replace_extension().native() + "_");
   std::vector<Output> outputs;
-  for (std::uint32_t power = 1; power < layout.power; ++power) {
+  for (std::uint32_t power = 1; power < header.power; ++power) {
     outputs.push_back({fmt::format("{}{:02}.ptau", prefix, power), Kind::ptau});
   }
   ZKP_TRY(auto out, OutputFiles::open(outputs, {arguments.ptau}, run.job.stop));
   ZKP_CHECK(out.save_pieces([&](std::size_t index, const base::Append& append) {
     const auto power = static_cast<std::uint32_t>(index + 1);
-    return powers::truncate(ptau.bytes(), layout, power, append, run.job, run.pieces);
+    return powers.truncate(ptau.bytes(), power, append, run.job, run.pieces);
   }));
   run.progress.end();
   for (const Output& output : outputs) say_as_zkp(stdout, {output.path});
@@ -143,9 +133,10 @@ struct ExportPowersArguments {
 base::Status export_challenge(const ExportPowersArguments& arguments, const PowersRun& run) {
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out}}, {arguments.ptau}, run.job.stop));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
-  powers::ChallengeHashes hashes{};
+  ceremony::ChallengeHashes hashes{};
   const auto saved = out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
-    ZKP_TRY(hashes, powers::export_challenge(ptau.bytes(), append, run.job, run.pieces));
+    ZKP_TRY(hashes,
+            powers_of(ptau.bytes()).export_challenge(ptau.bytes(), append, run.job, run.pieces));
     return {};
   });
   run.progress.end();
@@ -162,7 +153,7 @@ base::Status export_powers_json(const ExportPowersArguments& arguments, const Po
           OutputFiles::open({{arguments.out, Kind::json}}, {arguments.ptau}, run.job.stop));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
   const base::Status saved = out.save_pieces([&](std::size_t, const base::Append& append) {
-    return powers::export_json(ptau.bytes(), append, run.job, run.pieces);
+    return powers_of(ptau.bytes()).export_json(ptau.bytes(), append, run.job, run.pieces);
   });
   return saved.ok() ? saved : about_input(arguments.ptau, saved.error());
 }

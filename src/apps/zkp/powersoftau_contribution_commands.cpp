@@ -6,20 +6,18 @@
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
-#include "prover/ceremony/powers/contribute.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace ceremony = prover::ceremony;
-namespace powers = prover::ceremony::powers;
 
 struct PowersContributionArguments {
   std::string in, out, name, entropy;
   BeaconWords beacon;
 };
 
-void say_response_hash(std::FILE* stream, const ceremony::PowersContribution& made) {
+void say_response_hash(std::FILE* stream, const ceremony::PowersRecord& made) {
   report_hash("response", made.response);
   report_hash("next_challenge", made.next_challenge);
   say_as_zkp(stream, {hash_text("Contribution Response Hash: ", made.response)});
@@ -35,20 +33,18 @@ base::Status contribute_to_powers(const PowersContributionArguments& arguments,
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
   // Before a beacon is hashed, which can take hours.
-  ZKP_TRY_FILE(const auto layout, arguments.in,
-               prover::formats::PtauLayout::parse_powers(ptau.bytes()));
-  ZKP_TRY(ceremony::ChaCha generator,
-          beacon ? ceremony::generator_of(*beacon, run.job.stop, run.job.progress)
-                 : ceremony::generator_of(run.job.random, arguments.entropy));
-  ceremony::PowersContribution made;
+  const ceremony::PowersOfTau& powers = powers_of(ptau.bytes());
+  ZKP_TRY_FILE(const auto header, arguments.in,
+               powers.read_header(ptau.bytes(), /*needs_bases=*/false));
+  ZKP_TRY(const ceremony::Seed seed, seed_for(parameters, arguments.entropy, run.job));
+  ceremony::PowersRecord made;
   const base::Status saved = out.save([&](base::NewFile& file) -> base::Status {
-    ZKP_TRY(made,
-            powers::contribute(ptau.bytes(), generator, parameters, file, run.job, run.pieces));
+    ZKP_TRY(made, powers.contribute(ptau.bytes(), seed, parameters, file, run.job, run.pieces));
     return {};
   });
   run.progress.end();
   if (!saved.ok()) return about_input(arguments.in, saved.error());
-  if (layout.file.has(12)) {
+  if (header.has_bases) {
     warn({arguments.out, "unlike its input, it is not prepared for phase 2"});
   }
   warn_of(arguments.out,
@@ -77,16 +73,17 @@ struct RespondArguments {
 // Challenges and responses are no UserFile: they begin with a hash, which can look like any kind of
 // file.
 base::Status respond_to_challenge(const RespondArguments& arguments, const PowersRun& run) {
-  ZKP_CHECK(check_curve_name(arguments.curve));
+  ZKP_TRY(const auto* tools, tools_of_curve_named(arguments.curve));
   std::string path = arguments.response;
   if (path.empty()) path = std::filesystem::path(arguments.challenge).replace_extension("response");
   ZKP_TRY(auto out, OutputFiles::open({{path}}, {arguments.challenge}, run.job.stop));
   ZKP_TRY(const auto challenge,
           about(base::Subject::challenge, base::MappedFile::open(arguments.challenge)));
-  ceremony::ChaCha generator = ceremony::generator_of(run.job.random, arguments.entropy);
-  powers::ResponseHashes hashes{};
+  const ceremony::Seed seed = ceremony::seed_of(run.job.random, arguments.entropy);
+  ceremony::ResponseHashes hashes{};
   const auto saved = out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
-    ZKP_TRY(hashes, powers::respond(challenge.bytes(), generator, append, run.job, run.pieces));
+    ZKP_TRY(hashes,
+            tools->powers_of_tau().respond(challenge.bytes(), seed, append, run.job, run.pieces));
     return {};
   });
   run.progress.end();
@@ -112,14 +109,14 @@ base::Status import_powers(const ImportResponseArguments& arguments, const Power
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
   ZKP_TRY(const auto response,
           about(base::Subject::response, base::MappedFile::open(arguments.response)));
-  const powers::Import import = {.ptau = ptau.bytes(),
-                                 .response = response.bytes(),
-                                 .name = arguments.name,
-                                 .with_points = !arguments.no_points,
-                                 .with_checks = !arguments.no_check};
-  ceremony::PowersContribution made;
+  const ceremony::Import import = {.ptau = ptau.bytes(),
+                                   .response = response.bytes(),
+                                   .name = arguments.name,
+                                   .with_points = !arguments.no_points,
+                                   .with_checks = !arguments.no_check};
+  ceremony::PowersRecord made;
   const base::Status saved = out.save([&](base::NewFile& file) -> base::Status {
-    ZKP_TRY(made, powers::import_response(import, file, run.job, run.pieces));
+    ZKP_TRY(made, powers_of(import.ptau).import_response(import, file, run.job, run.pieces));
     return {};
   });
   run.progress.end();
@@ -138,13 +135,6 @@ void declare_contributor_name(CLI::App& command, std::string& name) {
   command.add_option("-n,--name", name, "Name of the contributor; published in the file");
 }
 
-void declare_powers_entropy(CLI::App& command, std::string& entropy) {
-  command
-      .add_option("-e,--entropy", entropy,
-                  "Any text; hashed together with random bytes of the operating system")
-      ->envname("ZKP_ENTROPY");
-}
-
 void declare_powers_contribution(CLI::App& command, PowersContributionArguments& arguments) {
   command.add_option("in", arguments.in, "Powers of tau to contribute to (.ptau)")->required();
   command.add_option("out", arguments.out, "Powers of tau to write (.ptau)")->required();
@@ -159,7 +149,7 @@ void add_powers_contribution_commands(CLI::App& powersoftau, Chosen& chosen) {
       "Add a contribution with a random secret, which is then deleted",
       [](CLI::App& command, PowersContributionArguments& arguments) {
         declare_powers_contribution(command, arguments);
-        declare_powers_entropy(command, arguments.entropy);
+        declare_entropy(command, arguments.entropy);
       },
       contribute_random_powers);
   add_powers_command<PowersContributionArguments>(
@@ -178,7 +168,7 @@ void add_powers_contribution_commands(CLI::App& powersoftau, Chosen& chosen) {
         command.add_option("challenge", arguments.challenge, "From `export challenge`")->required();
         command.add_option("response", arguments.response,
                            "Response to write (default: CHALLENGE.response)");
-        declare_powers_entropy(command, arguments.entropy);
+        declare_entropy(command, arguments.entropy);
       },
       respond_to_challenge);
   add_powers_command<ImportResponseArguments>(

@@ -7,7 +7,6 @@
 
 #include "base/os/resources.h"
 #include "base/size.h"
-#include "cli/output/table.h"
 
 namespace zkp::apps {
 
@@ -30,20 +29,6 @@ MemoryPlan PowersLimits::plan() const {
       std::clamp(machine.memory_bytes / 2, MemoryPlan::kMinBytes, kMaxByDefault);
   return {memory_mb == 0 ? usual : memory_mb << 20,
           threads == 0 ? machine.cores : std::min(threads, machine.cores)};
-}
-
-base::Status check_curve_name(const std::string& name) {
-  std::string plain;
-  for (const char letter : name) {
-    const auto byte = static_cast<unsigned char>(letter);
-    if (std::isalnum(byte) != 0) plain += static_cast<char>(std::tolower(byte));
-  }
-  if (plain == "bn128" || plain == "bn254" || plain == "altbn128") return {};
-  return base::Error{
-      base::ErrorCode::invalid_argument,
-      fmt::format("only the curve BN254 (bn128) is supported, not \"{}\": use snarkjs for it",
-                  printable(name))}
-      .with(base::Reason::unsupported_curve);
 }
 
 base::Error about_input(const std::string& path, const base::Error& error) {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/files.h"
 #include "cli/command/command.h"
-#include "prover/ceremony/pieces.h"
 #include "prover/parallel/threads.h"
 
 // What the commands of `zkp powersoftau` share.
@@ -55,9 +55,6 @@ void add_powers_command(CLI::App& parent, Chosen& chosen, const std::string& nam
         });
       });
 }
-
-// invalid_argument unless this is a name of BN254 that snarkjs accepts.
-base::Status check_curve_name(const std::string& name);
 
 // Names the input in an error that its content has caused.
 base::Error about_input(const std::string& path, const base::Error& error);

@@ -3,11 +3,12 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
-#include "apps/zkp/key_cache.h"
 #include "apps/zkp/key_warnings.h"
 #include "base/os/resources.h"
 #include "cli/output/voice.h"
-#include "prover/systems/groth16/formats/zkey_layout.h"
+#include "prover/engine/prepared.h"
+#include "prover/parallel/threads.h"
+#include "statement/proof_systems.h"
 
 namespace zkp::apps {
 namespace {
@@ -24,15 +25,17 @@ struct PrepareArguments {
   }
 };
 
-base::Result<std::optional<prover::engine::Program>> read_program(const std::string& path,
-                                                                  const prover::LoadedKey& key) {
-  if (path.empty()) return std::optional<prover::engine::Program>();
+// Returns null if `path` is empty.
+base::Result<std::unique_ptr<const prover::WitnessProgram>> read_program(
+    const std::string& path, const prover::LoadedKey& key) {
+  if (path.empty()) return {nullptr};
   ZKP_TRY(const auto wasm, UserFile::open(path, Kind::wasm));
-  ZKP_TRY_FILE(auto program, path, prover::engine::Program::read(wasm.bytes(), {}));
-  if (const base::Status fits = prover::engine::check_one_circuit(key, program); !fits.ok()) {
+  ZKP_TRY_FILE(auto program, path,
+               prover::engine::curve_of_file(key.file()).read_program(wasm.bytes(), {}));
+  if (const base::Status fits = prover::engine::check_one_circuit(key, *program); !fits.ok()) {
     return about_file(path, fits.error());
   }
-  return std::optional(std::move(program));
+  return program;
 }
 
 base::Result<std::string> output_path(const PrepareArguments& arguments) {
@@ -40,7 +43,7 @@ base::Result<std::string> output_path(const PrepareArguments& arguments) {
   std::error_code error;
   const auto status = std::filesystem::status(arguments.zkey, error);
   if (arguments.zkey != "-" && (error || std::filesystem::is_regular_file(status))) {
-    return cache_path_of(arguments.zkey);
+    return prover::engine::cache_path_of(arguments.zkey);
   }
   return base::Error{base::ErrorCode::invalid_argument,
                      "the key is not a regular file, so say with --output where its cache goes"};
@@ -53,13 +56,14 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   ZKP_TRY(auto out,
           OutputFiles::open({{path, Kind::cache}}, {arguments.zkey, arguments.r1cs, arguments.wasm},
                             environment.stop));
-  if (const auto layout = prover::groth16::ZkeyLayout::parse(zkey.bytes()); !layout.ok()) {
-    return about_file(arguments.zkey, layout.error());  // only keys of Groth16 can be prepared
-  }
-  ZKP_TRY_FILE(const auto key, arguments.zkey, engine::load_key(zkey.bytes(), arguments.threads));
+  // Only Groth16 keys can be prepared, and its reader says so.
+  const auto& system =
+      engine::system_named(engine::curve_of_file(zkey.bytes()), statement::kGroth16);
+  const auto load = [&] { return about(base::Subject::zkey, system.load_key(zkey.bytes())); };
+  ZKP_TRY_FILE(const auto key, arguments.zkey, prover::parallel::run_on(arguments.threads, load));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
   ZKP_TRY(const auto program, read_program(arguments.wasm, *key));
-  engine::Preparation preparation{.program = program ? &*program : nullptr,
+  engine::Preparation preparation{.program = program.get(),
                                   .memory_bytes = arguments.memory_bytes()};
   std::optional<UserFile> r1cs;
   if (!arguments.r1cs.empty()) {
@@ -89,12 +93,12 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
     say_warning("zkp: ", fmt::format("nothing that fits into {} MiB makes this key's proofs faster",
                                      arguments.memory_bytes() >> 20));
   }
-  if (program && !program->code().unrolled().steps) {
+  if (program && program->mode() != prover::WitnessProgram::Mode::unrolled) {
     say_warning(
         "zkp: ",
         fmt::format(
             "{} is not in the cache, and remains interpreted: {}", arguments.wasm,
-            program->code().image().inputs_are_wires
+            program->inputs_are_wires()
                 ? "it cannot be unrolled"
                 : "not all of its inputs are in the witness, which a cache must not choose"));
   }

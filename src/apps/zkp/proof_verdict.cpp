@@ -4,6 +4,8 @@
 
 namespace zkp::apps {
 
+using prover::ProofVerdict;
+
 void say_verdict(std::string_view system, ProofVerdict verdict) {
   const bool is_groth16 = system == "groth16", is_fflonk = system == "fflonk";
   const auto refuse = [](const char* text) { say_as_snarkjs(stdout, {text}, EntryLevel::error); };

@@ -6,7 +6,6 @@
 #include "apps/zkp/streamed_output.h"
 #include "cli/output/voice.h"
 #include "prover/formats/generic/sym.h"
-#include "prover/formats/r1cs_export.h"
 
 namespace zkp::apps {
 namespace {
@@ -18,11 +17,15 @@ struct R1csArguments {
   std::string other;  // if it is empty, its name follows from the first
 };
 
-// Returns whether the header counts one wire too few.
-base::Result<bool> check_constraints(const std::string& path, const formats::R1csLayout& layout) {
-  ZKP_TRY_FILE(const bool is_short, path, formats::check_rows(layout));
+struct CheckedR1cs : R1csFile {
+  bool is_one_wire_short;  // Its header counts one wire too few.
+};
+
+base::Result<CheckedR1cs> open_checked_r1cs(const std::string& path) {
+  ZKP_TRY(R1csFile r1cs, R1csFile::open(path, R1csFile::Purpose::display));
+  ZKP_TRY_FILE(const bool is_short, path, r1cs.tools.check_r1cs(r1cs.bytes()));
   if (is_short) warn({path, formats::kHeaderOneWireShort});
-  return is_short;
+  return CheckedR1cs{std::move(r1cs), is_short};
 }
 
 // Makes each line an entry of snarkjs' log. A line may come in several pieces.
@@ -41,10 +44,8 @@ base::Append with_snarkjs_prefixes(const base::Append& out) {
 }
 
 base::Status info(const R1csArguments& arguments, const Environment& /*environment*/) {
-  ZKP_TRY(const auto file, open_r1cs(arguments.r1cs));
-  ZKP_TRY_FILE(const auto system, arguments.r1cs,
-               formats::R1csLayout::parse_with_custom_gates(file.bytes()));
-  ZKP_CHECK(check_constraints(arguments.r1cs, system));
+  ZKP_TRY(const auto r1cs, open_checked_r1cs(arguments.r1cs));
+  const formats::R1csHeader& system = r1cs.header;
   report("counts", {{"wires", system.wire_count},
                     {"constraints", system.constraint_count},
                     {"private_inputs", system.private_input_count},
@@ -64,31 +65,29 @@ base::Status print_constraints(const R1csArguments& arguments, const Environment
   const std::string path =
       arguments.other.empty() ? with_extension(arguments.r1cs, "sym") : arguments.other;
   ZKP_TRY(auto out, OutputFiles::open({{"-"}}, {}, environment.stop));
-  ZKP_TRY(const auto r1cs, open_r1cs(arguments.r1cs));
-  ZKP_TRY_FILE(const auto layout, arguments.r1cs,
-               formats::R1csLayout::parse_with_custom_gates(r1cs.bytes()));
-  ZKP_TRY(const bool is_short, check_constraints(arguments.r1cs, layout));
+  ZKP_TRY(const auto r1cs, open_checked_r1cs(arguments.r1cs));
   ZKP_TRY(const auto sym, UserFile::open(path, Kind::sym));
   ZKP_TRY_FILE(const auto names, path,
-               formats::read_wire_names(sym.text(), layout.wire_count + (is_short ? 1 : 0)));
+               formats::read_wire_names(sym.text(),
+                                        r1cs.header.wire_count + (r1cs.is_one_wire_short ? 1 : 0)));
   std::fflush(stdout);
-  return save_streamed(
-      out, {{base::Subject::r1cs, arguments.r1cs}}, environment, [&](const base::Append& append) {
-        return write_constraints(
-            layout, names, snarkjs_voice() != nullptr ? with_snarkjs_prefixes(append) : append);
-      });
+  return save_streamed(out, {{base::Subject::r1cs, arguments.r1cs}}, environment,
+                       [&](const base::Append& append) {
+                         return r1cs.tools.print_r1cs(
+                             r1cs.bytes(), names,
+                             snarkjs_voice() != nullptr ? with_snarkjs_prefixes(append) : append);
+                       });
 }
 
 base::Status export_constraints(const R1csArguments& arguments, const Environment& environment) {
   const std::string path =
       arguments.other.empty() ? with_extension(arguments.r1cs, "json") : arguments.other;
   ZKP_TRY(auto out, OutputFiles::open({{path, Kind::json}}, {arguments.r1cs}, environment.stop));
-  ZKP_TRY(const auto r1cs, open_r1cs(arguments.r1cs));
-  ZKP_TRY_FILE(const auto layout, arguments.r1cs,
-               formats::R1csLayout::parse_with_custom_gates(r1cs.bytes()));
-  ZKP_CHECK(check_constraints(arguments.r1cs, layout));
+  ZKP_TRY(const auto r1cs, open_checked_r1cs(arguments.r1cs));
   return save_streamed(out, {{base::Subject::r1cs, arguments.r1cs}}, environment,
-                       [&](const base::Append& append) { return write_r1cs_json(layout, append); });
+                       [&](const base::Append& append) {
+                         return r1cs.tools.export_r1cs_json(r1cs.bytes(), append);
+                       });
 }
 
 }  // namespace

@@ -9,13 +9,11 @@
 #include "base/crypto/base64.h"
 #include "cli/private_proving/canary.h"
 #include "prover/engine/systems.h"
-#include "prover/systems/groth16/formats/json.h"
 #include "services/receipts/receipt.h"
 
 namespace zkp::apps {
 namespace {
 
-namespace groth16 = prover::groth16;
 using base::Error;
 using base::ErrorCode;
 using nlohmann::json;
@@ -46,9 +44,9 @@ Respell respell_proofs_of(const Receipt& receipt) {
   };
 }
 
-base::Result<std::string> respell_signals(std::string_view text) {
-  ZKP_TRY(const auto signals, groth16::read_public_json(text));
-  return groth16::write_public_json(signals);
+Respell respell_signals_of(const Receipt& receipt) {
+  const auto& curve = prover::engine::curve_of_json(receipt.result.value("proof", json()).dump());
+  return [&curve](std::string_view text) { return curve.normalize_public_signals(text); };
 }
 
 // Whether the file has the same value as this member of the receipt, in any spelling.
@@ -96,7 +94,8 @@ base::Status check_receipt(const ReceiptArguments& arguments, const Environment&
                services::verify_receipt(text, std::string(ca.text())));
   print(receipt);
   ZKP_CHECK(compare(receipt, "proof", arguments.proof, respell_proofs_of(receipt)));
-  ZKP_CHECK(compare(receipt, "public_signals", arguments.public_signals, respell_signals));
+  ZKP_CHECK(
+      compare(receipt, "public_signals", arguments.public_signals, respell_signals_of(receipt)));
   return arguments.share.empty() ? base::Status() : check_answer(receipt, arguments, environment);
 }
 

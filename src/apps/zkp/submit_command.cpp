@@ -56,11 +56,11 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
   ZKP_TRY(const Operators operators, read_operators(options.operators_file, options.circuit));
   const std::string& key_path = operators.circuit.verification_key;
   ZKP_TRY(const auto key, UserFile::open(key_path, Kind::json));
-  ZKP_CHECK(check_has_shares(prover::engine::system_of_json(key.text()).name(), key_path));
+  ZKP_CHECK(private_proving_of(prover::engine::system_of_json(key.text()), key_path));
   warn_if_unsafe(key_path, {.verification_key_json = key.text()});
-  ZKP_TRY(const auto w,
-          calculate_witness({.wasm = operators.circuit.wasm, .input = options.inputs_file},
-                            environment));
+  const WitnessFiles files{.wasm = operators.circuit.wasm, .input = options.inputs_file};
+  ZKP_TRY(const auto read, read_witness_files(files));
+  ZKP_TRY(const auto w, calculate_witness(read, files, environment));
   ZKP_TRY(const PrivateProof made, prove_privately(operators, w,
                                                    {.random = environment.random,
                                                     .timeout_s = options.result.timeout_s,

@@ -40,11 +40,11 @@ base::Status check_sources(const SourceArguments& arguments) {
   return {};
 }
 
-void show_explanation(const prover::explain::Explanation& explanation, std::FILE* stream) {
-  if (has_report()) return report("explanation", to_json(explanation));
+void show_explanation(const prover::ExplanationTexts& explanation, std::FILE* stream) {
+  if (has_report()) return report("explanation", explanation.json);
   if (snarkjs_voice() != nullptr) stream = stderr;
   std::fflush(stdout);
-  std::fputs((to_text(explanation) + "\n\n").c_str(), stream);
+  std::fputs((explanation.text + "\n\n").c_str(), stream);
   std::fflush(stream);
 }
 

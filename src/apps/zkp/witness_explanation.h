@@ -5,7 +5,6 @@
 
 #include "apps/zkp/witness_sources.h"
 #include "cli/command/command.h"
-#include "prover/explain/explanation.h"
 
 // The commands `wtns debug` and `wtns check --sym` share these functions.
 namespace zkp::apps {
@@ -20,6 +19,6 @@ base::Status check_sources(const SourceArguments& arguments);
 
 // Prints the explanation, or puts it into the report of --json. Under the name `snarkjs`, it goes to
 // standard error, because scripts read standard output.
-void show_explanation(const prover::explain::Explanation& explanation, std::FILE* stream);
+void show_explanation(const prover::ExplanationTexts& explanation, std::FILE* stream);
 
 }  // namespace zkp::apps

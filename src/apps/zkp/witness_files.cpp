@@ -4,13 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/witness_explanation.h"
 #include "cli/output/report.h"
 #include "cli/output/voice.h"
-#include "prover/explain/fit.h"
-#include "prover/formats/wtns.h"
-#include "prover/witness/circom/name_hash.h"
 
 namespace zkp::apps {
 namespace {
@@ -18,18 +16,13 @@ namespace {
 namespace witness = prover::witness;
 
 // The program has only the hashes of its inputs' names. If some have no value, this looks for the names.
-base::Status refuse_missing_inputs(const witness::Image& program, const witness::Inputs& inputs,
-                                   const WitnessFiles& files, const UserFile* sym) {
+base::Status refuse_missing_inputs(const prover::WitnessProgram& program,
+                                   const witness::Inputs& inputs, const WitnessFiles& files,
+                                   const UserFile* sym) {
   constexpr std::ptrdiff_t kMaxNames = 50;
-  std::size_t given = 0;
-  for (const witness::Input& input : inputs) given += input.values.size();
-  if (!program.inputs.are_known()) return {};
-  const bool has_unknown = std::ranges::any_of(inputs, [&](const witness::Input& input) {
-    return program.inputs.find(witness::hash_of_name(input.name)) == nullptr;
-  });
-  if (given >= program.input_count && !has_unknown) return {};
-  const auto arranged = program.inputs.arrange(inputs);
-  if (arranged.ok()) return {};
+  const prover::WitnessTools& tools = tools_of(program.curve()).witnesses();
+  const base::Status checked = tools.check_inputs(program, inputs);
+  if (checked.ok()) return {};
 
   std::optional<UserFile> found;
   if (const std::string path = sym_beside(files.wasm);
@@ -38,24 +31,31 @@ base::Status refuse_missing_inputs(const witness::Image& program, const witness:
   }
   const auto symbols = prover::formats::read_symbols(sym != nullptr ? sym->text() : "");
   if (!symbols.ok()) return {};
-  const auto all = prover::explain::name_missing_inputs(*symbols, program, inputs);
+  const auto all = tools.name_missing_inputs(program, inputs, *symbols);
   if (all.empty()) return {};
   const std::vector<std::string> names(all.begin(),
                                        all.begin() + std::min(std::ssize(all), kMaxNames));
   report("missing_inputs", names);
-  base::Error error = arranged.error();
+  base::Error error = checked.error();
   error.message += fmt::format(". Missing: {}", fmt::join(names, ", "));
   if (names.size() < all.size())
     error.message += fmt::format(" and {} more", all.size() - names.size());
   return about_file(files.wasm, std::move(error));
 }
 
+base::Result<std::unique_ptr<const prover::WitnessProgram>> open_program(const std::string& path) {
+  ZKP_TRY(const auto wasm, UserFile::open(path, Kind::wasm));
+  ZKP_TRY_FILE(auto program, path, prover::engine::read_program(wasm.bytes()));
+  return program;
+}
+
 }  // namespace
 
-base::Result<prover::circuit::Witness> read_witness_file(const std::string& path) {
-  ZKP_TRY(const auto file, UserFile::open(path, Kind::wtns));
+base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& curve, UserFile file,
+                                                         const std::string& path) {
   bool was_reduced = false;
-  ZKP_TRY_FILE(auto values, path, prover::formats::read_wtns(file.bytes(), &was_reduced));
+  ZKP_TRY_FILE(auto values, path, curve.read_witness(file.bytes(), &was_reduced));
+  file.close();
   if (was_reduced) {
     warn({path,
           "it has values that are not below r, like files of PySNARK. They are taken modulo r. "
@@ -64,21 +64,24 @@ base::Result<prover::circuit::Witness> read_witness_file(const std::string& path
   return values;
 }
 
-base::Result<prover::witness::Inputs> read_input_file(const files::UserFile& file,
+base::Result<prover::witness::Inputs> read_input_file(const prover::Curve& curve,
+                                                      const files::UserFile& file,
                                                       const std::string& path) {
   std::vector<base::ErrorDetail> warnings;
-  ZKP_TRY_FILE(auto inputs, path, witness::read_inputs_json(file.text(), &warnings));
+  ZKP_TRY_FILE(auto inputs, path, curve.read_inputs(file.text(), &warnings));
   for (const base::ErrorDetail& warning : warnings) warn(warning);
   return inputs;
 }
 
 base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files, const UserFile* sym) {
   ZKP_TRY(const auto input, UserFile::open_json(files.input, base::Subject::inputs));
-  ZKP_TRY(auto inputs, read_input_file(input, files.input));
-  ZKP_TRY(const auto wasm, UserFile::open(files.wasm, Kind::wasm));
-  ZKP_TRY_FILE(auto program, files.wasm, prover::engine::Program::read(wasm.bytes(), {}));
-  ZKP_CHECK(refuse_missing_inputs(program.code().image(), inputs, files, sym));
-  return ProgramAndInputs{std::move(program), std::move(inputs)};
+  // The program tells the curve of the inputs. Their errors are reported first all the same.
+  auto program = open_program(files.wasm);
+  const prover::Curve& curve = program.ok() ? (*program)->curve() : prover::engine::default_curve();
+  ZKP_TRY(auto inputs, read_input_file(curve, input, files.input));
+  if (!program.ok()) return program.error();
+  ZKP_CHECK(refuse_missing_inputs(**program, inputs, files, sym));
+  return ProgramAndInputs{*std::move(program), std::move(inputs)};
 }
 
 prover::engine::Options engine_options(const Environment& environment) {
@@ -88,12 +91,12 @@ prover::engine::Options engine_options(const Environment& environment) {
           .log = say_log};
 }
 
-base::Result<prover::circuit::Witness> calculate_witness(const WitnessFiles& files,
+base::Result<prover::circuit::Witness> calculate_witness(const ProgramAndInputs& read,
+                                                         const WitnessFiles& files,
                                                          const Environment& environment) {
-  ZKP_TRY(const auto read, read_witness_files(files));
   ZKP_TRY_FILE(
       auto values, files.wasm,
-      prover::engine::calculate_witness(read.program, read.inputs, engine_options(environment)));
+      prover::engine::calculate_witness(*read.program, read.inputs, engine_options(environment)));
   return values;
 }
 

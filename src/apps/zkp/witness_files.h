@@ -14,14 +14,17 @@ struct WitnessFiles {
 };
 
 // Reads a .wtns, and warns if it has values that are not below r.
-base::Result<prover::circuit::Witness> read_witness_file(const std::string& path);
+base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& curve,
+                                                         files::UserFile file,
+                                                         const std::string& path);
 
 // Warnings go to standard error. `path` is for errors.
-base::Result<prover::witness::Inputs> read_input_file(const files::UserFile& file,
+base::Result<prover::witness::Inputs> read_input_file(const prover::Curve& curve,
+                                                      const files::UserFile& file,
                                                       const std::string& path);
 
 struct ProgramAndInputs {
-  prover::engine::Program program;
+  std::unique_ptr<const prover::WitnessProgram> program;
   prover::witness::Inputs inputs;
 };
 // An error names the missing inputs if `sym`, or else a .sym file near the program, has their names.
@@ -31,7 +34,8 @@ base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files,
 // With these options, the circuit's log() goes to standard error.
 prover::engine::Options engine_options(const Environment& environment);
 
-base::Result<prover::circuit::Witness> calculate_witness(const WitnessFiles& files,
+base::Result<prover::circuit::Witness> calculate_witness(const ProgramAndInputs& read,
+                                                         const WitnessFiles& files,
                                                          const Environment& environment);
 
 }  // namespace zkp::apps

@@ -5,7 +5,6 @@
 #include <set>
 
 #include "base/os/file.h"
-#include "prover/explain/source_lines.h"
 
 namespace zkp::apps {
 namespace {
@@ -68,6 +67,7 @@ class SourceFinder {
   }
 
   [[nodiscard]] const std::vector<SourceFile>& files() const { return files_; }
+  [[nodiscard]] std::vector<SourceFile> take_files() && { return std::move(files_); }
 
   // Returns whether the file can be read.
   bool add(const std::filesystem::path& path) {
@@ -131,18 +131,19 @@ class SourceFinder {
 
 }  // namespace
 
-void add_sources(prover::explain::Explanation& explanation, prover::explain::Symbols symbols,
-                 const SourceArguments& arguments, const std::vector<std::string>& outputs) {
-  SourceFinder finder(arguments, outputs);
-  if (arguments.main_file.empty() || !finder.add(arguments.main_file))
-    finder.add_main_file(outputs);
-  // Programs of circom 0.5 have the path of the file.
-  if (const std::string& path = explanation.stack[0].file; path.ends_with(".circom"))
-    finder.add(path);
-  // Without the main file, only the name of a template and a line can tell which file is meant.
-  if (finder.files().empty() && explanation.stack[0].line != 0) finder.add_all_in_folders();
-  finder.add_includes();
-  prover::explain::add_source_lines(explanation, symbols, finder.files());
+prover::FindSources source_finder(SourceArguments arguments, std::vector<std::string> outputs) {
+  return [arguments = std::move(arguments), outputs = std::move(outputs)](const std::string& file,
+                                                                          std::uint32_t line) {
+    SourceFinder finder(arguments, outputs);
+    if (arguments.main_file.empty() || !finder.add(arguments.main_file)) {
+      finder.add_main_file(outputs);
+    }
+    if (file.ends_with(".circom")) finder.add(file);  // Programs of circom 0.5 contain the path.
+    // Without the main file, only the name of a template and a line can tell which file is meant.
+    if (finder.files().empty() && line != 0) finder.add_all_in_folders();
+    finder.add_includes();
+    return std::move(finder).take_files();
+  };
 }
 
 }  // namespace zkp::apps

@@ -3,8 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "prover/explain/explanation.h"
-#include "prover/explain/names.h"
+#include "prover/tools/witness_tools.h"
 
 namespace zkp::apps {
 
@@ -14,10 +13,9 @@ struct SourceArguments {
   std::vector<std::string> libraries;  // These are folders, like those of circom's -l.
 };
 
-// Looks for the circuit's .circom files, and adds their lines to the explanation. The main file has
-// the name of one of circom's `outputs`, and is in one of their folders or the working folder, above
-// these, or in a subfolder such as `circuits`. The others are found by their includes.
-void add_sources(prover::explain::Explanation& explanation, prover::explain::Symbols symbols,
-                 const SourceArguments& arguments, const std::vector<std::string>& outputs);
+// Returns a function that looks for the circuit's .circom files. The main file has the name of one
+// of circom's `outputs`. It is in one of their folders or the working folder, above these, or in a
+// subfolder such as `circuits`. The other files are found through its includes.
+prover::FindSources source_finder(SourceArguments arguments, std::vector<std::string> outputs);
 
 }  // namespace zkp::apps

@@ -7,17 +7,11 @@
 #include "apps/zkp/witness_explanation.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/output/voice.h"
-#include "prover/circuit/satisfaction.h"
-#include "prover/explain/explain.h"
-#include "prover/explain/fit.h"
 #include "prover/formats/generic/sym.h"
-#include "prover/formats/r1cs.h"
-#include "prover/formats/wtns.h"
 
 namespace zkp::apps {
 namespace {
 
-namespace explain = prover::explain;
 namespace formats = prover::formats;
 
 base::Status about_path(const std::string& path, base::Status status) {
@@ -39,8 +33,11 @@ base::Status calculate(const CalculateArguments& arguments, const Environment& e
   ZKP_TRY(auto out,
           OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
                             {arguments.files.wasm, arguments.files.input}, environment.stop));
-  ZKP_TRY(const auto witness, calculate_witness(arguments.files, environment));
-  return out.save({formats::write_wtns(witness).reveal()});
+  ZKP_TRY(auto read, read_witness_files(arguments.files));
+  ZKP_TRY(const auto witness, calculate_witness(read, arguments.files, environment));
+  const prover::Curve& curve = read.program->curve();
+  read = {};  // The memory is freed before the witness is copied.
+  return out.save({curve.write_witness(witness).reveal()});
 }
 
 struct DebugArguments : CalculateArguments {
@@ -54,24 +51,25 @@ struct DebugArguments : CalculateArguments {
 class Debugger {
  public:
   Debugger(const DebugArguments& arguments, const ProgramAndInputs& read, std::string_view sym)
-      : arguments_(arguments), read_(read), sym_(sym) {}
+      : arguments_(arguments),
+        read_(read),
+        tools_(tools_of(read.program->curve()).witnesses()),
+        sym_(sym) {}
 
   // Does nothing without --r1cs. Other symbols are accepted then, as long as nothing needs them.
   base::Status read_constraints() {
     if (arguments_.r1cs.empty()) return {};
     ZKP_CHECK(read_symbols());
-    ZKP_TRY(const auto r1cs, open_r1cs(arguments_.r1cs));
-    ZKP_TRY_FILE(system_, arguments_.r1cs, formats::read_r1cs(r1cs.bytes()));
-    return about_path(arguments_.r1cs, explain::check_fit(*system_, read_.program.code().image()));
+    ZKP_TRY(const auto r1cs, R1csFile::open(arguments_.r1cs));
+    ZKP_TRY_FILE(system_, arguments_.r1cs, tools_.read_constraints(r1cs.bytes()));
+    return about_path(arguments_.r1cs, system_->check_fit(*read_.program));
   }
 
   base::Result<prover::circuit::Witness> calculate(const Environment& environment) {
-    ZKP_TRY_FILE(auto witness, arguments_.files.wasm,
-                 prover::engine::calculate_witness(read_.program, read_.inputs,
-                                                   engine_options(environment)));
+    ZKP_TRY(auto witness, calculate_witness(read_, arguments_.files, environment));
     if (system_) {
-      if (base::Status status = prover::circuit::check_satisfied(*system_, witness); !status.ok()) {
-        base::Error error = std::move(status).error();
+      if (const auto broken = system_->find_unsatisfied(witness); !broken.ok() || *broken) {
+        base::Error error = broken.ok() ? system_->unsatisfied(**broken) : broken.error();
         error.message +=
             ". The program has accepted the inputs, so the files may be of different circuits";
         return about_file(arguments_.r1cs, std::move(error));
@@ -86,12 +84,11 @@ class Debugger {
 
   base::Status show_cause(const Environment& environment, std::FILE* stream) {
     if (symbols_.empty()) ZKP_CHECK(read_symbols());
-    ZKP_TRY(auto explanation,
-            explain::explain_inputs(read_.program.code(), read_.inputs, symbols_,
-                                    system_ ? &*system_ : nullptr, environment.stop));
     std::vector outputs{arguments_.sym, arguments_.files.wasm};
     if (system_) outputs.push_back(arguments_.r1cs);
-    add_sources(explanation, symbols_, arguments_.sources, outputs);
+    ZKP_TRY(const auto explanation,
+            tools_.explain(*read_.program, read_.inputs, symbols_, system_.get(),
+                           source_finder(arguments_.sources, outputs), environment.stop));
     show_explanation(explanation, stream);
     return {};
   }
@@ -99,14 +96,15 @@ class Debugger {
  private:
   base::Status read_symbols() {
     ZKP_TRY_FILE(symbols_, arguments_.sym, formats::read_symbols(sym_));
-    return about_path(arguments_.sym, explain::fit_symbols(symbols_, read_.program.code().image()));
+    return about_path(arguments_.sym, tools_.fit_symbols(symbols_, *read_.program));
   }
 
   const DebugArguments& arguments_;
   const ProgramAndInputs& read_;
+  const prover::WitnessTools& tools_;
   std::string_view sym_;
   std::vector<formats::Symbol> symbols_;
-  std::optional<prover::circuit::ConstraintSystem> system_;
+  std::unique_ptr<const prover::Constraints> system_;
 };
 
 // calculate() has all checks on already. Programs of circom 2 report no steps, to snarkjs neither.
@@ -128,8 +126,9 @@ base::Status debug_witness(DebugArguments arguments, const Environment& environm
   ZKP_CHECK(debugger.read_constraints());
   const auto witness = debugger.calculate(environment);
   if (witness.ok()) {
-    return arguments.is_dry_run ? base::Status()
-                                : out.save({formats::write_wtns(*witness).reveal()});
+    return arguments.is_dry_run
+               ? base::Status()
+               : out.save({read.program->curve().write_witness(*witness).reveal()});
   }
   // A division by zero is a trap, whose code is `internal`.
   const base::ErrorCode code = witness.error().code;
@@ -145,32 +144,16 @@ struct ExportWitnessArguments {
   std::string witness = "witness.wtns", json = "witness.json";
 };
 
-// The bytes that snarkjs writes, in pieces: the text can be several times as large as the witness.
-base::Status write_witness_json(const prover::circuit::Witness& witness,
-                                const base::Append& append) {
-  constexpr std::size_t kPieceBytes = 64 << 10;
-  base::GrowingSecret<std::uint8_t> piece;
-  const auto add = [&](std::string_view text) { piece.append(base::as_bytes(text)); };
-  add("[");
-  for (std::size_t i = 0; i < witness.size(); ++i) {
-    std::string digits = prover::field::Fr::from_standard(witness.reveal()[i]).to_decimal();
-    add(i == 0 ? "\n \"" : ",\n \"");
-    add(digits);
-    add("\"");
-    base::wipe(digits.data(), digits.size());
-    if (piece.size() >= kPieceBytes) ZKP_CHECK(append(piece.take().reveal()));
-  }
-  add("\n]");
-  return append(piece.reveal());
-}
-
 base::Status export_witness(const ExportWitnessArguments& arguments,
                             const Environment& environment) {
   ZKP_TRY(auto out, OutputFiles::open({{arguments.json, Kind::json, base::kPrivateFileMode}},
                                       {arguments.witness}, environment.stop));
-  ZKP_TRY(const auto witness, read_witness_file(arguments.witness));
-  return out.save_pieces(
-      [&](std::size_t, const base::Append& append) { return write_witness_json(witness, append); });
+  ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
+  const prover::CurveTools& tools = tools_of_file(wtns.bytes());
+  ZKP_TRY(const auto witness, read_witness_file(tools.curve(), std::move(wtns), arguments.witness));
+  return out.save_pieces([&](std::size_t, const base::Append& append) {
+    return tools.witnesses().export_json(witness, append);
+  });
 }
 
 struct CheckArguments {
@@ -179,34 +162,38 @@ struct CheckArguments {
   SourceArguments sources;
 };
 
-void say_circuit_as_snarkjs(const prover::circuit::ConstraintSystem& system) {
+void say_circuit_as_snarkjs(const formats::R1csHeader& system, const prover::Curve& curve) {
   constexpr const char* kRule = "----------------------------";
   say_as_snarkjs(
       stdout, {"WITNESS CHECKING STARTED", "> Reading r1cs file", "> Reading witness file", kRule,
-               "  WITNESS CHECK", "  Curve:          bn128",
+               "  WITNESS CHECK", fmt::format("  Curve:          {}", curve.name()),
                fmt::format("  Vars (wires):   {}", system.wire_count),
                fmt::format("  Outputs:        {}", system.public_output_count),
                fmt::format("  Public Inputs:  {}", system.public_input_count),
                fmt::format("  Private Inputs: {}", system.private_input_count),
                fmt::format("  Labels:         {}", system.label_count),
-               fmt::format("  Constraints:    {}", system.constraint_count()),
+               fmt::format("  Constraints:    {}", system.constraint_count),
                "  Custom Gates:   false", kRule, "> Checking witness correctness"});
 }
 
 base::Status check(const CheckArguments& arguments, const Environment& /*environment*/) {
-  ZKP_TRY(const auto r1cs, open_r1cs(arguments.r1cs));
-  ZKP_TRY_FILE(const auto system, arguments.r1cs, formats::read_r1cs(r1cs.bytes()));
+  ZKP_TRY(const auto r1cs, R1csFile::open(arguments.r1cs));
+  const formats::R1csHeader& system = r1cs.header;
+  ZKP_TRY_FILE(const auto constraints, arguments.r1cs,
+               r1cs.tools.witnesses().read_constraints(r1cs.bytes()));
   std::optional<UserFile> sym;
   std::vector<formats::Symbol> symbols;
   if (!arguments.sym.empty()) {
     ZKP_CHECK(check_sources(arguments.sources));
     ZKP_TRY(sym, UserFile::open(arguments.sym, Kind::sym));
     ZKP_TRY_FILE(symbols, arguments.sym, formats::read_symbols(sym->text()));
-    ZKP_CHECK(about_path(arguments.sym, explain::fit_symbols(symbols, system)));
+    ZKP_CHECK(about_path(arguments.sym, constraints->fit_symbols(symbols)));
   }
-  ZKP_TRY(const auto witness, read_witness_file(arguments.witness));
-  const auto found = prover::circuit::find_unsatisfied(system, witness);
-  say_circuit_as_snarkjs(system);
+  const prover::Curve& curve = r1cs.tools.curve();
+  ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
+  ZKP_TRY(const auto witness, read_witness_file(curve, std::move(wtns), arguments.witness));
+  const auto found = constraints->find_unsatisfied(witness);
+  say_circuit_as_snarkjs(system, curve);
   if (!found.ok()) {
     say_as_snarkjs(stdout, {"WITNESS IS NOT CORRECT", "WITNESS CHECKING FINISHED UNSUCCESSFULLY"},
                    EntryLevel::warn);
@@ -223,14 +210,13 @@ base::Status check(const CheckArguments& arguments, const Environment& /*environ
                     "WITNESS IS NOT CORRECT", "WITNESS CHECKING FINISHED UNSUCCESSFULLY"},
                    EntryLevel::warn);
     if (sym) {
-      explain::Explanation explanation = explain::explain_witness(witness, symbols, system);
-      add_sources(explanation, symbols, arguments.sources, {arguments.sym, arguments.r1cs});
-      show_explanation(explanation, stdout);
+      const auto sources = source_finder(arguments.sources, {arguments.sym, arguments.r1cs});
+      show_explanation(constraints->explain(witness, symbols, sources), stdout);
     }
-    return about_file(arguments.witness, prover::circuit::unsatisfied(system, *broken));
+    return about_file(arguments.witness, constraints->unsatisfied(*broken));
   }
   say_as_zkp(stdout, {fmt::format("OK: the witness satisfies all {} constraints",
-                                  system.constraint_count())});
+                                  system.constraint_count)});
   say_as_snarkjs(stdout, {"WITNESS IS CORRECT", "WITNESS CHECKING FINISHED SUCCESSFULLY"});
   return {};
 }

@@ -7,9 +7,7 @@
 #include "apps/zkp/key_warnings.h"
 #include "cli/output/voice.h"
 #include "prover/engine/systems.h"
-#include "prover/formats/json_values.h"
 #include "prover/solidity/contract.h"
-#include "prover/systems/plonkish/system.h"
 
 namespace zkp::apps {
 namespace {
@@ -64,15 +62,17 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
   if (answer.contains("task_id") || answer.contains("result") || answer.contains("proof")) {
     return calldata_of(answer);
   }
-  if (const auto signals = prover::formats::read_public_json(first.text()); !signals.ok()) {
+  const auto second = UserFile::open_json(arguments.proof, base::Subject::proof);
+  const prover::Curve& curve = engine::curve_of_json(second.ok() ? second->text() : "");
+  if (const auto signals = curve.normalize_public_signals(first.text()); !signals.ok()) {
     return about_file(arguments.first, signals.error());
   }
-  ZKP_TRY(const auto second, UserFile::open_json(arguments.proof, base::Subject::proof));
-  const statement::Proof proof{.proof_json = std::string(second.text()),
+  if (!second.ok()) return second.error();
+  const statement::Proof proof{.proof_json = std::string(second->text()),
                                .public_signals_json = std::string(first.text())};
   auto calldata = engine::system_of_json(proof.proof_json).solidity_calldata(proof);
   if (calldata.ok() && Json::parse(proof.proof_json, nullptr, false).contains("eval_r")) {
-    warn({arguments.proof, prover::plonkish::kProofBeforeSnarkjs07});
+    warn({arguments.proof, prover::kProofBeforeSnarkjs07});
   }
   return calldata.ok() ? calldata : about_file(arguments.proof, calldata.error());
 }

@@ -30,7 +30,7 @@ Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
   auto background = std::make_unique<base::BackgroundThread>();
   // Not after the first witness: a host that needs only one would pay for nothing.
   ZKP_TRY(auto program,
-          prover::engine::Program::read(
+          prover::engine::read_program(
               file.bytes(), {.limits = job == nullptr ? prover::witness::Limits{} : job->limits,
                              .background = background.get(),
                              .unroll_after = 2}));
@@ -43,7 +43,7 @@ Loaded<zkp_verifier> load_verifier(HeldFile file, const zkp_job* job) {
   ZKP_TRY(auto verifier,
           prover::engine::system_of_json(file.text())
               .verifier(file.text(), {.kernels = options.kernels, .random = options.random}));
-  ZKP_TRY(auto flaws, prover::safety::find_flaws({.verification_key_json = file.text()}));
+  ZKP_TRY(auto flaws, prover::engine::find_flaws({.verification_key_json = file.text()}));
   return std::make_unique<zkp_verifier>(zkp_verifier{std::move(verifier), std::move(flaws)});
 }
 
@@ -158,7 +158,7 @@ zkp_error* zkp_program_from_memory(const void* wasm, size_t size, const zkp_job*
 }
 
 uint64_t zkp_program_memory_bytes(const zkp_program* program) {
-  return program == nullptr ? 0 : program->program.code().memory_bytes();
+  return program == nullptr ? 0 : program->program->memory_bytes();
 }
 
 void zkp_program_free(zkp_program* program) { delete program; }

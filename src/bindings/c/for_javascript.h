@@ -25,7 +25,7 @@ ZKP_FOR_JAVASCRIPT(zkp_js_check_proof)
 zkp_error* zkp_js_check_proof(const void* proof_json, size_t proof_size, const void* public_json,
                               size_t public_size, zkp_buffer** nothing);
 
-// safety::find_flaws() of a verification key. Each flaw is a line that begins with the name of its kind
+// engine::find_flaws() of a verification key. Each flaw is a line that begins with the name of its kind
 // and a space.
 ZKP_FOR_JAVASCRIPT(zkp_js_judge_key)
 zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** lines);

@@ -36,7 +36,7 @@ struct zkp_key {
 
 struct zkp_program {
   std::unique_ptr<zkp::base::BackgroundThread> background;
-  zkp::prover::engine::Program program;
+  std::unique_ptr<const zkp::prover::WitnessProgram> program;
 };
 
 struct zkp_verifier {

@@ -51,7 +51,7 @@ zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
       ZKP_TRY(constraints, borrow(r1cs, r1cs_size, zkp::files::Kind::r1cs, "r1cs"));
       preparation.constraints = constraints->bytes();
     }
-    if (program != nullptr) preparation.program = &program->program;
+    if (program != nullptr) preparation.program = program->program.get();
     if (job != nullptr && job->preparation_memory_bytes != 0) {
       preparation.memory_bytes = job->preparation_memory_bytes;
     }
@@ -99,7 +99,7 @@ zkp_error* zkp_key_check_cache(const zkp_key* key) {
 zkp_error* zkp_key_export_cache(const zkp_key* key, zkp_buffer** cache) {
   const auto work = [&]() -> zkp::base::Status {
     ZKP_TRY(const auto in_use, cache_of(key));
-    *cache = buffer_of(in_use->file.bytes).release();
+    *cache = buffer_of(in_use->cache.bytes()).release();
     return {};
   };
   return call(ZKP_INVALID_ARGUMENT, work, cache);
@@ -111,7 +111,7 @@ zkp_error* zkp_key_save_cache(const zkp_key* key, const char* path) {
     ZKP_TRY(const auto in_use, cache_of(key));
     ZKP_CHECK(check_replaceable(path));
     ZKP_TRY(auto file, zkp::base::NewFile::create_unlisted(path, zkp::base::kPublicFileMode));
-    ZKP_CHECK(file.append(in_use->file.bytes));
+    ZKP_CHECK(file.append(in_use->cache.bytes()));
     return file.save();
   };
   return call(ZKP_INVALID_ARGUMENT, work);

@@ -1,21 +1,20 @@
 // zkp.h: witnesses, proofs and their verification
 #include "bindings/c/handles.h"
-#include "prover/formats/wtns.h"
 
 namespace zkp::bindings {
 namespace {
 
 namespace engine = prover::engine;
 
-base::Result<prover::witness::Inputs> read_inputs(const char* json, std::size_t size_bytes) {
+base::Result<prover::witness::Inputs> read_inputs(const zkp_program& program, const char* json,
+                                                  std::size_t size_bytes) {
   ZKP_TRY(const auto file, borrow_json(json, size_bytes, base::Subject::inputs, "inputs_json"));
-  return prover::witness::read_inputs_json(file.text());
+  return program.program->curve().read_inputs(file.text(), nullptr);
 }
 
 // Gives the program its translation, if it needs one and the key's cache has it.
-void offer_cache(const zkp_key& key, const engine::Program& program) {
-  const auto [steps, trust] = program.code().unrolled();
-  if (steps || trust == prover::witness::Program::Trust::refuted) return;
+void offer_cache(const zkp_key& key, const prover::WitnessProgram& program) {
+  if (program.mode() != prover::WitnessProgram::Mode::interpreted) return;
   if (const auto in_use = key.held.cache->in_use()) (*in_use)->cache.use_for(program);
 }
 
@@ -28,12 +27,12 @@ zkp_error* zkp_calculate_witness(const zkp_program* program, const char* inputs_
                                  size_t inputs_size, const zkp_job* job, zkp_buffer** wtns) {
   const auto work = [&]() -> zkp::base::Status {
     ZKP_CHECK(require(program, "program"));
-    ZKP_TRY(const auto inputs, read_inputs(inputs_json, inputs_size));
+    ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size));
     const auto step = [&](const engine::Options& options) {
-      return engine::calculate_witness(program->program, inputs, options);
+      return engine::calculate_witness(*program->program, inputs, options);
     };
     ZKP_TRY(const auto witness, run_job(job, step));
-    *wtns = buffer_of(zkp::prover::formats::write_wtns(witness).reveal()).release();
+    *wtns = buffer_of(program->program->curve().write_witness(witness).reveal()).release();
     return {};
   };
   return call(ZKP_UNSATISFIED, work, wtns);
@@ -44,7 +43,7 @@ zkp_error* zkp_prove(const zkp_key* key, const void* wtns, size_t wtns_size, con
   const auto work = [&]() -> zkp::base::Status {
     ZKP_CHECK(require(key, "key"));
     ZKP_TRY(const auto file, borrow(wtns, wtns_size, zkp::files::Kind::wtns, "wtns"));
-    ZKP_TRY(const auto witness, zkp::prover::formats::read_wtns(file.bytes()));
+    ZKP_TRY(const auto witness, engine::read_witness(*key->held.key, file.bytes()));
     const auto step = [&](const engine::Options& options) {
       return engine::prove(*key->held.key, witness, options);
     };
@@ -60,10 +59,10 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
   const auto work = [&]() -> zkp::base::Status {
     ZKP_CHECK(require(key, "key"));
     ZKP_CHECK(require(program, "program"));
-    ZKP_TRY(const auto inputs, read_inputs(inputs_json, inputs_size));
+    ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size));
     const auto step = [&](const engine::Options& options) {
-      offer_cache(*key, program->program);
-      return engine::full_prove(*key->held.key, program->program, inputs, options);
+      offer_cache(*key, *program->program);
+      return engine::full_prove(*key->held.key, *program->program, inputs, options);
     };
     ZKP_TRY(const auto proof, run_job(job, step));
     return deliver(proof, proof_json, public_json);

@@ -8,7 +8,7 @@
 #include <gmock/gmock.h>
 
 #include "bindings/c/test_calls.h"
-#include "prover/engine/digest.h"
+#include "prover/digest/digest.h"
 
 namespace zkp::bindings::calls {
 namespace {
@@ -138,7 +138,7 @@ TEST_F(Prepared, ACacheThatGivesAnInvalidProofIsDroppedAndTheKeySaysSo) {
   constexpr std::size_t kChecksumAt = 16, kKeyAt = 32, kDigestBytes = 16;
   std::string forged = cache_of(read(kProduct + "product_0000.zkey"));
   forged.replace(kKeyAt, kDigestBytes, cache_of(zkey), kKeyAt, kDigestBytes);
-  std::ranges::copy(prover::engine::digest_of(base::as_bytes(forged).subspan(kKeyAt)),
+  std::ranges::copy(prover::digest_of(base::as_bytes(forged).subspan(kKeyAt)),
                     &forged[kChecksumAt]);
   const KeyWithCache files(zkey, forged);
   const auto opened = open_key(files.key.path());

@@ -1,19 +1,21 @@
 #include "bindings/rapidsnark/compact_proof.h"
 
 #include "bindings/guest.h"
-#include "prover/formats/wtns.h"
-#include "prover/systems/groth16/formats/zkey.h"
 
 namespace zkp::bindings {
 
+const prover::ProofSystem& groth16_for(base::ByteView zkey) {
+  return prover::engine::system_named(prover::engine::curve_of_file(zkey), statement::kGroth16);
+}
+
 base::Status require_groth16(const prover::LoadedKey& key) {
-  ZKP_CHECK(prover::groth16::read_zkey_sizes(key.file()));
+  ZKP_CHECK(groth16_for(key.file()).public_count(key.file()));
   return {};
 }
 
 base::Result<statement::Proof> compact_proof(const prover::LoadedKey& key, base::ByteView wtns) {
   ZKP_TRY(const auto options, default_options());
-  ZKP_TRY(const auto witness, prover::formats::read_wtns(wtns));
+  ZKP_TRY(const auto witness, prover::engine::read_witness(key, wtns));
   ZKP_TRY(statement::Proof proof, prover::engine::prove(key, witness, options));
   const auto is_space = [](char letter) { return letter == ' ' || letter == '\n'; };
   std::erase_if(proof.proof_json, is_space);  // none of its strings contains one

@@ -4,6 +4,9 @@
 
 namespace zkp::bindings {
 
+// Returns Groth16 over the curve of this key. Its readers refuse the keys of other proof systems.
+const prover::ProofSystem& groth16_for(base::ByteView zkey);
+
 // rapidsnark's interface and its buffers are for Groth16 alone. invalid_argument.
 base::Status require_groth16(const prover::LoadedKey& key);
 

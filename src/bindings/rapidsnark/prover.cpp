@@ -6,7 +6,6 @@
 #include "bindings/guest.h"
 #include "bindings/rapidsnark/compact_proof.h"
 #include "files/about_file.h"
-#include "prover/systems/groth16/formats/zkey.h"
 
 namespace zkp::bindings {
 namespace {
@@ -64,8 +63,8 @@ Result<HeldKey> key_of_bytes(HeldFile file) {
 Status find_public_size(base::ByteView zkey, Size* public_size) {
   ZKP_CHECK(require(public_size, "the size of the public signals"));
   ZKP_TRY(const HeldFile file, HeldFile::borrow(zkey, Kind::zkey));
-  ZKP_TRY(const auto sizes, prover::groth16::read_zkey_sizes(file.bytes()));
-  *public_size = sizes.public_count * kSignalBytes + kListBytes;
+  ZKP_TRY(const Size count, groth16_for(file.bytes()).public_count(file.bytes()));
+  *public_size = count * kSignalBytes + kListBytes;
   return {};
 }
 

@@ -5,7 +5,6 @@
 
 #include "bindings/c/handles.h"
 #include "bindings/wasm/exports.h"
-#include "prover/formats/wtns.h"
 #include "prover/team/helper.h"
 #include "prover/team/team.h"
 
@@ -19,7 +18,7 @@ class Leader {
   base::Status begin(const prover::LoadedKey& key, base::ByteView wtns, std::size_t helpers) {
     end();
     ZKP_TRY(const auto options, default_options());
-    ZKP_TRY(witness_, prover::formats::read_wtns(wtns));
+    ZKP_TRY(witness_, prover::engine::read_witness(key, wtns));
     ZKP_CHECK(prover::engine::check_size(key, witness_));
     if (helpers > 0 && (!team_ || team_->helper_count() != helpers)) {
       team_.emplace(helpers, [](std::size_t helper, base::ByteView request) {

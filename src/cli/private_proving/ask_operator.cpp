@@ -12,7 +12,6 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 using nlohmann::ordered_json;
-using prover::private_proving::kAnswerBytes;
 
 // What a receipt must state.
 struct Expected {
@@ -60,7 +59,8 @@ std::string receipt_file_of(const std::string& operator_name) {
 }
 
 base::Result<OperatorAnswer> ask_operator(const Operator& op, const base::Sha256Digest& zkey,
-                                          base::ByteView share, const AskOptions& options) {
+                                          base::ByteView share, std::size_t answer_bytes,
+                                          const AskOptions& options) {
   ZKP_TRY(const services::SealedShare sealed_share,
           op.seal.close_share(new_header(options), zkey, share, options.random));
   const std::string key = base::digest_name(zkey);
@@ -81,10 +81,10 @@ base::Result<OperatorAnswer> ask_operator(const Operator& op, const base::Sha256
   const auto sealed = base::from_base64(text_at(task.value("result", ordered_json()), "answer"));
   if (!sealed.ok()) return OperatorAnswer{{}, damaged};
   const auto answer = base::hpke_open_reply(sealed_share.answer_key, *sealed);
-  if (!answer.ok() || answer->size() < kAnswerBytes) return OperatorAnswer{{}, damaged};
+  if (!answer.ok() || answer->size() < answer_bytes) return OperatorAnswer{{}, damaged};
 
-  const base::ByteView points = answer->reveal().first(kAnswerBytes);
-  const base::ByteView receipt = answer->reveal().subspan(kAnswerBytes);
+  const base::ByteView points = answer->reveal().first(answer_bytes);
+  const base::ByteView receipt = answer->reveal().subspan(answer_bytes);
   return OperatorAnswer{base::SecretBytes::copy_of(points),
                         check_receipt(base::to_string(receipt), op.receipts_ca,
                                       {id,

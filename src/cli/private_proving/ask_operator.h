@@ -28,6 +28,7 @@ std::string receipt_file_of(const std::string& operator_name);
 // interrupted before the network has answered.
 // Errors are those of the network, or of the operator's task.
 base::Result<OperatorAnswer> ask_operator(const Operator& op, const base::Sha256Digest& zkey,
-                                          base::ByteView share, const AskOptions& options);
+                                          base::ByteView share, std::size_t answer_bytes,
+                                          const AskOptions& options);
 
 }  // namespace zkp::apps

@@ -3,7 +3,6 @@
 #include "cli/private_proving/ask_operator.h"
 #include "files/user_file.h"
 #include "prover/backend/kernels.h"
-#include "prover/systems/groth16/keys.h"
 
 // Canaries find operators that answer wrongly. A share looks random, so an operator cannot distinguish a
 // random vector from one. But whoever sent that vector may show it to others, together with the signed
@@ -15,7 +14,8 @@ struct KnownKey {
   static base::Result<KnownKey> open(const std::string& path, const std::string& digest);
 
   files::UserFile file;
-  prover::groth16::ProvingKeyView key;
+  std::unique_ptr<const prover::LoadedKey> key;
+  const prover::PrivateProving& client;
 };
 
 // The answer of an honest operator, as in OperatorAnswer. invalid_argument if it is no share for this key.

@@ -16,7 +16,6 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 using nlohmann::json;
-using prover::private_proving::kOperators;
 
 Error wrong(const std::string& pointer, const std::string& want) {
   return {ErrorCode::invalid_argument, fmt::format("{}: {}", pointer, want), {{pointer, want}}};
@@ -112,11 +111,12 @@ base::Result<Operators> read_operators(const std::string& path, const std::strin
   return operators;
 }
 
-base::Status check_has_shares(std::string_view proof_system, const std::string& key_path) {
-  if (proof_system == statement::kGroth16) return {};
+base::Result<const prover::PrivateProving*> private_proving_of(const prover::ProofSystem& system,
+                                                               const std::string& key_path) {
+  if (system.private_proving() != nullptr) return system.private_proving();
   return Error{ErrorCode::invalid_argument,
                fmt::format("{}: private proving needs a key for groth16, but this one is for {}",
-                           key_path, proof_system)};
+                           key_path, system.name())};
 }
 
 }  // namespace zkp::apps

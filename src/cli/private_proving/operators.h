@@ -6,7 +6,7 @@
 
 #include "base/crypto/sha256.h"
 #include "cli/client/api_client.h"
-#include "prover/systems/groth16/private_proving/client.h"
+#include "prover/systems/proof_system.h"
 #include "services/input_seal/input_seal.h"
 
 // operators.json: what a client trusts in private proving (docs/PRIVATE_PROVING.md). Whoever can change
@@ -19,6 +19,8 @@
 //
 // `zkp operator` prints the entry of an operator. receipts_ca and api_key_file are optional.
 namespace zkp::apps {
+
+inline constexpr std::size_t kOperators = prover::PrivateProving::kOperators;
 
 struct Operator {
   std::string name;
@@ -42,7 +44,8 @@ struct Operators {
 // pointer; not_found: the file has no such circuit.
 base::Result<Operators> read_operators(const std::string& path, const std::string& circuit);
 
-// Only Groth16 can prove with shares. invalid_argument for a key of another proof system.
-base::Status check_has_shares(std::string_view proof_system, const std::string& key_path);
+// Returns the system's side of private proving. Fails with invalid_argument if it has none.
+base::Result<const prover::PrivateProving*> private_proving_of(const prover::ProofSystem& system,
+                                                               const std::string& key_path);
 
 }  // namespace zkp::apps

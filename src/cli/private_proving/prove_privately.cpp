@@ -7,20 +7,17 @@
 #include <fmt/format.h>
 
 #include "files/user_file.h"
-#include "prover/formats/r1cs.h"
-#include "prover/systems/groth16/formats/json.h"
+#include "prover/engine/systems.h"
 
 namespace zkp::apps {
-
-namespace private_proving = prover::private_proving;
-using private_proving::kOperators;
 
 namespace {
 
 // Sends each operator its share, and returns their answers. If one fails, the others stop, because all
 // answers are needed.
 base::Result<std::vector<OperatorAnswer>> ask_all(const Operators& operators,
-                                                  const private_proving::Attempt& attempt,
+                                                  const prover::PrivateProving::Shares& attempt,
+                                                  std::size_t answer_bytes,
                                                   const AskOptions& options) {
   std::stop_source stop;
   const std::stop_callback on_stop(options.stop, [&] { stop.request_stop(); });
@@ -28,8 +25,7 @@ base::Result<std::vector<OperatorAnswer>> ask_all(const Operators& operators,
   std::optional<base::Error> failure;  // the first one, from which the others follow
   const auto ask = [&](std::size_t i) -> std::optional<OperatorAnswer> {
     const Operator& op = operators.operators[i];
-    const base::SecretBytes share = private_proving::write_share(attempt.shares[i]);
-    auto answer = ask_operator(op, operators.circuit.zkey, share.reveal(),
+    auto answer = ask_operator(op, operators.circuit.zkey, attempt.shares[i].reveal(), answer_bytes,
                                {options.random, options.timeout_s, stop.get_token()});
     if (answer.ok()) return *std::move(answer);
     {
@@ -61,23 +57,23 @@ base::Result<PrivateProof> prove_privately(const Operators& operators,
                                            const AskOptions& options) {
   const PrivateCircuit& circuit = operators.circuit;
   ZKP_TRY(const auto r1cs, files::UserFile::open(circuit.r1cs, files::Kind::r1cs));
-  ZKP_TRY(const auto system, prover::formats::read_r1cs(r1cs.bytes()));
-  ZKP_TRY(const auto key_file, files::UserFile::open(circuit.verification_key, files::Kind::json));
-  ZKP_TRY(const auto key, prover::groth16::read_verification_key_json(key_file.text()));
-  ZKP_TRY(const private_proving::Attempt attempt,
-          private_proving::split(system, w, options.random));
+  ZKP_TRY(const auto key, files::UserFile::open(circuit.verification_key, files::Kind::json));
+  const prover::ProofSystem& system = prover::engine::system_of_json(key.text());
+  ZKP_TRY(const auto* client, private_proving_of(system, circuit.verification_key));
+  // No share is sent if the key cannot be read.
+  ZKP_CHECK(system.normalize_verification_key(key.text(), /*refuses_infinity=*/false));
 
-  ZKP_TRY(auto answers, ask_all(operators, attempt, options));
+  ZKP_TRY(const auto attempt, client->split(r1cs.bytes(), w, options.random));
+  ZKP_TRY(auto answers, ask_all(operators, attempt, client->answer_bytes(), options));
   std::array<base::ByteView, kOperators> points;
   PrivateProof made;
   for (std::size_t i = 0; i < kOperators; ++i) {
     points[i] = answers[i].points.reveal();
     made.receipts.push_back(std::move(answers[i].receipt));
   }
-  ZKP_TRY(const auto proof,
-          private_proving::combine(key, attempt.public_signals, points, options.random));
-  made.proof = {.proof_json = prover::groth16::write_proof_json(proof),
-                .public_signals_json = prover::groth16::write_public_json(attempt.public_signals)};
+  made.proof.public_signals_json = attempt.public_signals_json;
+  ZKP_TRY(made.proof.proof_json,
+          client->combine(key.text(), attempt.public_signals_json, points, options.random));
   return made;
 }
 

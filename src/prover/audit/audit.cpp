@@ -6,10 +6,10 @@
 #include "prover/audit/origin.h"
 #include "prover/audit/unused_signals.h"
 #include "prover/ceremony/verify_powers.h"
+#include "prover/engine/systems.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs_layout.h"
-#include "prover/safety/ceremony_record.h"
-#include "prover/safety/flaws.h"
+#include "prover/safety/rules/ceremony_record.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
 namespace zkp::prover::audit {
@@ -28,7 +28,7 @@ base::Status check_readable(const File& r1cs) {
 base::Result<safety::Flaws> audit_flaws(const File& file, safety::Evidence evidence,
                                         Report& report) {
   evidence.is_thorough = true;
-  auto flaws = safety::find_flaws(evidence);
+  auto flaws = engine::find_flaws(evidence);
   if (!flaws.ok()) return file.blame(std::move(flaws).error());
   for (const Flaw& flaw : *flaws) report.error(name_of(flaw.kind), file, flaw.text);
   if (flaws->empty()) {
@@ -76,8 +76,9 @@ base::Status audit_powers(const File& ptau, Options options, const Job& job, Rep
 // Returns the powers if they are those of the key, and null otherwise.
 base::Result<const File*> powers_of(const Key& key, const Files& files, Report& report) {
   if (!files.ptau) return nullptr;
-  ZKP_TRY(const bool fits, has_secrets_of(key, *files.ptau));
-  if (!fits) {
+  const auto fits = key.setup.has_secrets_of(key.json, files.ptau->bytes);
+  if (!fits.ok()) return files.ptau->blame(fits.error());
+  if (!*fits) {
     report.error("mismatch", key.file,
                  "it was made from other powers of tau than " + files.ptau->name);
     return nullptr;
@@ -89,7 +90,7 @@ base::Result<const File*> powers_of(const Key& key, const Files& files, Report& 
 
 // Returns whether this is an intact .zkey.
 base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job, Report& report) {
-  const bool is_zkey = key.form == Key::Form::zkey, is_groth16 = key.universal_system() == nullptr;
+  const bool is_zkey = key.form == Key::Form::zkey, is_groth16 = key.is_groth16();
   ZKP_TRY(const File* ptau, powers_of(key, files, report));
   ZKP_TRY(const safety::Flaws flaws,
           audit_flaws(key.file,

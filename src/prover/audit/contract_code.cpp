@@ -113,7 +113,7 @@ void audit_contract_code(const Key& contract, bool is_strict, Report& report) {
                                "other proofs. {}, or review it",
                                kExportAgain));
   }
-  if (contract.universal_system() == nullptr) {
+  if (contract.is_groth16()) {
     audit_range_of_groth16_signals(contract, code, report);
   } else {
     audit_plonkish_code(contract, code, report);

@@ -6,11 +6,9 @@
 
 #include "base/json/json_text.h"
 #include "prover/engine/systems.h"
+#include "prover/per_curve/setups/key_setups.h"
+#include "prover/per_curve/this_curve.h"
 #include "prover/solidity/key_in_contract.h"
-#include "prover/systems/fflonk/fflonk.h"
-#include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/plonk/plonk.h"
-#include "prover/systems/plonkish/json.h"
 
 namespace zkp::prover::audit {
 namespace {
@@ -19,30 +17,23 @@ namespace {
 const ProofSystem& system_by_points(std::string_view text) {
   const auto document = base::parse_json(text);
   const auto has = [&](const char* name) { return document.ok() && document->contains(name); };
-  if (has("Qm")) return plonk::proof_system();
-  if (has("C0")) return fflonk::proof_system();
-  return *engine::proof_systems().front();
+  return engine::system_named(this_curve(), has("Qm") ? "plonk" : has("C0") ? "fflonk" : "groth16");
 }
 
 base::Result<Key> key_of_json(const File& file, Key::Form form, std::string_view text) {
-  Key key{file, form, system_by_points(text), {}};
-  if (const plonkish::System* system = key.universal_system()) {
-    ZKP_TRY(const auto points, plonkish::read_verification_key_json(text, system->dialect()));
-    key.json = write_verification_key_json(points, system->dialect());
-  } else {
-    ZKP_TRY(const auto points, groth16::read_verification_key_json(text));
-    key.json = write_verification_key_json(points);
-  }
-  return key;
+  const ProofSystem& system = system_by_points(text);
+  ZKP_TRY(std::string json, system.normalize_verification_key(text, /*refuses_infinity=*/false));
+  return Key{file, form, key_setup_of(system), std::move(json)};
 }
 
 base::Result<Key> read_key(const File& file, Key::Form form) {
   const std::string_view text = base::as_text(file.bytes);
   if (form == Key::Form::json) return key_of_json(file, form, text);
   if (form == Key::Form::zkey) {
-    const ProofSystem& system = engine::system_of_key(file.bytes);
+    const auto& system =
+        engine::system_named(this_curve(), engine::system_of_key(file.bytes).name());
     ZKP_TRY(std::string json, system.verification_key_json(file.bytes));
-    return Key{file, form, system, std::move(json)};
+    return Key{file, form, key_setup_of(system), std::move(json)};
   }
   if (text.size() > solidity::kMaxContractBytes) {
     return base::Error{base::ErrorCode::invalid_argument,

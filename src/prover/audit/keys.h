@@ -4,7 +4,8 @@
 #include <vector>
 
 #include "prover/audit/audit.h"
-#include "prover/engine/universal.h"
+#include "prover/tools/key_setup.h"
+#include "statement/proof_systems.h"
 
 namespace zkp::prover::audit {
 
@@ -14,13 +15,10 @@ struct Key {
 
   const File& file;
   Form form;
-  const ProofSystem& system;
+  const KeySetup& setup;
   std::string json;  // as snarkjs exports it
 
-  // Null for Groth16.
-  [[nodiscard]] const plonkish::System* universal_system() const {
-    return engine::as_universal(system);
-  }
+  [[nodiscard]] bool is_groth16() const { return setup.system().name() == statement::kGroth16; }
   [[nodiscard]] std::size_t public_count() const;
 };
 

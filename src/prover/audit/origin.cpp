@@ -3,22 +3,17 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "prover/engine/program.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/r1cs_layout.h"
+#include "prover/per_curve/circom_program.h"
 #include "prover/systems/groth16/ceremony/verify_key.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
-#include "prover/systems/plonkish/json.h"
 
 namespace zkp::prover::audit {
 namespace {
-
-using base::UnalignedSpan;
-using curve::G1Affine;
-using curve::G2Affine;
 
 // Turns the result of a check into a line of the report. Returns whether it has passed.
 base::Result<bool> record(const base::Status& check, const char* kind, const File& file,
@@ -36,11 +31,11 @@ base::Error mismatch(std::string message) {
   return {base::ErrorCode::failed_precondition, std::move(message)};
 }
 
-// Returns the number of wires. For Groth16, this leaves points at infinity to safety::find_flaws().
+// Returns the number of wires. For Groth16, this leaves points at infinity to engine::find_flaws().
 base::Result<std::uint64_t> check_whole(const Key& key, std::optional<base::ByteView> r1cs,
                                         const Job& job) {
-  if (key.universal_system() != nullptr) {
-    ZKP_TRY(const KeyFacts facts, key.system.check_key({r1cs, key.file.bytes}, job));
+  if (!key.is_groth16()) {
+    ZKP_TRY(const KeyFacts facts, key.setup.system().check_key({r1cs, key.file.bytes}, job));
     return facts.wire_count;
   }
   ZKP_TRY(const auto facts,
@@ -50,9 +45,9 @@ base::Result<std::uint64_t> check_whole(const Key& key, std::optional<base::Byte
 
 base::Status audit_program(const File& wasm, std::uint64_t wire_count, const File& other,
                            Report& report) {
-  const auto program = engine::Program::read(wasm.bytes, {});
+  const auto program = CircomProgram::read(wasm.bytes, {});
   if (!program.ok()) return wasm.blame(program.error());
-  const std::uint64_t size = program->code().image().witness_size;
+  const std::uint64_t size = program->wire_count();
   if (size == wire_count) {
     report.checked.push_back(fmt::format("{} has as many wires as {}.", wasm.name, other.name));
   } else {
@@ -63,26 +58,26 @@ base::Status audit_program(const File& wasm, std::uint64_t wire_count, const Fil
 }
 
 // The verification key that a setup makes. For Groth16, it gets the delta of `key`.
-base::Result<std::string> key_made_again(const Key& key, const circuit::ConstraintSystem& system,
-                                         const File& ptau, const Job& job) {
-  if (const plonkish::System* universal = key.universal_system()) {
+base::Result<std::string> key_made_again(const Key& key, const SetupFiles& files, const Job& job) {
+  if (!key.is_groth16()) {
     const base::Append discard = [](base::ByteView) { return base::Status(); };
-    ZKP_TRY(plonkish::NewKey made, universal->setup(system, ptau.bytes, job, discard));
+    ZKP_TRY(SetupResult made, key.setup.write_key(files, kUsualSetupMemoryBytes, discard, job));
     return std::move(made.verification_key_json);
   }
-  ZKP_TRY(const base::Bytes first, ceremony::initial_key(system, ptau.bytes, job));
+  ZKP_TRY(const auto system, formats::read_r1cs(files.r1cs));
+  ZKP_TRY(const base::Bytes first, ceremony::initial_key(system, files.ptau, job));
   ZKP_TRY(groth16::VerifyingKey made, groth16::read_zkey_verifying_key(first));
   made.delta2 = groth16::read_verification_key_json(key.json).value().delta2;
   return write_verification_key_json(made);
 }
 
-base::Status check_made_from(const Key& key, const circuit::ConstraintSystem& system,
-                             const File& ptau, const Job& job, bool has_chain) {
+base::Status check_made_from(const Key& key, const SetupFiles& files, const Job& job,
+                             bool has_chain) {
   if (has_chain) {
-    ZKP_CHECK(ceremony::verify_key(system, ptau.bytes, key.file.bytes, job));
+    ZKP_CHECK(key.setup.verify_origin(files.r1cs, files.ptau, key.file.bytes, job));
     return {};
   }
-  ZKP_TRY(const std::string made, key_made_again(key, system, ptau, job));
+  ZKP_TRY(const std::string made, key_made_again(key, files, job));
   const std::string members = differences(key.json, made);
   if (members.empty()) return {};
   return mismatch("it was not made from this circuit: a setup gives other values of " + members);
@@ -110,18 +105,6 @@ base::Status audit_without_setup(const Key& key, const Files& files, bool has_ch
 
 }  // namespace
 
-base::Result<bool> has_secrets_of(const Key& key, const File& ptau) {
-  const auto layout = formats::PtauLayout::parse_powers(ptau.bytes);
-  if (!layout.ok()) return ptau.blame(layout.error());
-  if (const plonkish::System* system = key.universal_system()) {
-    return plonkish::read_verification_key_json(key.json, system->dialect()).value().tau ==
-           UnalignedSpan<G2Affine>::of_bytes(layout->tau_g2)[1];
-  }
-  const auto points = groth16::read_verification_key_json(key.json).value();
-  return points.alpha1 == UnalignedSpan<G1Affine>::of_bytes(layout->alpha_tau_g1)[0] &&
-         points.beta2 == UnalignedSpan<G2Affine>::of_bytes(layout->beta_g2)[0];
-}
-
 base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job, Report& report) {
   const auto with_circuit =
       files.r1cs ? std::optional(check_whole(key, files.r1cs->bytes, job)) : std::nullopt;
@@ -137,8 +120,7 @@ base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job
   if (with_circuit) {
     ZKP_CHECK(record(status_of(*with_circuit), "mismatch", key.file,
                      fmt::format("{} has the {} of {}.", key.file.name,
-                                 key.universal_system() != nullptr ? "gates" : "matrices A and B",
-                                 files.r1cs->name),
+                                 key.is_groth16() ? "matrices A and B" : "gates", files.r1cs->name),
                      report));
   }
   if (files.wasm) ZKP_CHECK(audit_program(*files.wasm, *wires, key.file, report));
@@ -147,7 +129,7 @@ base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job
 
 base::Status audit_origin(const Key& key, const Files& files, const File* ptau, const Job& job,
                           Report& report) {
-  const bool is_groth16 = key.universal_system() == nullptr, is_zkey = key.form == Key::Form::zkey;
+  const bool is_groth16 = key.is_groth16(), is_zkey = key.form == Key::Form::zkey;
   const bool has_chain =
       is_groth16 && is_zkey &&
       groth16::ZkeyLayout::parse(key.file.bytes).value().contribution_count() > 0;
@@ -163,8 +145,6 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
                                   key.file.name, fmt::join(missing, ", and ")));
     return audit_without_setup(key, files, has_chain, job, report);
   }
-  const auto system = formats::read_r1cs(files.r1cs->bytes);
-  if (!system.ok()) return files.r1cs->blame(system.error());
   std::string passed =
       fmt::format("{} was made from {} and {}{}.", key.file.name, files.r1cs->name, ptau->name,
                   has_chain ? ", and each contribution to it is valid" : "");
@@ -176,8 +156,8 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
         "Whether {} proves your circuit and nothing weaker: give the .zkey of the ceremony.",
         key.file.name));
   }
-  ZKP_CHECK(record(check_made_from(key, *system, *ptau, job, has_chain), "mismatch", key.file,
-                   std::move(passed), report));
+  ZKP_CHECK(record(check_made_from(key, {files.r1cs->bytes, ptau->bytes}, job, has_chain),
+                   "mismatch", key.file, std::move(passed), report));
   return {};
 }
 

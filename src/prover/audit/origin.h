@@ -5,9 +5,6 @@
 // Whether a key was made from the circuit and the powers of tau that it comes with.
 namespace zkp::prover::audit {
 
-// Whether the key has the secrets of these powers. invalid_argument for a damaged .ptau.
-base::Result<bool> has_secrets_of(const Key& key, const File& ptau);
-
 // Checks each number and point of a .zkey, and compares it with the .r1cs and the .wasm. Returns whether
 // the key is intact. Only `cancelled` and unreadable files are errors, as in the next function.
 base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job, Report& report);

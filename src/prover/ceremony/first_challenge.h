@@ -2,11 +2,9 @@
 
 #include <cstdint>
 
-#include "prover/ceremony/transcript.h"
+#include "prover/tools/powers_of_tau.h"
 
 namespace zkp::prover::ceremony {
-
-inline constexpr std::uint32_t kMaxPower = 28;
 
 // The hash of the initial powers of a ceremony, which are all generators.
 // REQUIRES: 1 <= power <= kMaxPower.

@@ -3,22 +3,9 @@
 #include <algorithm>
 
 #include "base/os/file.h"
-#include "base/size.h"
 #include "prover/parallel/loops.h"
 
 namespace zkp::prover::ceremony {
-
-// The numbers are measured: test/interop/powers.mjs checks them.
-MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
-  constexpr std::uint64_t kProgramBytes = 20 << 20, kThreadBytes = 4 << 20;
-  constexpr std::uint64_t kArrays = 12;  // of the size of a piece, with what malloc keeps of them
-  ZKP_ASSERT(memory_bytes >= kMinBytes && cores > 0);
-  const std::uint64_t free_bytes = memory_bytes - kProgramBytes;
-  threads =
-      static_cast<unsigned>(std::min<std::uint64_t>(cores, free_bytes * 2 / 3 / kThreadBytes));
-  piece_bytes = base::to_size(
-      std::min<std::uint64_t>((free_bytes - threads * kThreadBytes) / kArrays, SIZE_MAX));
-}
 
 std::size_t PieceReader::piece_points(std::size_t point_bytes) const {
   constexpr std::size_t kPointsPerThread = 1 << 14;

@@ -5,27 +5,10 @@
 
 #include "prover/formats/points.h"
 #include "prover/job/job.h"
+#include "prover/tools/memory_plan.h"
 
 // The files of a ceremony can be much larger than the memory, so they are worked on in pieces.
 namespace zkp::prover::ceremony {
-
-struct Pieces {
-  // Of the points of one piece. An operation has a few arrays of this size.
-  std::size_t max_bytes = std::size_t{64} << 20;
-  // All inputs are the bytes of a base::MappedFile. Their pages are released after each piece.
-  bool inputs_are_mapped = false;
-};
-
-// How a process stays within a limit of its resident memory.
-struct MemoryPlan {
-  static constexpr std::uint64_t kMinBytes = std::uint64_t{32} << 20;
-
-  // REQUIRES: memory_bytes >= kMinBytes, cores > 0.
-  MemoryPlan(std::uint64_t memory_bytes, unsigned cores);
-
-  unsigned threads;
-  std::size_t piece_bytes;
-};
 
 // Reads parts of one file. Each function ends with the first error of `visit`, or with `cancelled`
 // after a stop request.

@@ -9,6 +9,7 @@
 #include "prover/ceremony/transcript.h"
 #include "prover/curve/same_ratio.h"
 #include "prover/formats/ptau_layout.h"
+#include "prover/tools/powers_of_tau.h"
 
 // The contributions to a powers-of-tau ceremony: section 7 of a .ptau.
 namespace zkp::prover::ceremony {
@@ -30,15 +31,12 @@ inline constexpr std::uint8_t kTau = 0, kAlpha = 1, kBeta = 2;
 using KnowledgeProofs = std::array<KnowledgeProof, 3>;
 inline constexpr std::size_t kProofsBytes = 6 * sizeof(G1Affine) + 3 * sizeof(G2Affine);
 
-struct PowersContribution {
+struct PowersContribution : PowersRecord {
   // The first powers in the file after this contribution.
   G1Affine tau_g1, alpha_g1, beta_g1;
   G2Affine tau_g2, beta_g2;
   KnowledgeProofs proofs;
-  SavedHash before_proofs{};        // `response`, unfinished
-  TranscriptHash response{};        // hash of the previous challenge, the new powers and the proofs
-  TranscriptHash next_challenge{};  // hash of the response and the new powers
-  Parameters parameters;
+  SavedHash before_proofs{};  // This is the state of the hash `response` before the proofs.
 };
 
 // Checks the curve and subgroup of each point, but not the proofs of knowledge.

@@ -6,10 +6,9 @@
 #include "base/bytes.h"
 #include "base/crypto/blake2b.h"
 #include "prover/curve/point.h"
+#include "prover/tools/contribution.h"
 
 namespace zkp::prover::ceremony {
-
-using TranscriptHash = base::Blake2bDigest;
 
 // Incremental BLAKE2b-512 hash with the encoding of snarkjs:
 //   - Points are uncompressed, in standard form and big-endian. The u part of an Fq2 comes first.

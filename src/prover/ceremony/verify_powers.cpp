@@ -214,9 +214,10 @@ base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options
                       .ceremony_power = layout.ceremony_power,
                       .has_bases = layout.has_bases(),
                       .first_challenge = first_challenge(layout.ceremony_power)};
-  ZKP_TRY(report.contributions, read_powers_contributions(layout));
-  ZKP_CHECK(verify_powers_chain(report.contributions, layout.ceremony_power, options));
-  const PowersContribution& last = report.contributions.back();
+  ZKP_TRY(const auto contributions, read_powers_contributions(layout));
+  ZKP_CHECK(verify_powers_chain(contributions, layout.ceremony_power, options));
+  report.contributions.assign(contributions.begin(), contributions.end());
+  const PowersContribution& last = contributions.back();
   const PieceReader reader(ptau, pieces, options);
   ZKP_TRY(report.next_challenge, Verifier(layout, reader, last, options).run());
   if (layout.power == layout.ceremony_power && report.next_challenge != last.next_challenge) {

@@ -6,15 +6,6 @@
 
 namespace zkp::prover::ceremony {
 
-struct PowersReport {
-  std::uint32_t power = 0;
-  std::uint32_t ceremony_power = 0;  // if larger than `power`: truncated, not covered by a hash
-  bool has_bases = false;            // for phase 2
-  TranscriptHash first_challenge{};
-  TranscriptHash next_challenge{};  // computed from the points in the file
-  std::vector<PowersContribution> contributions;
-};
-
 // Checks that a file is the result of a powers-of-tau ceremony:
 //   - Each contribution continues from the previous one, the first from the initial challenge, and
 //     has valid proofs of knowledge. Beacons are recomputed.

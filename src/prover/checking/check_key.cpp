@@ -4,11 +4,8 @@
 
 #include "base/log/log.h"
 #include "prover/checking/circom_checker.h"
-#include "prover/checking/universal_key.h"
 #include "prover/engine/systems.h"
-#include "prover/formats/r1cs.h"
-#include "prover/safety/flaws.h"
-#include "prover/systems/groth16/ceremony/verify_key.h"
+#include "prover/per_curve/setups/key_setups.h"
 #include "prover/witness/circom/input_names.h"
 #include "prover/witness/machine/image.h"
 
@@ -76,20 +73,13 @@ Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, Input
 
 Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
                                                  const CheckOptions& options) const {
-  const bool is_universal = is_universal_key(files.key);
   if (options_.trusted_powers.empty() || !files.constraints) return SetupKind::contributed;
-  const auto verify = [&]() -> base::Status {
-    if (is_universal) return check_same_tau(files.key, options_.trusted_powers);
-    ZKP_TRY(const auto system, formats::read_r1cs(*files.constraints));
-    ZKP_CHECK(ceremony::verify_key(
-        system, options_.trusted_powers, files.key,
-        {.kernels = options_.kernels, .random = options_.random, .stop = options.stop}));
-    return {};
-  };
-  const base::Status verified = verify();
+  const KeySetup& setup = key_setup_of(engine::system_of_key(files.key));
+  const auto verified = setup.verify_origin(*files.constraints, options_.trusted_powers, files.key,
+                                            {options_.kernels, options_.random, options.stop});
   if (verified.ok()) {
     ZKP_TRY(const auto flaws,
-            safety::find_flaws({.zkey = files.key, .ptau = options_.trusted_powers}));
+            engine::find_flaws({.zkey = files.key, .ptau = options_.trusted_powers}));
     return safety::public_flaws(flaws).empty() ? SetupKind::verified : SetupKind::development;
   }
   if (verified.error().code == ErrorCode::cancelled) return verified.error();
@@ -108,7 +98,7 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
   auto facts = system.check_key(
       {.constraints = files.constraints, .key = files.key, .forget = options.forget},
       {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
-  const auto flaws = safety::find_flaws({.zkey = files.key});
+  const auto flaws = engine::find_flaws({.zkey = files.key});
   if (!facts.ok()) {
     Error error = std::move(facts).error();
     // Powers without a contribution give points at infinity, which alone would not tell the cause.

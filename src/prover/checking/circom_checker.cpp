@@ -9,7 +9,6 @@
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/formats/wtns_beginning.h"
-#include "prover/safety/flaws.h"
 #include "prover/solidity/contract.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/witness/circom/input_names.h"
@@ -158,18 +157,18 @@ Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(
                       .verifier(verification_key_json, {.kernels = options_.kernels,
                                                         .random = options_.random,
                                                         .batches = &counters_});
-  if (verifier.ok()) return verifier;
+  if (verifier.ok()) return {*std::move(verifier)};
   return base::Error{base::ErrorCode::data_loss, verifier.error().message};
 }
 
 Result<std::vector<std::string>> CircomChecker::key_warnings(base::ByteView zkey) const {
-  ZKP_TRY(const safety::Flaws flaws, safety::find_flaws({.zkey = zkey}));
+  ZKP_TRY(const safety::Flaws flaws, engine::find_flaws({.zkey = zkey}));
   return safety::texts_of(flaws);
 }
 
 Result<std::vector<std::string>> CircomChecker::key_warnings(std::string_view verification_key_json,
                                                              statement::SetupKind label) const {
-  const auto flaws = safety::find_flaws({.verification_key_json = verification_key_json});
+  const auto flaws = engine::find_flaws({.verification_key_json = verification_key_json});
   if (!flaws.ok()) return base::Error{base::ErrorCode::data_loss, flaws.error().message};
   if (!flaws->empty() || label >= statement::SetupKind::contributed)
     return safety::texts_of(*flaws);

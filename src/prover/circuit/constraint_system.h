@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "base/secret.h"
 #include "prover/field/field.h"
+#include "prover/values/witness.h"
 
 namespace zkp::prover::circuit {
 
@@ -53,10 +53,6 @@ struct ConstraintSystem {
     return public_output_count + public_input_count;
   }
 };
-
-// The values of all wires as integers below r, in standard form like in
-// a .wtns file. The first is 1.
-using Witness = base::SecretVector<field::Uint256>;
 
 // Checks every constraint. failed_precondition with the number of the first violated one, but no
 // values. invalid_argument if the sizes differ or wire 0 is not 1.

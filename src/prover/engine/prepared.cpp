@@ -2,12 +2,13 @@
 
 #include <algorithm>
 #include <cstring>
+#include <filesystem>
 
 #include <fmt/format.h>
 
+#include "base/os/file.h"
 #include "base/os/pages.h"
 #include "prover/parallel/threads.h"
-#include "prover/witness/unrolled/stored_steps.h"
 
 namespace zkp::prover::engine {
 namespace {
@@ -42,20 +43,11 @@ base::SharedBytes shared(base::Pages pages) {
   return {{kept->data(), kept->size_bytes()}, kept};
 }
 
-base::Bytes part_of_program(const Preparation& preparation, const std::stop_token& stop) {
-  if (preparation.program == nullptr || !preparation.program->code().image().inputs_are_wires) {
-    return {};
-  }
-  const auto steps = preparation.program->unroll(preparation.memory_bytes, stop);
-  if (!steps || 4 * steps->memory_bytes() > preparation.memory_bytes) return {};
-  base::ArrayWriter arrays;
-  witness::write_steps(*steps, arrays);
-  return std::move(arrays).to_bytes();
-}
-
 Result<base::SharedBytes> make_cache(const LoadedKey& key, const Preparation& preparation,
                                      const Job& job) {
-  base::Bytes program = part_of_program(preparation, job.stop);
+  base::Bytes program = preparation.program != nullptr
+                            ? preparation.program->export_steps(preparation.memory_bytes, job.stop)
+                            : base::Bytes();
   const std::uint64_t memory_bytes = preparation.memory_bytes - 2 * program.size();
   CacheHead head{.magic = kCacheMagic,
                  .version = kCacheVersion,
@@ -113,6 +105,21 @@ Result<Cache> Cache::read(base::SharedBytes file, unsigned threads) {
   return Cache(shared(std::move(aligned)));
 }
 
+Result<base::SharedBytes> Cache::map_file(const std::string& path) {
+  ZKP_TRY(auto file, base::MappedFile::open(path));
+  return base::SharedBytes::of(std::move(file));
+}
+
+Result<std::optional<Cache>> Cache::read_beside(const std::string& key_path, unsigned threads,
+                                                ReadFile read_file) {
+  const std::string path = cache_path_of(key_path);
+  if (std::error_code unknown; !std::filesystem::exists(path, unknown)) return {std::nullopt};
+  ZKP_TRY(base::SharedBytes file, read_file(path));
+  auto cache = read(std::move(file), threads);
+  if (!cache.ok()) return cache.error().with(base::Reason::unusable_cache, base::Subject::cache);
+  return {*std::move(cache)};
+}
+
 Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads) const {
   if (digest_on(threads, zkey) != head_of(file_.bytes).key) {
     return Error{ErrorCode::data_loss, "it is of another key"};
@@ -127,20 +134,10 @@ base::Status Cache::use_for(const LoadedKey& key, unsigned threads) const {
   return key.use_cache(part, file_);
 }
 
-bool Cache::use_for(const Program& program) const {
-  const witness::Program& code = program.code();
-  if (program.digest() != head_of(file_.bytes).program || !code.image().inputs_are_wires) {
-    return false;
-  }
+bool Cache::use_for(const WitnessProgram& program) const {
+  if (program.digest() != head_of(file_.bytes).program) return false;
   base::ArrayReader parts(file_.bytes.subspan(sizeof(CacheHead)));
-  base::ArrayReader arrays(parts.view<std::uint8_t>());
-  auto steps = witness::read_steps(arrays);
-  if (!steps || !arrays.is_complete() || steps->witness_size != code.witness_size()) return false;
-  // Each place is that of an input, a constant or a result. More would only waste memory.
-  const std::uint64_t max_places = steps->memory_bytes() + code.input_count();
-  if (std::max(steps->small_places, steps->wide_places) > max_places) return false;
-  code.use(std::move(steps), witness::Program::Trust::foreign);
-  return true;
+  return program.import_steps(parts.view<std::uint8_t>());
 }
 
 }  // namespace zkp::prover::engine

@@ -1,6 +1,7 @@
 #include "base/os/file.h"
 #include "base/test_source_path.h"
 #include "prover/engine/prepared.h"
+#include "prover/per_curve/circom_program.h"
 
 using namespace zkp;                  // NOLINT: the entry point stands outside of it
 using namespace zkp::prover::engine;  // NOLINT
@@ -22,7 +23,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static const auto kKey = load_key(kZkey.bytes()).value();
   base::SeededRandom random(1);
   const Options options{**prover::backend::choose_kernels(), random, 1};
-  const Program program = Program::read(kWasm.bytes(), {}).value();
+  const CircomProgram program = CircomProgram::read(kWasm.bytes(), {}).value();
   static const auto kRight = full_prove(*kKey, program, kInputs, options).value();
   static const auto kCache =  // small, so that many positions are in its program
       prepare(*kKey, {.program = &program, .memory_bytes = 40'000}, options).value();

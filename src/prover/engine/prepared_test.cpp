@@ -4,6 +4,7 @@
 
 #include "prover/formats/r1cs.h"
 #include "prover/formats/test_files.h"
+#include "prover/per_curve/circom_program.h"
 #include "prover/witness/circom/test_module.h"
 
 namespace zkp::prover::engine {
@@ -34,12 +35,14 @@ class PreparedKeys : public testing::Test {
     const auto made = prepare(*load_key(zkey_).value(), preparation, options_).value();
     return {made.bytes.begin(), made.bytes.end()};
   }
-  static Program program() { return Program::read(test_file("product.wasm"), {}).value(); }
-  base::Result<statement::Proof> prove_with(const Program& its_program) {
+  static CircomProgram program() {
+    return CircomProgram::read(test_file("product.wasm"), {}).value();
+  }
+  base::Result<statement::Proof> prove_with(const CircomProgram& its_program) {
     return full_prove(*key_, its_program, *witness::read_inputs_json(R"({"x": 6, "y": 7})"),
                       options_);
   }
-  void expect_right_proof(const Program& its_program) {
+  void expect_right_proof(const CircomProgram& its_program) {
     const auto proof = prove_with(its_program);
     ASSERT_TRUE(proof.ok()) << proof.error().message;
     EXPECT_EQ(proof->public_signals_json, right_signals_);
@@ -53,7 +56,7 @@ class PreparedKeys : public testing::Test {
 };
 
 TEST_F(PreparedKeys, ACacheHasTheKeysPointsAndTheUnrolledProgram) {
-  const Program unrolled = program(), fresh = program();
+  const CircomProgram unrolled = program(), fresh = program();
   const Bytes file = cache_of({.constraints = r1cs_, .program = &unrolled});
   const std::uint64_t memory = key_->memory_bytes();
   const Cache cache = read(file).value();
@@ -68,7 +71,7 @@ TEST_F(PreparedKeys, ACacheHasTheKeysPointsAndTheUnrolledProgram) {
 }
 
 TEST_F(PreparedKeys, ACacheIsOnlyForItsOwnFiles) {
-  const Program unrolled = program();
+  const CircomProgram unrolled = program();
   const Cache cache = read(cache_of({.program = &unrolled})).value();
   const Bytes earlier = test_file("product_0000.zkey");
   const auto other = load_key(earlier).value();
@@ -77,7 +80,7 @@ TEST_F(PreparedKeys, ACacheIsOnlyForItsOwnFiles) {
 
   Bytes wasm = test_file("product.wasm");
   wasm.insert(wasm.end(), {0, 2, 1, 'x'});  // a custom section
-  EXPECT_FALSE(cache.use_for(Program::read(wasm, {}).value()));
+  EXPECT_FALSE(cache.use_for(CircomProgram::read(wasm, {}).value()));
   EXPECT_FALSE(read(cache_of({}))->use_for(program()));
 }
 
@@ -115,7 +118,7 @@ TEST_F(PreparedKeys, AWrongWitnessRefutesNothing) {
 }
 
 TEST_F(PreparedKeys, WrongStepsAreRefutedAndTheProofIsRight) {
-  const Program wrong = program(), fresh = program();
+  const CircomProgram wrong = program(), fresh = program();
   cache_of({.program = &wrong});
   auto steps = std::make_shared<witness::Steps>(*wrong.code().unrolled().steps);
   std::erase_if(steps->steps, [](const witness::Step& step) {
@@ -129,7 +132,7 @@ TEST_F(PreparedKeys, WrongStepsAreRefutedAndTheProofIsRight) {
 
 // Their witness is valid, but its public signal is x * x.
 TEST_F(PreparedKeys, StepsForOtherInputsAreRefutedAndNeverGiveAWitness) {
-  const Program forged = program(), fresh = program();
+  const CircomProgram forged = program(), fresh = program();
   cache_of({.program = &forged});
   auto steps = std::make_shared<witness::Steps>(*forged.code().unrolled().steps);
   constexpr auto kCopy = static_cast<unsigned>(witness::StepKind::wide_or);
@@ -154,12 +157,12 @@ TEST_F(PreparedKeys, FilesOfAnotherCircuitAreRefused) {
   EXPECT_TRUE(error.message.starts_with("the constraint system is of another circuit"));
   EXPECT_EQ(prepare(*key_, {.constraints = zkey_}, options_).error().code,
             ErrorCode::invalid_argument);
-  const Program weigh = Program::read(witness::test_file("weigh.wasm"), {}).value();
+  const CircomProgram weigh = CircomProgram::read(witness::test_file("weigh.wasm"), {}).value();
   EXPECT_EQ(prepare(*key_, {.program = &weigh}, options_).error().code, ErrorCode::conflict);
 }
 
 TEST_F(PreparedKeys, WithoutMemoryTheCacheChangesNothing) {
-  const Program unrolled = program();
+  const CircomProgram unrolled = program();
   const Bytes file = cache_of({.constraints = r1cs_, .program = &unrolled, .memory_bytes = 0});
   EXPECT_LT(file.size(), 1024U);
   ASSERT_TRUE(read(file)->use_for(*key_).ok());

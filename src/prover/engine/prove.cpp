@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "prover/engine/systems.h"
 #include "prover/parallel/threads.h"
 
 namespace zkp::prover::engine {
@@ -28,7 +27,7 @@ Job job_of(const Options& options) {
           .progress = report};
 }
 
-Result<circuit::Witness> calculate(const Program& program, const witness::Inputs& inputs,
+Result<circuit::Witness> calculate(const WitnessProgram& program, const witness::Inputs& inputs,
                                    const Options& options, bool is_verified) {
   ZKP_CHECK(enter(Stage::witness, options));
   return program.calculate(inputs, {.limits = {.time = options.witness_time},
@@ -51,8 +50,8 @@ Result<statement::Proof> blaming_inputs(Result<statement::Proof> proof) {
 
 }  // namespace
 
-base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
-  const std::uint32_t wires = program.code().witness_size();
+base::Status check_one_circuit(const LoadedKey& key, const WitnessProgram& program) {
+  const std::uint32_t wires = program.wire_count();
   if (wires == key.wire_count()) return {};
   return Error{
       ErrorCode::conflict,
@@ -74,8 +73,8 @@ Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned 
                parallel::run_on(threads, [&] { return system_of_key(zkey).load_key(zkey); }));
 }
 
-Result<circuit::Witness> calculate_witness(const Program& program, const witness::Inputs& inputs,
-                                           const Options& options) {
+Result<circuit::Witness> calculate_witness(const WitnessProgram& program,
+                                           const witness::Inputs& inputs, const Options& options) {
   return calculate(program, inputs, options, false);
 }
 
@@ -102,15 +101,15 @@ Error with_reason_of_proof(const Error& error) {
   }
 }
 
-Result<statement::Proof> full_prove(const LoadedKey& key, const Program& program,
+Result<statement::Proof> full_prove(const LoadedKey& key, const WitnessProgram& program,
                                     const witness::Inputs& inputs, const Options& options) {
   ZKP_CHECK(check_one_circuit(key, program));  // before memory is allocated for so many values
   return full_prove([&] { return Result<const LoadedKey*>(&key); }, program, inputs, options);
 }
 
-Result<statement::Proof> full_prove(const AwaitKey& await_key, const Program& program,
+Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
                                     const witness::Inputs& inputs, const Options& options) {
-  const bool was_unrolled = program.code().unrolled().steps != nullptr;
+  const bool was_unrolled = program.mode() == WitnessProgram::Mode::unrolled;
   ZKP_TRY(const circuit::Witness witness, calculate(program, inputs, options, true));
   ZKP_TRY(const LoadedKey* key, await_key());
   ZKP_CHECK(check_one_circuit(*key, program));
@@ -119,7 +118,7 @@ Result<statement::Proof> full_prove(const AwaitKey& await_key, const Program& pr
     return proof;
   }
   // In case the unrolled program is wrong, this witness and all later ones are the interpreter's.
-  program.code().refute();
+  program.refute();
   Options again = options;
   again.progress = nullptr;
   again.log = nullptr;

@@ -1,22 +1,34 @@
 #include "prover/engine/systems.h"
 
+#include <algorithm>
 #include <array>
 
 #include "base/json/json_text.h"
 #include "prover/formats/generic/zkey_protocol.h"
-#include "prover/systems/fflonk/fflonk.h"
-#include "prover/systems/groth16/system/groth16_system.h"
-#include "prover/systems/plonk/plonk.h"
+#include "prover/per_curve/this_curve.h"
 
 namespace zkp::prover::engine {
 namespace {
 
-template <class IsWanted>
-const ProofSystem& find_system(const IsWanted& is_wanted) {
-  for (const ProofSystem* system : proof_systems()) {
-    if (is_wanted(*system)) return *system;
+// Returns the first item that is wanted, or else the first of all.
+template <class Item, class IsWanted>
+const Item& find_or_first(std::span<const Item* const> items, const IsWanted& is_wanted) {
+  const auto found = std::ranges::find_if(items, is_wanted);
+  return found != items.end() ? **found : *items.front();
+}
+
+// Returns the first prime in the header of a file, or nothing if the file has none.
+base::ByteView prime_of(base::ByteView bytes) {
+  using namespace formats;  // NOLINT(google-build-using-namespace): It shortens the list.
+  for (const auto& kind : {kZkeyFile, kWtnsFile, kR1csFile, kPtauFile}) {
+    if (!base::as_text(bytes).starts_with(kind.magic)) continue;
+    const auto file = Container::parse(bytes, kind);
+    const auto header = file.ok() ? file->section(kind.magic == "zkey" ? 2 : 1) : file.error();
+    if (!header.ok() || header->size() < 4) return {};
+    const std::size_t size = base::load_le<std::uint32_t>(header->data());
+    return header->subspan(4, std::min(size, header->size() - 4));
   }
-  return groth16::proof_system();
+  return {};
 }
 
 base::Result<std::uint32_t> protocol_of(base::ByteView zkey) {
@@ -24,27 +36,73 @@ base::Result<std::uint32_t> protocol_of(base::ByteView zkey) {
   return formats::zkey_protocol(file);
 }
 
+std::string text_member(const base::Result<nlohmann::json>& document, const char* name) {
+  const bool is_text = document.ok() && document->contains(name) && document->at(name).is_string();
+  return is_text ? document->at(name).get<std::string>() : "";
+}
+
+const Curve& curve_of_document(const base::Result<nlohmann::json>& document) {
+  const Curve* const curve = curve_named(text_member(document, "curve"));
+  return curve != nullptr ? *curve : default_curve();
+}
+
 }  // namespace
 
-std::span<const ProofSystem* const> proof_systems() {
-  static const std::array<const ProofSystem*, 3> kAll = {
-      &groth16::proof_system(), &plonk::proof_system(), &fflonk::proof_system()};
+std::span<const Curve* const> curves() {
+  static const std::array kAll = {&this_curve()};
   return kAll;
+}
+
+const Curve* curve_named(std::string_view name) {
+  const auto has_name = [name](const Curve* curve) { return curve->has_name(name); };
+  const Curve& curve = find_or_first(curves(), has_name);
+  return has_name(&curve) ? &curve : nullptr;
+}
+
+const Curve& curve_of_file(base::ByteView file) {
+  const base::ByteView prime = prime_of(file);
+  return find_or_first(curves(), [prime](const Curve* curve) { return curve->has_prime(prime); });
+}
+
+const Curve& curve_of_json(std::string_view text) {
+  return curve_of_document(base::parse_json(text));
+}
+
+const ProofSystem& system_named(const Curve& curve, std::string_view name) {
+  return find_or_first(curve.proof_systems(),
+                       [name](const ProofSystem* system) { return system->name() == name; });
 }
 
 const ProofSystem& system_of_key(base::ByteView zkey) {
   const auto protocol = protocol_of(zkey);
-  return find_system([&](const ProofSystem& system) {
-    return protocol.ok() && *protocol == system.zkey_protocol();
+  return find_or_first(curve_of_file(zkey).proof_systems(), [&](const ProofSystem* system) {
+    return protocol.ok() && *protocol == system->zkey_protocol();
   });
 }
 
 const ProofSystem& system_of_json(std::string_view text) {
   const auto document = base::parse_json(text);
-  return find_system([&](const ProofSystem& system) {
-    return document.ok() && document->contains("protocol") &&
-           document->at("protocol") == std::string(system.name());
-  });
+  return system_named(curve_of_document(document), text_member(document, "protocol"));
+}
+
+base::Result<std::unique_ptr<const WitnessProgram>> read_program(
+    base::ByteView wasm, const WitnessProgram::Options& options) {
+  // A program tells its prime only when it runs, so each curve tries to read it.
+  auto program = default_curve().read_program(wasm, options);
+  for (const Curve* curve : curves().subspan(1)) {
+    if (program.ok() || program.error().reason != base::Reason::unsupported_curve) break;
+    program = curve->read_program(wasm, options);
+  }
+  return program;
+}
+
+base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence) {
+  if (!evidence.zkey.empty()) return system_of_key(evidence.zkey).find_flaws(evidence);
+  const auto key = base::parse_json(evidence.verification_key_json);
+  const Curve& curve = key.ok() ? curve_of_document(key) : curve_of_file(evidence.ptau);
+  const std::string name =
+      evidence.system.empty() ? text_member(key, "protocol") : std::string(evidence.system);
+  return system_named(curve, name).find_flaws(evidence);
 }
 
 }  // namespace zkp::prover::engine

@@ -1,18 +1,34 @@
 #pragma once
 
 #include <span>
-#include <string_view>
 
-#include "prover/systems/proof_system.h"
+#include "prover/systems/curve.h"
 
-// Finds the proof system of a file. A file that names none of ours goes to Groth16, whose readers
-// accept it or say what it is.
+// The list of curves, and functions that find the curve and the proof system of a file. They never
+// fail. A file that names no known curve goes to BN254, and one that names no known proof system
+// goes to Groth16. Their readers then accept the file or say what is wrong with it.
 namespace zkp::prover::engine {
 
-std::span<const ProofSystem* const> proof_systems();
+std::span<const Curve* const> curves();
+inline const Curve& default_curve() { return *curves().front(); }
+// Returns null if no curve has this name.
+const Curve* curve_named(std::string_view name);
+// Finds the curve of a .zkey, .ptau, .r1cs or .wtns by the prime in its header.
+const Curve& curve_of_file(base::ByteView file);
+// Finds the curve of a proof or a verification key by its member "curve".
+const Curve& curve_of_json(std::string_view text);
 
+const ProofSystem& system_named(const Curve& curve, std::string_view name);
 const ProofSystem& system_of_key(base::ByteView zkey);
-// Of a proof or a verification key.
+// Finds the system of a proof or a verification key by its members "protocol" and "curve".
 const ProofSystem& system_of_json(std::string_view text);
+
+// Reads a .wasm of any curve. The errors are those of Curve::read_program().
+base::Result<std::unique_ptr<const WitnessProgram>> read_program(
+    base::ByteView wasm, const WitnessProgram::Options& options = {});
+
+// Finds the flaws of a key or of powers of tau. Every command, library and service calls this
+// function, so that they all agree. The errors are those of ProofSystem::find_flaws().
+base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence);
 
 }  // namespace zkp::prover::engine

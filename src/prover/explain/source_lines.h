@@ -4,7 +4,7 @@
 
 #include "prover/explain/explanation.h"
 #include "prover/explain/names.h"
-#include "prover/explain/source_file.h"
+#include "prover/explain/sources/source_file.h"
 
 namespace zkp::prover::explain {
 

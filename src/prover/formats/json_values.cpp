@@ -30,16 +30,18 @@ base::Result<field::Integer> integer_of(const json& value) {
                fmt::format("want an integer, got {}", value.type_name())};
 }
 
-// A text member in capitals and without punctuation, as snarkjs compares the names of curves.
-std::string label_of(const json& document, const char* key) {
-  const auto found = document.find(key);
-  std::string label =
-      found != document.end() && found->is_string() ? found->get<std::string>() : "";
-  std::erase_if(label, [](unsigned char letter) { return std::isalnum(letter) == 0; });
-  std::ranges::transform(label, label.begin(), [](unsigned char letter) {
+// Returns the text in capitals and without punctuation, as snarkjs compares the names of curves.
+std::string to_label(std::string text) {
+  std::erase_if(text, [](unsigned char letter) { return std::isalnum(letter) == 0; });
+  std::ranges::transform(text, text.begin(), [](unsigned char letter) {
     return static_cast<char>(std::toupper(letter));
   });
-  return label;
+  return text;
+}
+
+std::string label_of(const json& document, const char* key) {
+  const auto found = document.find(key);
+  return found != document.end() && found->is_string() ? to_label(found->get<std::string>()) : "";
 }
 
 // What a document is that lacks what its reader looks for first.
@@ -74,10 +76,14 @@ base::Status JsonReader::status(base::Subject subject) const {
   return status.ok() ? status : in_document(subject, base::Reason::malformed, status.error());
 }
 
+bool is_curve_name(std::string_view text) {
+  const std::string label = to_label(std::string(text));
+  return label == "BN128" || label == "BN254" || label == "ALTBN128";
+}
+
 base::Status check_curve(const json& document, base::Subject subject) {
   const std::string label = label_of(document, "curve");
-  if (!document.contains("curve") || label == "BN128" || label == "BN254" || label == "ALTBN128")
-    return {};
+  if (!document.contains("curve") || is_curve_name(label)) return {};
   base::InputErrors errors;
   errors.add("/curve",
              fmt::format("want bn128 (BN254), got {}",

@@ -27,6 +27,8 @@ struct DocumentKind {
 };
 // If the text is another document, the error says what it is.
 base::Result<nlohmann::json> parse_document(std::string_view text, const DocumentKind& kind);
+// Returns whether snarkjs takes the text for a name of BN254.
+bool is_curve_name(std::string_view text);
 // Refuses a member "curve" that does not name BN254.
 base::Status check_curve(const nlohmann::json& document, base::Subject subject);
 

@@ -2,6 +2,7 @@
 
 #include "prover/field/field.h"
 #include "prover/formats/generic/container.h"
+#include "prover/formats/generic/r1cs_header.h"
 #include "prover/formats/prime.h"
 
 // The sections of an .r1cs v1, the numbers in its header, and an iterator over its constraints.
@@ -16,28 +17,17 @@ inline constexpr std::size_t kR1csHeaderBytes = kPrimeBytes + 28;
 inline constexpr std::size_t kR1csTermBytes = 4 + sizeof(field::Uint256);  // wire, coefficient
 inline constexpr std::size_t kMinConstraintBytes = 3 * 4;  // three rows without terms
 
-inline constexpr const char* kHeaderOneWireShort =
-    "its header counts one wire too few, as circom 2.0.0 to 2.0.4 write it with --O0. For a setup, "
-    "compile the circuit with a later version";
-
 // The sections of an .r1cs. parse() allocates nothing that depends on the file's numbers. Holds
 // views into the file's bytes.
-struct R1csLayout {
+struct R1csLayout : R1csHeader {
   // Refuses a circuit that uses custom gates: its constraints alone prove less than it states.
   static base::Result<R1csLayout> parse(base::ByteView bytes);
   // For showing a file. Its constraints may also name the wire `wire_count`: see kHeaderOneWireShort.
   static base::Result<R1csLayout> parse_with_custom_gates(base::ByteView bytes);
 
   Container file;
-  std::uint32_t wire_count = 0, public_output_count = 0, public_input_count = 0,
-                private_input_count = 0, constraint_count = 0;
-  std::uint64_t label_count = 0;
   base::ByteView constraints, labels;  // no labels if the file has none of 8 bytes each
   bool may_name_extra_wire = true;
-
-  [[nodiscard]] std::uint32_t public_count() const {
-    return public_output_count + public_input_count;
-  }
 
  private:
   explicit R1csLayout(Container container) : file(std::move(container)) {}

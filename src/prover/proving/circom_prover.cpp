@@ -14,6 +14,8 @@
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/parallel/threads.h"
+#include "prover/per_curve/circom_program.h"
+#include "prover/per_curve/this_curve.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/setup.h"
 #include "prover/witness/saved/steps_file.h"
@@ -90,14 +92,14 @@ struct CircomProver::Key final : LoadedFile {
 };
 
 struct CircomProver::Program final : LoadedFile {
-  Program(engine::Program its_program, const base::Sha256Digest& its_digest)
+  Program(CircomProgram its_program, const base::Sha256Digest& its_digest)
       : program(std::move(its_program)), digest(its_digest) {}
 
   [[nodiscard]] std::uint64_t memory_bytes() const override {
     return program.code().memory_bytes();
   }
 
-  engine::Program program;
+  CircomProgram program;
   base::Sha256Digest digest;                   // of the .wasm
   mutable std::atomic<bool> is_saved = false;  // or will be
 };
@@ -111,7 +113,7 @@ CircomProver::CircomProver(const Options& options) : options_(options) {
 
 statement::ProofSystems CircomProver::proof_systems() const {
   statement::ProofSystems names;
-  for (const ProofSystem* system : engine::proof_systems()) names.emplace(system->name());
+  for (const ProofSystem* system : this_curve().proof_systems()) names.emplace(system->name());
   return names;
 }
 
@@ -126,10 +128,10 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
     base::log_info("A witness program remains interpreted: {}", reason.message);
   };
   auto program =
-      engine::Program::read(file.bytes(), {.limits = options_.witness_limits,
-                                           .background = &background_,
-                                           .on_not_unrolled = explain,
-                                           .max_unrolling_bytes = options_.memory_bytes / 2});
+      CircomProgram::read(file.bytes(), {.limits = options_.witness_limits,
+                                         .background = &background_,
+                                         .on_not_unrolled = explain,
+                                         .max_unrolling_bytes = options_.memory_bytes / 2});
   if (program.ok()) {
     const auto loaded = std::make_shared<Program>(*std::move(program), base::sha256(file.bytes()));
     if (options_.programs_folder.empty()) return LoadedFileRef(loaded);

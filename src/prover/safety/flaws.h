@@ -50,13 +50,13 @@ struct Evidence {
   bool is_thorough = false;
 };
 
-// Reads only a few pages of each file, and does not check the rest. invalid_argument for a damaged one.
-base::Result<Flaws> find_flaws(const Evidence& evidence);
-
 // Whether a text has the words that all flaws have. Only they mark a flaw in the comments of a contract,
 // and in the warnings that the JavaScript client reads from the program.
 bool tells_of_flaw(std::string_view text);
 
+// Returns the flaw that the secrets of a phase are known. `cause` is a sentence without a full stop.
+Flaw known_secret_flaw(Phase phase, Flaw::Kind kind, std::string_view cause);
+Flaw only_beacons_flaw(Phase phase);
 // The flaw of a key that has no record of a ceremony.
 Flaw development_flaw();
 

@@ -1,7 +1,8 @@
 #include "base/assert.h"
 #include "base/control_characters.h"
-#include "prover/safety/ceremony_record.h"
+#include "prover/engine/systems.h"
 #include "prover/safety/flaws.h"
+#include "prover/safety/rules/ceremony_record.h"
 
 // The text of a flaw becomes a comment in a contract, so it must stay one line.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -10,7 +11,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   for (const safety::Evidence& evidence :
        {safety::Evidence{.zkey = file}, safety::Evidence{.ptau = file},
         safety::Evidence{.verification_key_json = zkp::base::as_text(file)}}) {
-    const auto flaws = safety::find_flaws(evidence);
+    const auto flaws = zkp::prover::engine::find_flaws(evidence);
     if (!flaws.ok()) continue;
     for (const safety::Flaw& flaw : *flaws) {
       ZKP_ASSERT(!zkp::base::has_control_characters(flaw.text) && safety::tells_of_flaw(flaw.text));

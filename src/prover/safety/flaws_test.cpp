@@ -8,9 +8,10 @@
 #include "base/hex.h"
 #include "prover/ceremony/parameters.h"
 #include "prover/ceremony/powers/test_ceremonies.h"
+#include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
 #include "prover/poly/roots.h"
-#include "prover/safety/guessing.h"
+#include "prover/safety/rules/guessing.h"
 #include "prover/systems/fflonk/fflonk.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/ceremony/test_keys.h"
@@ -27,6 +28,7 @@ using base::Bytes;
 using ceremony::contributed;
 using ceremony::powers::append_to;
 using ceremony::powers::fast_job;
+using engine::find_flaws;
 using field::Fr;
 using formats::test_file;
 using formats::test_text;

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -11,9 +10,11 @@
 #include "base/bytes.h"
 #include "base/result.h"
 #include "base/secret.h"
-#include "prover/circuit/constraint_system.h"
 #include "prover/job/job.h"
-#include "prover/verifier.h"
+#include "prover/safety/flaws.h"
+#include "prover/systems/private_proving.h"
+#include "prover/systems/proof_verifier.h"
+#include "prover/values/witness.h"
 #include "statement/statement.h"
 
 // What a proof system provides: keys, proofs and their verification. It gets witnesses, and knows
@@ -105,42 +106,47 @@ struct KeyFiles {
   std::function<void(base::ByteView part)> forget = {};
 };
 
-// Of the verifiers that share it. `waiting` proofs have no verdict yet.
-struct BatchCounters {
-  std::atomic<std::size_t> waiting = 0, verified = 0, batches = 0;
-};
-
-// REQUIRES: what this refers to outlives the verifier.
-struct VerifierOptions {
-  const backend::Kernels& kernels;
-  base::Random& random;
-  // If set, proofs that arrive together may be verified as one batch.
-  BatchCounters* batches = nullptr;
-};
-
-// Has no state. Any thread.
+// A proof system over one curve. Its setup and its ceremony are in tools/key_setup.h, so that libzkp
+// does not link them. It has no state, and is thread-safe. Unless a comment says otherwise, each
+// function fails with invalid_argument for a malformed file or one of another system or curve.
 class ProofSystem {
  public:
   virtual ~ProofSystem() = default;
 
-  // How files name it: "protocol" in JSON, and section 1 of a .zkey.
+  // These return the name in the member "protocol" of JSON, and the number in section 1 of a .zkey.
   [[nodiscard]] virtual std::string_view name() const = 0;
   [[nodiscard]] virtual std::uint32_t zkey_protocol() const = 0;
 
-  // Refuses a key whose proofs would not hide the witness: invalid_argument.
+  // Also refuses a key whose proofs would not hide the witness.
   // REQUIRES: `zkey` outlives the result.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
-  // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint system.
-  // Errors: invalid_argument, whose subject is the r1cs or the zkey; cancelled.
+  // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint
+  // system. The subject of an error is the r1cs or the zkey. The check can be cancelled.
   virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;
-  // From the beginning of a key, without the checks of the rest. invalid_argument.
+  // These two check the header of a key and the sizes of its sections, but not their contents.
+  virtual base::Result<std::uint32_t> public_count(base::ByteView zkey) const = 0;
   virtual base::Result<std::string> verification_key_json(base::ByteView zkey) const = 0;
+  // Finds the flaws that make a key unsafe. It reads only a few pages of each file.
+  virtual base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence) const = 0;
 
-  // invalid_argument: this is not a verification key.
-  virtual base::Result<std::shared_ptr<const Verifier>> verifier(
+  // Reads a verification key in any notation, and returns it as snarkjs exports it.
+  // `refuses_infinity` makes a point at infinity an error if no usable key has one there.
+  virtual base::Result<std::string> normalize_verification_key(std::string_view json,
+                                                               bool refuses_infinity) const = 0;
+  virtual base::Result<std::shared_ptr<const ProofVerifier>> verifier(
       std::string_view verification_key_json, const VerifierOptions& options) const = 0;
-  // The arguments for the contract of solidity/contract.h. invalid_argument: this is not a proof.
+  // Checks without a key that a proof is well-formed, and that its points are in their groups.
+  virtual base::Status check_proof_points(std::string_view proof_json) const = 0;
+  // Returns the arguments for the contract of solidity/contract.h.
   virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;
+
+  // Returns null if the system cannot prove with secret shares.
+  [[nodiscard]] virtual const PrivateProving* private_proving() const { return nullptr; }
 };
+
+// The reason why a PLONK proof with the member "eval_r" is refused.
+inline constexpr const char* kProofBeforeSnarkjs07 =
+    "snarkjs 0.6 or older made this proof, with a version of PLONK that only its own verifier and "
+    "contract accept. Prove again with the same key, and export the contract again";
 
 }  // namespace zkp::prover

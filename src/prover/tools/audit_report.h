@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,17 @@ struct File {
     if (error.code != base::ErrorCode::cancelled) error.message = name + ": " + error.message;
     return error;
   }
+};
+
+// Each is optional. All keys should be the same one.
+struct Files {
+  std::vector<File> zkeys, verification_keys, contracts;
+  std::optional<File> r1cs, ptau, sym, wasm;
+};
+
+struct Options {
+  bool trusts_powers = false;  // The ceremony of the .ptau is not verified.
+  bool is_strict = false;      // A missing file and a contract with unknown code get warnings.
 };
 
 // An error must keep the files from production. A warning needs a decision.

@@ -7,7 +7,7 @@
 #include "base/os/descriptor.h"
 #include "base/result.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony {
 
 // A file that is read and written at any place, and that outlives the process. Only one process has
 // it open. Errors are those of base/os/file.h.
@@ -35,4 +35,4 @@ class WorkFile {
   std::filesystem::path path_;
 };
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony

@@ -19,13 +19,6 @@
 // access their inputs, and their time and memory are limited.
 namespace zkp::prover::witness {
 
-// Limits for a program.
-struct Limits {
-  std::chrono::milliseconds time{std::chrono::minutes(10)};  // of one calculation
-  std::uint64_t memory_bytes = ModuleLimits{}.memory_bytes;  // the program's own memory
-  std::uint64_t module_bytes = ModuleLimits{}.module_bytes;  // the .wasm
-};
-
 // A witness program. Thread-safe. Copies share everything.
 //
 // A program that was just read is interpreted. unroll() makes it 7 to 50 times faster: it finds out
@@ -71,22 +64,12 @@ class Program {
 
  private:
   friend base::Result<circuit::Witness> calculate(const Program& program, const Inputs& inputs,
-                                                  const struct CalculateOptions& options);
+                                                  const CalculateOptions& options);
   struct State;
   explicit Program(std::shared_ptr<State> state) : state_(std::move(state)) {}
   void judge(const std::shared_ptr<const Steps>& steps, Trust trust) const;
 
   std::shared_ptr<State> state_;
-};
-
-struct CalculateOptions {
-  Limits limits = {};
-  std::stop_token stop = {};
-  // Called with each line that the circuit logs with log(). Lines may contain private inputs. A
-  // program that logs is interpreted then.
-  std::function<void(std::string_view line)> log = {};
-  // The caller proves the witness, verifies the proof, and calls refute() if it is invalid.
-  bool is_verified = false;
 };
 
 // Calculates the witness for these inputs, with the same result as snarkjs. Does not check the

@@ -18,23 +18,11 @@ base::Result<PowersContribution> contribute(base::ByteView ptau, ChaCha& generat
                                             const Parameters& parameters, base::NewFile& out,
                                             const Job& job, const Pieces& pieces = {});
 
-struct ResponseHashes {
-  TranscriptHash last_response;  // as the challenge claims
-  TranscriptHash challenge, response;
-};
 // Writes the response to a challenge (exchange.h).
 base::Result<ResponseHashes> respond(base::ByteView challenge, ChaCha& generator,
                                      const base::Append& out, const Job& job,
                                      const Pieces& pieces = {});
 
-struct Import {
-  base::ByteView ptau;  // may be without points
-  base::ByteView response;
-  std::string name = {};  // REQUIRES: check_parameters() accepts it
-  bool with_points = true;
-  // Of the proofs of knowledge, and of the first powers. verify_powers() checks all powers.
-  bool with_checks = true;
-};
 // Like contribute(), for the contribution in a response. The result equals that of snarkjs.
 base::Result<PowersContribution> import_response(const Import& import, base::NewFile& out,
                                                  const Job& job, const Pieces& pieces = {});

@@ -2,8 +2,8 @@
 
 #include "base/os/new_file.h"
 #include "prover/ceremony/pieces.h"
-#include "prover/ceremony/transcript.h"
 #include "prover/formats/ptau_layout.h"
+#include "prover/tools/powers_of_tau.h"
 
 // Files that need no arithmetic on the curve. All equal those of snarkjs byte for byte.
 // Errors: invalid_argument for a damaged input, cancelled, and those of `out`.
@@ -18,9 +18,6 @@ base::Status write_new(std::uint32_t power, const base::Append& out, const Job& 
 base::Status truncate(base::ByteView ptau, const formats::PtauLayout& layout, std::uint32_t power,
                       const base::Append& out, const Job& job, const Pieces& pieces = {});
 
-struct ChallengeHashes {
-  TranscriptHash last_response, challenge;
-};
 // Writes the challenge for the next contributor (exchange.h). failed_precondition if the file was
 // truncated, or if its points are not those of its last contribution.
 base::Result<ChallengeHashes> export_challenge(base::ByteView ptau, const base::Append& out,

@@ -4,31 +4,21 @@
 
 #include "prover/ceremony/powers/lagrange_basis.h"
 #include "prover/formats/ptau_layout.h"
+#include "prover/tools/powers_of_tau.h"
 
 namespace zkp::prover::ceremony::powers {
 
 // Prepares a ceremony for phase 2: adds the Lagrange bases of all domains to its .ptau. The result
 // equals that of snarkjs byte for byte. Uses the threads of the calling tbb arena.
-class LagrangeWriter {
+class LagrangeWriter final : public BasesWriter {
  public:
-  enum class Bases {
-    all,
-    // `powersoftau convert`: keeps the bases of a prepared file, and adds the one that old files lack.
-    largest
-  };
-
   // Checks the whole input, and writes nothing. Errors: invalid_argument, cancelled.
   // REQUIRES: `ptau` and `job` outlive the result.
   static base::Result<LagrangeWriter> plan(base::ByteView ptau, Bases bases, const Job& job,
                                            const Pieces& pieces = {});
 
-  [[nodiscard]] const formats::PtauLayout& input() const { return layout_; }
-  [[nodiscard]] std::uint64_t size_bytes() const { return size_bytes_; }  // of the result
-
-  // Writes the result into `out`. Both files may have any content. What an interrupted call with the
-  // same input has finished in them is not calculated again: returns that fraction of the work.
-  // `out` is no .ptau until it is complete. Errors: cancelled, and those of the files.
-  base::Result<double> run(WorkFile& out, WorkFile& notes) const;
+  [[nodiscard]] std::uint64_t size_bytes() const override { return size_bytes_; }
+  base::Result<double> run(WorkFile& out, WorkFile& notes) const override;
 
  private:
   // A section of the result.

@@ -207,7 +207,7 @@ TEST_F(VerifyTest, CheckKeyFindsWhatMakesAKeyUnfit) {
             "verifying key: has no points for public signals");
 }
 
-// The forgery that safety::find_flaws() warns of: with delta = gamma, C can cancel the public part, so the
+// The forgery that engine::find_flaws() warns of: with delta = gamma, C can cancel the public part, so the
 // verifying key is enough to forge a proof of any public signals.
 TEST_F(VerifyTest, AKeyWhoseDeltaIsGammaOrItsNegativeProvesAnything) {
   VerifyingKey weak = key.verifying;

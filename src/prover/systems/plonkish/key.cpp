@@ -173,7 +173,7 @@ base::Status Key::check_elements(const Dialect& dialect,
   }
   ZKP_CHECK(formats::check_points(file, powers, formats::PointChecks::curve, "powers of tau"));
   // A ceremony without contributions has tau = 1, which shows only the first row. Tests use such
-  // keys, and get the warning of safety::find_flaws().
+  // keys, and get the warning of engine::find_flaws().
   if (cancels_blinding(powers, table(), dialect) && verifying.tau != curve::g2_generator()) {
     return file.error("tau is a root of unity, so proofs would not hide the witness");
   }

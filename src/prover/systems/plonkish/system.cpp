@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/systems/claim.h"
+#include "prover/formats/json_values.h"
 #include "prover/systems/plonkish/json.h"
 
 namespace zkp::prover::plonkish {
@@ -11,6 +11,10 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 using base::Result;
+
+bool is_on_curve(const Proof& proof) {
+  return std::ranges::all_of(proof.commitments, &G1Affine::is_on_curve);
+}
 
 statement::Proof texts_of(const Proof& proof, std::span<const Fr> public_signals,
                           const Dialect& dialect) {
@@ -96,26 +100,27 @@ class PlonkishKey final : public LoadedKey {
   base::ByteView file_;
 };
 
-class PlonkishVerifier final : public Verifier {
+class PlonkishVerifier final : public ProofVerifier {
  public:
   PlonkishVerifier(const System& system, VerifyingKey key, BatchCounters* counters)
       : system_(system), key_(std::move(key)), counters_(counters) {}
 
-  Result<statement::Proof> verify(const statement::Proof& texts) const override {
-    const auto read = [&](std::string_view text) {
-      return read_proof_json(text, system_.dialect());
-    };
-    ZKP_TRY(const auto claim, read_claim<Proof>(texts, key_.table.public_count, read));
+  [[nodiscard]] std::size_t public_count() const override { return key_.table.public_count; }
+
+  [[nodiscard]] Outcome check(const statement::Proof& texts) const override {
+    const auto proof = read_proof_json(texts.proof_json, system_.dialect());
+    if (!proof.ok()) return {ProofVerdict::bad_proof, proof.error()};
+    const auto signals = formats::read_public_json(texts.public_signals_json);
+    if (!signals.ok()) return {ProofVerdict::bad_signals, signals.error()};
     if (counters_ != nullptr) ++counters_->waiting;
-    const base::Status verdict = system_.verify(key_, claim.public_signals, claim.proof);
+    const base::Status verdict = system_.verify(key_, *signals, *proof);
     if (counters_ != nullptr) {  // each proof is a batch of its own
       --counters_->waiting;
       ++counters_->verified;
       ++counters_->batches;
     }
-    if (!verdict.ok())
-      return verdict.error().with(base::Reason::invalid_proof, base::Subject::proof);
-    return texts_of(claim.proof, claim.public_signals, system_.dialect());
+    if (verdict.ok()) return {ProofVerdict::valid, texts_of(*proof, *signals, system_.dialect())};
+    return refusal(verdict.error().message, is_on_curve(*proof), signals->size());
   }
 
  private:
@@ -163,11 +168,28 @@ Result<std::string> System::verification_key_json(base::ByteView zkey) const {
   return write_verification_key_json(key.verifying, dialect_);
 }
 
-Result<std::shared_ptr<const Verifier>> System::verifier(std::string_view verification_key_json,
-                                                         const VerifierOptions& options) const {
+Result<std::uint32_t> System::public_count(base::ByteView zkey) const {
+  ZKP_TRY(const Key key, Key::parse(zkey, dialect_));
+  return key.table().public_count;
+}
+
+// The reader always refuses infinity as tau, and a commitment may be infinity.
+Result<std::string> System::normalize_verification_key(std::string_view json,
+                                                       bool /*refuses_infinity*/) const {
+  ZKP_TRY(const VerifyingKey key, read_verification_key_json(json, dialect_));
+  return write_verification_key_json(key, dialect_);
+}
+
+Result<std::shared_ptr<const ProofVerifier>> System::verifier(
+    std::string_view verification_key_json, const VerifierOptions& options) const {
   ZKP_TRY(VerifyingKey key, read_verification_key_json(verification_key_json, dialect_));
-  return std::shared_ptr<const Verifier>(
-      std::make_shared<PlonkishVerifier>(*this, std::move(key), options.batches));
+  return {std::make_shared<PlonkishVerifier>(*this, std::move(key), options.batches)};
+}
+
+base::Status System::check_proof_points(std::string_view proof_json) const {
+  ZKP_TRY(const Proof proof, read_proof_json(proof_json, dialect_));
+  if (is_on_curve(proof)) return {};
+  return fault_in(base::Subject::proof, base::Reason::malformed, "a point is not in its group");
 }
 
 Result<std::string> System::solidity_calldata(const statement::Proof& proof) const {

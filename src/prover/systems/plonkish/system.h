@@ -37,8 +37,13 @@ class System : public ProofSystem {
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const final;
   base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const final;
   base::Result<std::string> verification_key_json(base::ByteView zkey) const final;
-  base::Result<std::shared_ptr<const Verifier>> verifier(
+  base::Result<std::uint32_t> public_count(base::ByteView zkey) const final;
+  base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence) const final;
+  base::Result<std::string> normalize_verification_key(std::string_view json,
+                                                       bool refuses_infinity) const final;
+  base::Result<std::shared_ptr<const ProofVerifier>> verifier(
       std::string_view verification_key_json, const VerifierOptions& options) const final;
+  base::Status check_proof_points(std::string_view proof_json) const final;
   base::Result<std::string> solidity_calldata(const statement::Proof& proof) const final;
 
   // REQUIRES: `key` and `job` outlive the result.
@@ -63,10 +68,5 @@ class System : public ProofSystem {
 
 // The usual reason why a proof is invalid.
 base::Error wrong_equation();
-
-// The reason for a proof with Proof::is_before_snarkjs_0_7.
-inline constexpr const char* kProofBeforeSnarkjs07 =
-    "snarkjs 0.6 or older made this proof, with a version of PLONK that only its own verifier and "
-    "contract accept. Prove again with the same key, and export the contract again";
 
 }  // namespace zkp::prover::plonkish

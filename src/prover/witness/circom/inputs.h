@@ -5,23 +5,10 @@
 #include <vector>
 
 #include "base/result.h"
-#include "base/secret.h"
 #include "prover/field/field.h"
+#include "prover/values/witness.h"
 
 namespace zkp::prover::witness {
-
-// The values of one input signal, below r and in standard form. Arrays are in row-major order: the
-// last index changes fastest.
-struct Input {
-  std::string name;
-  base::SecretVector<field::Uint256> values;
-  // The lengths of the nested lists, from the outside: {2, 3} for [[1, 2, 3], [4, 5, 6]], empty for
-  // a single value. The number of values if the lists are not of equal length.
-  std::vector<std::uint32_t> dimensions = {};
-};
-
-// In any order. Values are wiped on destruction.
-using Inputs = std::vector<Input>;
 
 // Parses circom's input.json: an object with the name and value of each signal. A value is an
 // integer (field/integer.h), a boolean, a (nested) list of values, or a bus: an object of its

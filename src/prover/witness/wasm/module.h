@@ -9,15 +9,11 @@
 
 #include "base/bytes.h"
 #include "base/result.h"
+#include "prover/values/witness.h"
 
 // Reads a witness program of circom: a WebAssembly module with certain imports.
 // Source: WebAssembly Core Specification 2.0, section 5.5.
 namespace zkp::prover::witness {
-
-struct ModuleLimits {
-  std::uint64_t module_bytes = std::uint64_t{256} << 20;
-  std::uint64_t memory_bytes = std::uint64_t{4} << 30;  // all that WebAssembly can address
-};
 
 // circom 0.5 is written in JavaScript. Its programs import their memory, and have other functions.
 enum class Compiler : std::uint8_t { circom_05, circom_2 };

@@ -5,12 +5,9 @@
 #include "base/os/new_file.h"
 #include "prover/systems/groth16/ceremony/key_contributions.h"
 #include "prover/systems/groth16/setup.h"
+#include "prover/tools/key_setup.h"
 
 namespace zkp::prover::ceremony {
-
-struct ContributionHashes {
-  TranscriptHash circuit_hash, contribution_hash;
-};
 
 // Adds a contribution to the key in `zkey` and writes the result to `out`: multiplies delta by a
 // secret, and divides C and H by it.

@@ -325,7 +325,7 @@ class FirstKeyWriter {
 }  // namespace
 
 SetupPieces SetupPieces::within(std::uint64_t memory_bytes) {
-  ZKP_ASSERT(memory_bytes >= kMinMemoryBytes);
+  ZKP_ASSERT(memory_bytes >= kMinSetupMemoryBytes);
   // The program itself, the pages of the files that are being read, and what malloc keeps.
   constexpr std::uint64_t kOtherBytes = std::uint64_t{32} << 20;
   // With more, the terms of a column meet hardly more often, and the caches are too small.

@@ -3,30 +3,20 @@
 #include <cstdint>
 #include <functional>
 
-#include "base/os/new_file.h"
 #include "prover/ceremony/transcript.h"
-#include "prover/job/job.h"
 #include "prover/systems/groth16/ceremony/column_sums.h"
+#include "prover/tools/key_setup.h"
 
 namespace zkp::prover::groth16 {
 
 // The size of the pieces that a setup works in. The key does not depend on it.
 struct SetupPieces {
-  static constexpr std::uint64_t kMinMemoryBytes = std::uint64_t{48} << 20;
-  static constexpr std::uint64_t kUsualMemoryBytes = std::uint64_t{1} << 30;
-
   // Pieces with which a program such as zkp stays within this memory, on the threads of the calling
-  // tbb arena. REQUIRES: memory_bytes >= kMinMemoryBytes.
+  // tbb arena. REQUIRES: memory_bytes >= kMinSetupMemoryBytes.
   static SetupPieces within(std::uint64_t memory_bytes);
 
   std::size_t sums_bytes;  // for points of the key. If a list is longer, the rows are read again.
   SumTasks tasks;
-};
-
-struct SetupFiles {
-  base::ByteView r1cs, ptau;
-  // Gets parts of both that have been read: see base::MappedFile::forget(). May be empty.
-  std::function<void(base::ByteView)> forget = {};
 };
 
 // Writes the first key of a ceremony: the bytes of `snarkjs groth16 setup`. Its delta is the

@@ -109,7 +109,7 @@ TEST(FirstKey, TakesCoefficientsThatRepeatCancelOrHaveFewDigits) {
 }
 
 TEST(FirstKey, PiecesFitIntoTheMemory) {
-  for (std::uint64_t limit = SetupPieces::kMinMemoryBytes; limit < 1ULL << 44; limit *= 3) {
+  for (std::uint64_t limit = kMinSetupMemoryBytes; limit < 1ULL << 44; limit *= 3) {
     const auto [sums_bytes, tasks] = SetupPieces::within(limit);
     EXPECT_GE(tasks.count, 1U);
     EXPECT_GE(tasks.terms, 4096U);

@@ -205,9 +205,9 @@ base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, B
     key.insert(key.end(), bytes.begin(), bytes.end());
     return {};
   };
-  ZKP_CHECK(groth16::write_first_key(
-      {.r1cs = formats::write_r1cs(system), .ptau = ptau},
-      groth16::SetupPieces::within(groth16::SetupPieces::kUsualMemoryBytes), append, setup));
+  ZKP_CHECK(groth16::write_first_key({.r1cs = formats::write_r1cs(system), .ptau = ptau},
+                                     groth16::SetupPieces::within(kUsualSetupMemoryBytes), append,
+                                     setup));
   return key;
 }
 

@@ -17,7 +17,7 @@ enum class FirstKey { refuse, accept };
 //     combinations, which miss a wrong point with probability 2^-128.
 //   - All other points and coefficients equal those of the new key.
 // Does not check the powers themselves, or whether the key is safe: see verify_powers() and
-// safety::find_flaws(). The circuit hash may be that of any version of snarkjs.
+// engine::find_flaws(). The circuit hash may be that of any version of snarkjs.
 // Returns the contributions. Errors: invalid_argument for a damaged file, failed_precondition for a
 // key that must not be used, cancelled. Uses the threads of the calling tbb arena.
 base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& system,

@@ -146,7 +146,7 @@ Bytes with_secret(const Bytes& zkey, const Fr& secret) {
   return groth16::write_zkey(key);
 }
 
-// Whether such a key is safe is for safety::find_flaws() to say.
+// Whether such a key is safe is for engine::find_flaws() to say.
 TEST(VerifyKey, AcceptsAChainThatReturnsToTheFirstDelta) {
   const Fr secret = Fr::from_u64(7);
   const Bytes once = with_secret(test_file("product_0000.zkey"), secret);

@@ -6,6 +6,7 @@
 #include "base/random.h"
 #include "prover/systems/groth16/keys.h"
 #include "prover/systems/groth16/private_proving/encoding.h"
+#include "prover/systems/private_proving.h"
 
 // The client's side of private proving: three operators prove together, and none of them learns
 // anything about the witness. docs/PRIVATE_PROVING.md has the protocol and the proofs of its
@@ -16,7 +17,7 @@
 // one attempt reveal the witness. `random` must be base::SystemRandom, except in tests.
 namespace zkp::prover::private_proving {
 
-inline constexpr std::size_t kOperators = 3;
+inline constexpr std::size_t kOperators = PrivateProving::kOperators;
 
 struct Attempt {
   std::array<Share, kOperators> shares;  // v_1, v_2, v_3; each for one operator only

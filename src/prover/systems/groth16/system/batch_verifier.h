@@ -19,8 +19,6 @@ class BatchVerifier {
   BatchVerifier(PreparedVerifyingKey key, const VerifierOptions& options)
       : key_(std::move(key)), options_(options) {}
 
-  [[nodiscard]] const VerifyingKey& key() const { return key_.key; }
-
   // Blocks until this proof is verified. An invalid proof in a batch does not affect the verdicts
   // of the others.
   Verdict verify(std::span<const field::Fr> public_signals, const Proof& proof);

@@ -1,15 +1,51 @@
 #include "prover/systems/groth16/system/groth16_system.h"
 
 #include "prover/formats/generic/zkey_protocol.h"
+#include "prover/formats/r1cs.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/solidity.h"
 #include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/private_proving/client.h"
 #include "prover/systems/groth16/system/groth16_key.h"
 #include "prover/systems/groth16/system/groth16_verifier.h"
 
 namespace zkp::prover::groth16 {
 namespace {
+
+class Groth16PrivateProving final : public PrivateProving {
+ public:
+  base::Result<Shares> split(base::ByteView r1cs, const circuit::Witness& witness,
+                             base::Random& random) const override {
+    ZKP_TRY(auto system, formats::read_r1cs(r1cs));
+    ZKP_TRY(auto attempt, private_proving::split(system, witness, random));
+    system = {};  // The constraints and each share are freed before the next copy is made.
+    Shares result{.shares = {}, .public_signals_json = write_public_json(attempt.public_signals)};
+    for (std::size_t i = 0; i < kOperators; ++i) {
+      result.shares[i] = private_proving::write_share(std::exchange(attempt.shares[i], {}));
+    }
+    return result;
+  }
+
+  [[nodiscard]] base::SecretBytes random_share(std::uint32_t wire_count,
+                                               base::Random& random) const override {
+    private_proving::Share share(wire_count);
+    for (auto& value : share.reveal_mutable()) value = Fr::random(random).to_standard();
+    return private_proving::write_share(share);
+  }
+
+  [[nodiscard]] std::size_t answer_bytes() const override { return private_proving::kAnswerBytes; }
+
+  base::Result<std::string> combine(std::string_view verification_key_json,
+                                    std::string_view public_signals_json,
+                                    const std::array<base::ByteView, kOperators>& answers,
+                                    base::Random& random) const override {
+    ZKP_TRY(const VerifyingKey key, read_verification_key_json(verification_key_json));
+    ZKP_TRY(const auto signals, read_public_json(public_signals_json));
+    ZKP_TRY(const Proof proof, private_proving::combine(key, signals, answers, random));
+    return write_proof_json(proof);
+  }
+};
 
 class Groth16System final : public ProofSystem {
  public:
@@ -38,16 +74,37 @@ class Groth16System final : public ProofSystem {
                     .proof_memory_bytes = predicted_memory_bytes(facts.sizes, kUsualMaxThreads)};
   }
 
+  base::Result<std::uint32_t> public_count(base::ByteView zkey) const override {
+    ZKP_TRY(const KeySizes sizes, read_zkey_sizes(zkey));
+    return static_cast<std::uint32_t>(sizes.public_count);
+  }
+
   base::Result<std::string> verification_key_json(base::ByteView zkey) const override {
     ZKP_TRY(const VerifyingKey key, read_zkey_verifying_key(zkey));
     return write_verification_key_json(key);
   }
 
-  base::Result<std::shared_ptr<const Verifier>> verifier(
+  base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence) const override {
+    return find_key_flaws(evidence);
+  }
+
+  base::Result<std::string> normalize_verification_key(std::string_view json,
+                                                       bool refuses_infinity) const override {
+    ZKP_TRY(const VerifyingKey key, read_verification_key_json(json));
+    if (refuses_infinity) ZKP_CHECK(check_key_points(key));
+    return write_verification_key_json(key);
+  }
+
+  base::Result<std::shared_ptr<const ProofVerifier>> verifier(
       std::string_view verification_key_json, const VerifierOptions& options) const override {
     ZKP_TRY(VerifyingKey key, read_verification_key_json(verification_key_json));
-    return std::shared_ptr<const Verifier>(
-        std::make_shared<Groth16Verifier>(PreparedVerifyingKey(std::move(key)), options));
+    return {std::make_shared<Groth16Verifier>(std::move(key), options)};
+  }
+
+  base::Status check_proof_points(std::string_view proof_json) const override {
+    ZKP_TRY(const Proof proof, read_proof_json(proof_json));
+    if (has_valid_points(proof)) return {};
+    return fault_in(base::Subject::proof, base::Reason::malformed, "a point is not in its group");
   }
 
   base::Result<std::string> solidity_calldata(const statement::Proof& proof) const override {
@@ -55,6 +112,11 @@ class Groth16System final : public ProofSystem {
     ZKP_TRY(const auto signals, read_public_json(proof.public_signals_json));
     return write_solidity_calldata(points, signals);
   }
+
+  [[nodiscard]] const PrivateProving* private_proving() const override { return &private_; }
+
+ private:
+  Groth16PrivateProving private_;
 };
 
 }  // namespace

@@ -7,4 +7,7 @@ namespace zkp::prover::groth16 {
 // Groth16 over BN254, with the keys and proofs of snarkjs.
 const ProofSystem& proof_system();
 
+// Implements ProofSystem::find_flaws().
+base::Result<safety::Flaws> find_key_flaws(const safety::Evidence& evidence);
+
 }  // namespace zkp::prover::groth16

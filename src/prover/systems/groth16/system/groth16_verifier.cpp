@@ -1,23 +1,28 @@
 #include "prover/systems/groth16/system/groth16_verifier.h"
 
-#include "prover/systems/claim.h"
 #include "prover/systems/groth16/formats/json.h"
 
 namespace zkp::prover::groth16 {
 
-using base::Error;
-using base::ErrorCode;
-using base::Result;
+Groth16Verifier::Groth16Verifier(VerifyingKey key, const VerifierOptions& options)
+    : key_(std::move(key)) {
+  if (!options.is_for_one_proof) batches_.emplace(PreparedVerifyingKey(key_), options);
+}
 
-Result<statement::Proof> Groth16Verifier::verify(const statement::Proof& proof) const {
-  ZKP_TRY(const auto claim,
-          read_claim<Proof>(proof, verifier_.key().public_count(), read_proof_json));
-  const Verdict verdict = verifier_.verify(claim.public_signals, claim.proof);
-  if (!verdict.valid)
-    return Error{ErrorCode::failed_precondition, verdict.reason}.with(base::Reason::invalid_proof,
-                                                                      base::Subject::proof);
-  return statement::Proof{.proof_json = write_proof_json(claim.proof),
-                          .public_signals_json = write_public_json(claim.public_signals)};
+ProofVerifier::Outcome Groth16Verifier::check(const statement::Proof& texts) const {
+  const auto proof = read_proof_json(texts.proof_json);
+  if (!proof.ok()) return {ProofVerdict::bad_proof, proof.error()};
+  const auto signals = read_public_json(texts.public_signals_json);
+  if (!signals.ok()) return {ProofVerdict::bad_signals, signals.error()};
+  const Verdict verdict =
+      batches_ ? batches_->verify(*signals, *proof) : groth16::verify(key_, *signals, *proof);
+  if (verdict.valid) {
+    return {ProofVerdict::valid,
+            statement::Proof{write_proof_json(*proof), write_public_json(*signals)}};
+  }
+  const auto& [a, b, c] = *proof;
+  return refusal(verdict.reason, a.is_on_curve() && b.is_on_curve() && c.is_on_curve(),
+                 signals->size());
 }
 
 }  // namespace zkp::prover::groth16

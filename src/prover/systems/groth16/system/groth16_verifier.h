@@ -1,19 +1,21 @@
 #pragma once
 
 #include "prover/systems/groth16/system/batch_verifier.h"
-#include "prover/verifier.h"
 
 namespace zkp::prover::groth16 {
 
-class Groth16Verifier final : public Verifier {
+// Verifies Groth16 proofs that are given as JSON.
+class Groth16Verifier final : public ProofVerifier {
  public:
-  Groth16Verifier(PreparedVerifyingKey key, const VerifierOptions& options)
-      : verifier_(std::move(key), options) {}
+  Groth16Verifier(VerifyingKey key, const VerifierOptions& options);
 
-  base::Result<statement::Proof> verify(const statement::Proof& proof) const override;
+  [[nodiscard]] std::size_t public_count() const override { return key_.public_count(); }
+  [[nodiscard]] Outcome check(const statement::Proof& texts) const override;
 
  private:
-  mutable BatchVerifier verifier_;
+  const VerifyingKey key_;
+  // The precomputed form of the key, unless the verifier is for one proof.
+  mutable std::optional<BatchVerifier> batches_;
 };
 
 }  // namespace zkp::prover::groth16

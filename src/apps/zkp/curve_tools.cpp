@@ -1,0 +1,56 @@
+#include "apps/zkp/curve_tools.h"
+
+#include <fmt/format.h>
+
+#include "cli/output/table.h"
+#include "prover/per_curve/tools/this_curve_tools.h"
+#include "statement/proof_systems.h"
+
+namespace zkp::apps {
+
+const prover::CurveTools& tools_of(const prover::Curve& curve) {
+  for (const prover::CurveTools* tools : {&prover::this_curve_tools()}) {
+    if (&tools->curve() == &curve) return *tools;
+  }
+  ZKP_ASSERT(false);
+}
+
+const prover::CurveTools& tools_of_file(base::ByteView file) {
+  return tools_of(prover::engine::curve_of_file(file));
+}
+
+base::Result<const prover::CurveTools*> tools_of_curve_named(const std::string& name) {
+  if (const prover::Curve* curve = prover::engine::curve_named(name)) return &tools_of(*curve);
+  return base::Error{
+      base::ErrorCode::invalid_argument,
+      fmt::format("only the curve BN254 (bn128) is supported, not \"{}\": use snarkjs for it",
+                  printable(name))}
+      .with(base::Reason::unsupported_curve);
+}
+
+const prover::ceremony::PowersOfTau& powers_of(base::ByteView ptau) {
+  return tools_of_file(ptau).powers_of_tau();
+}
+
+const prover::KeySetup& setup_of_key(base::ByteView zkey) {
+  return tools_of_file(zkey).key_setup(prover::engine::system_of_key(zkey));
+}
+
+const prover::KeyCeremony& ceremony_of(const prover::CurveTools& tools, base::ByteView zkey) {
+  const auto ceremony_for = [&](std::string_view system) {
+    return tools.key_setup(prover::engine::system_named(tools.curve(), system)).ceremony();
+  };
+  const prover::KeyCeremony* const own = ceremony_for(prover::engine::system_of_key(zkey).name());
+  return own != nullptr ? *own : *ceremony_for(statement::kGroth16);
+}
+
+base::Result<CeremonyKey> CeremonyKey::open(const std::string& path) {
+  ZKP_TRY(UserFile file, UserFile::open(path, Kind::zkey));
+  const prover::KeyCeremony& ceremony = ceremony_of(file.bytes());
+  if (const base::Status checked = ceremony.check_layout(file.bytes()); !checked.ok()) {
+    return about_file(path, checked.error());
+  }
+  return CeremonyKey{std::move(file), ceremony};
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,39 @@
+#pragma once
+
+#include <string>
+
+#include "apps/zkp/files.h"
+#include "prover/engine/systems.h"
+#include "prover/tools/curve_tools.h"
+
+// Finds the tools for a file. As in engine/systems.h, a file that fits no tool goes to the first
+// one, whose reader says what is wrong with it.
+namespace zkp::apps {
+
+const prover::CurveTools& tools_of(const prover::Curve& curve);
+// The file is a .zkey, .ptau, .r1cs or .wtns.
+const prover::CurveTools& tools_of_file(base::ByteView file);
+// Fails with invalid_argument unless this is a name that snarkjs accepts for one of our curves.
+base::Result<const prover::CurveTools*> tools_of_curve_named(const std::string& name);
+
+const prover::ceremony::PowersOfTau& powers_of(base::ByteView ptau);
+const prover::KeySetup& setup_of_key(base::ByteView zkey);
+// Returns phase 2 of the key's proof system. If that has none, this returns the one of Groth16,
+// whose error names both systems.
+const prover::KeyCeremony& ceremony_of(const prover::CurveTools& tools, base::ByteView zkey = {});
+inline const prover::KeyCeremony& ceremony_of(base::ByteView zkey) {
+  return ceremony_of(tools_of_file(zkey), zkey);
+}
+
+// An open .zkey of a proof system that has a phase 2.
+struct CeremonyKey {
+  // Checks the layout of the key. Errors name the file.
+  static base::Result<CeremonyKey> open(const std::string& path);
+
+  [[nodiscard]] base::ByteView bytes() const { return file.bytes(); }
+
+  UserFile file;
+  const prover::KeyCeremony& ceremony;
+};
+
+}  // namespace zkp::apps

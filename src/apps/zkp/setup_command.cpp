@@ -1,0 +1,198 @@
+// The command `setup` of each proof system. Its arguments are in the order of snarkjs.
+#include <algorithm>
+#include <bit>
+
+#include "apps/zkp/ceremony_report.h"
+#include "apps/zkp/commands.h"
+#include "apps/zkp/key_warnings.h"
+#include "apps/zkp/r1cs_file.h"
+#include "apps/zkp/streamed_output.h"
+#include "base/os/resources.h"
+#include "cli/output/voice.h"
+
+namespace zkp::apps {
+namespace {
+
+using prover::formats::R1csHeader;
+
+struct SetupArguments {
+  std::string system, r1cs = "circuit.r1cs", ptau = "powersoftau.ptau", zkey;
+  std::uint64_t memory_mb = 0;
+  bool has_ceremony = false;
+
+  [[nodiscard]] std::uint64_t memory_bytes() const {
+    if (memory_mb != 0) return memory_mb << 20;
+    return std::clamp(base::usable_resources().memory_bytes / 2, prover::kMinSetupMemoryBytes,
+                      prover::kUsualSetupMemoryBytes);
+  }
+  [[nodiscard]] const prover::KeySetup& setup(const prover::CurveTools& tools) const {
+    return tools.key_setup(prover::engine::system_named(tools.curve(), system));
+  }
+};
+
+// Whether the last of two arguments is a development key to write, and not the powers of tau. What
+// is named like powers is never written, even if it is missing or something else.
+bool names_new_key(const std::string& path) {
+  const Kind named = kind_by_name(path);
+  if (named == Kind::ptau || path == "-") return false;
+  if (named == Kind::zkey || path == "/dev/stdout") return true;
+  std::error_code missing;
+  if (std::filesystem::is_fifo(path, missing)) return false;
+  const auto found = files::kind_of_file(path);
+  return !found.ok() || *found == Kind::zkey || *found == Kind::empty || *found == Kind::unknown;
+}
+
+std::string sizes_text(const std::string& zkey, const R1csHeader& r1cs) {
+  return fmt::format("{}: {} constraints, {} wires, {} public signals", zkey, r1cs.constraint_count,
+                     r1cs.wire_count, r1cs.public_count());
+}
+
+base::Status set_up_for_development(const SetupArguments& arguments, const std::string& zkey,
+                                    const Environment& environment) {
+  ZKP_TRY(auto out, OutputFiles::open({{zkey, Kind::zkey}}, {arguments.r1cs}, environment.stop));
+  ZKP_TRY(const auto r1cs, R1csFile::open(arguments.r1cs));
+  ProgressLine progress("setup");
+  const auto key = arguments.setup(r1cs.tools)
+                       .ceremony()
+                       ->make_development_key(r1cs.bytes(), watched_job(environment, progress));
+  if (!key.ok()) return about_inputs({{base::Subject::r1cs, arguments.r1cs}}, key.error());
+  ZKP_CHECK(out.save({*key}));
+  progress.end();
+  say(out.messages(), {sizes_text(zkey, r1cs.header)});
+  say_warning("zkp: ",
+              "this is a development key: whoever made it could forge proofs. For production, pass "
+              "the .ptau file of a ceremony",
+              base::Reason::unsafe_key);
+  return {};
+}
+
+// Prints the lines of snarkjs that scripts look for in order to choose another .ptau.
+void say_why_powers_do_not_suit(const prover::KeySetup& setup, const R1csFile& r1cs,
+                                base::ByteView ptau, std::FILE* stream) {
+  if (snarkjs_voice() == nullptr) return;
+  const auto powers = r1cs.tools.powers_of_tau().read_header(ptau, /*needs_bases=*/false);
+  const auto demand = setup.demand_of(r1cs.bytes());
+  if (!powers.ok() || !demand.ok()) return;
+  const auto refuse = [&](const std::string& line) {
+    say_as_snarkjs(stream, {line}, EntryLevel::error);
+  };
+  const std::string_view system = setup.system().name();
+  if (demand->min_power <= powers->power) {
+    if (system == "groth16" && !powers->has_bases) refuse("Powers of tau is not prepared.");
+  } else if (system == "fflonk") {
+    say_as_snarkjs(stream, {"FFLONK SETUP STARTED"});
+    refuse("Error: Powers of Tau is not big enough for this circuit size. Section 2 too small.");
+  } else {
+    if (system == "plonk") {
+      say_as_snarkjs(stream,
+                     {"Reading r1cs", fmt::format("Plonk constraints: {}", demand->gate_count)});
+    }
+    refuse(fmt::format("circuit too big for this power of tau ceremony. {}{} > 2**{}",
+                       demand->gate_count, system == "groth16" ? "*2" : "", powers->power));
+  }
+}
+
+Entries universal_setup_entries(const std::string& system, const prover::SetupResult& made,
+                                const R1csFile& r1cs) {
+  if (system != "fflonk") {
+    return {"Reading r1cs", fmt::format("Plonk constraints: {}", made.gate_count),
+            "Setup Finished"};
+  }
+  const R1csHeader& header = r1cs.header;
+  const std::size_t additions = made.gate_count - header.constraint_count - header.public_count();
+  return {"FFLONK SETUP STARTED",
+          "----------------------------",
+          "  FFLONK SETUP SETTINGS",
+          fmt::format("  Curve:         {}", r1cs.tools.curve().name()),
+          fmt::format("  Circuit power: {}", std::countr_zero(made.row_count)),
+          fmt::format("  Domain size:   {}", made.row_count),
+          fmt::format("  Vars:          {}", header.wire_count + additions),
+          fmt::format("  Public vars:   {}", header.public_count()),
+          fmt::format("  Constraints:   {}", made.gate_count),
+          fmt::format("  Additions:     {}", additions),
+          "----------------------------",
+          "FFLONK SETUP FINISHED"};
+}
+
+base::Status set_up(const SetupArguments& arguments, const Environment& environment) {
+  if (arguments.has_ceremony && arguments.zkey.empty() && names_new_key(arguments.ptau)) {
+    return set_up_for_development(arguments, arguments.ptau, environment);
+  }
+  const std::string zkey = arguments.zkey.empty() ? "circuit_0000.zkey" : arguments.zkey;
+  std::vector inputs = {arguments.r1cs};
+  if (!arguments.has_ceremony) inputs.push_back(arguments.ptau);
+  ZKP_TRY(auto out, OutputFiles::open({{zkey, Kind::zkey}}, inputs, environment.stop));
+  ZKP_TRY(const auto r1cs, R1csFile::open(arguments.r1cs));
+  ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
+  const prover::KeySetup& setup = arguments.setup(r1cs.tools);
+
+  ProgressLine progress("setup");
+  prover::SetupResult made;
+  const auto write = [&](const base::Append& append) -> base::Status {
+    ZKP_TRY(made,
+            setup.write_key({r1cs.bytes(), ptau.bytes(), base::MappedFile::forget},
+                            arguments.memory_bytes(), append, watched_job(environment, progress)));
+    return {};
+  };
+  const base::Status saved = save_streamed(
+      out, {{base::Subject::r1cs, arguments.r1cs}, {base::Subject::ptau, arguments.ptau}},
+      environment, write);
+  progress.end();
+  if (!saved.ok()) say_why_powers_do_not_suit(setup, r1cs, ptau.bytes(), out.messages());
+  ZKP_CHECK(saved);
+
+  base::MappedFile::forget(ptau.bytes());
+  if (!arguments.has_ceremony) {
+    warn_of(zkey, flaws_of(zkey, {.verification_key_json = made.verification_key_json,
+                                  .ptau = ptau.bytes()}));
+    say_as_zkp(out.messages(),
+               {fmt::format("{}: {} gates in {} rows, {} public signals", zkey, made.gate_count,
+                            made.row_count, r1cs.header.public_count())});
+    say_as_snarkjs(out.messages(), universal_setup_entries(arguments.system, made, r1cs));
+    return {};
+  }
+  warn_of(arguments.ptau, flaws_of(arguments.ptau, {.ptau = ptau.bytes()}));
+  say_warning("zkp: ",
+              "this key has no contributions yet, so anyone can forge proofs with it. Add one with "
+              "`zkp zkey contribute` before you use it",
+              base::Reason::unsafe_key);
+  report_hash("circuit", made.circuit_hash);
+  say_as_zkp(out.messages(),
+             {sizes_text(zkey, r1cs.header), hash_text("Circuit Hash: ", made.circuit_hash)});
+  say_as_snarkjs(out.messages(), setup_entries(made.circuit_hash));
+  return {};
+}
+
+}  // namespace
+
+void add_setup_command(CLI::App& group, Chosen& chosen) {
+  SetupArguments usual{.system = group.get_name(), .zkey = {}};
+  usual.has_ceremony = usual.setup(tools_of(prover::engine::default_curve())).ceremony() != nullptr;
+  const auto declare = [&](CLI::App& command, SetupArguments& arguments) {
+    arguments = usual;
+    add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+    if (!usual.has_ceremony) {
+      arguments.zkey = "circuit.zkey";
+      add_file_argument(command, "ptau", arguments.ptau, "Powers of tau (.ptau)");
+      add_file_argument(command, "zkey", arguments.zkey, "Key to write (.zkey)");
+      return;
+    }
+    add_file_argument(command, "ptau", arguments.ptau, "Powers of tau, prepared (.ptau)");
+    add_file_argument(command, "zkey", arguments.zkey, "Key to write (default: circuit_0000.zkey)");
+    command
+        .add_option("--memory-mb", arguments.memory_mb,
+                    "Memory that a setup from powers of tau may take, in MiB (default: half of "
+                    "the machine's, at most 1024)")
+        ->check(CLI::Range(prover::kMinSetupMemoryBytes >> 20, std::uint64_t{1} << 24));
+  };
+  add_command<SetupArguments>(
+      group, chosen, "setup",
+      usual.has_ceremony
+          ? fmt::format("Make the first proving key of a ceremony, as snarkjs does.\n"
+                        "`zkp {} setup CIRCUIT.r1cs KEY.zkey` makes a development key.",
+                        usual.system)
+          : "Make a proving key from powers of tau, as snarkjs does",
+      declare, set_up);
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,133 @@
+// The benchmark of whole Groth16 proofs.
+#include <filesystem>
+#include <future>
+#include <optional>
+
+#include <fmt/format.h>
+
+#include "base/json/json_text.h"
+#include "prover/circuit/catalogue/inputs_json.h"
+#include "prover/formats/points.h"
+#include "prover/parallel/scaling.h"
+#include "prover/parallel/threads.h"
+#include "prover/per_curve/bench/measure.h"
+#include "prover/per_curve/bench/this_curve_benchmarks.h"
+#include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/prove.h"
+#include "prover/systems/groth16/setup.h"
+#include "prover/systems/groth16/synthetic.h"
+#include "prover/systems/groth16/verify.h"
+
+namespace zkp::prover {
+namespace {
+
+base::Result<groth16::SyntheticCircuit> circuit_of_request(std::string_view request_json) {
+  ZKP_TRY(const auto request, base::parse_json(request_json));
+  ZKP_TRY(const auto inputs, circuit::read_inputs(request));
+  ZKP_TRY(const auto shape, circuit::shape_of(request.value("circuit_type", ""), inputs));
+  ZKP_TRY(auto witness, circuit::solve(shape, inputs));
+  ZKP_TRY(auto system, circuit::build(shape));
+  return groth16::SyntheticCircuit{std::move(system), std::move(witness)};
+}
+
+Benchmarks::Report describe_scaling(const parallel::Scaling& scaling) {
+  Benchmarks::Report report = {{"cpu_seconds", scaling.work},
+                               {"longest_sequence_seconds", scaling.span}};
+  for (const int cores : {4, 16, 64}) {
+    report[fmt::format("speedup_on_{}_cores", cores)] = {scaling.min_speedup(cores),
+                                                         scaling.max_speedup(cores)};
+  }
+  return report;
+}
+
+}  // namespace
+
+base::Result<Benchmarks::Example> ThisCurveBenchmarks::make_example(
+    std::optional<std::string_view> request_json, std::size_t constraints, const Job& job) const {
+  ZKP_TRY(auto made, request_json ? circuit_of_request(*request_json)
+                                  : groth16::synthetic_circuit(constraints, 1));
+  ZKP_TRY(const auto key, groth16::setup(made.system, job));
+  return Example{groth16::write_zkey(key), std::move(made.witness)};
+}
+
+base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
+    base::ByteView zkey, const circuit::Witness& witness, std::optional<base::ArrayReader> cache,
+    const Options& options, const Job& job) const {
+  ZKP_TRY(const auto proving_key, groth16::view_zkey(zkey, formats::PointChecks::none));
+  std::optional<groth16::PreparedKey> prepared;
+  if (cache) {
+    ZKP_TRY(prepared, about(base::Subject::cache, groth16::read_prepared_key(*cache, proving_key)));
+  }
+  ZKP_TRY(const auto signals, groth16::public_signals_of(proving_key, witness));
+  groth16::ProveTimings timings;
+  const auto prove = [&](groth16::ProveTimings* its_timings) {
+    return groth16::prove(proving_key, witness,
+                          {.kernels = job.kernels,
+                           .random = job.random,
+                           .stop = job.stop,
+                           .prepared = prepared ? &*prepared : nullptr},
+                          its_timings);
+  };
+  const auto thread_count = static_cast<unsigned>(options.threads);
+  const auto prove_in_parallel = [&](groth16::ProveTimings* its_timings) {
+    return parallel::run_on(thread_count, [&] { return prove(its_timings); });
+  };
+  std::vector<base::Result<groth16::Proof>> proofs;
+  reset_peak_memory();
+  const auto seconds = measure(options.runs, [&] {
+    std::vector<std::future<base::Result<groth16::Proof>>> others;
+    for (int i = 1; i < options.at_once; ++i) {
+      others.push_back(std::async(std::launch::async, prove_in_parallel, nullptr));
+    }
+    proofs.push_back(prove_in_parallel(&timings));
+    for (auto& other : others) proofs.push_back(other.get());
+  });
+  const double peak_memory = peak_memory_mb();
+  const groth16::PreparedVerifyingKey key(proving_key.verifying);
+  for (const auto& proof : proofs) {
+    if (!proof.ok()) return proof.error();
+    if (!groth16::verify(key, signals, *proof).valid) {
+      return base::Error{base::ErrorCode::failed_precondition, "the proof does not verify"};
+    }
+  }
+  const auto verdict_time =
+      measure(options.runs, [&] { (void)groth16::verify(key, signals, *proofs.front()); });
+  Report report;
+  report["wires"] = proving_key.wire_count;
+  report["domain_size"] = proving_key.domain_size();
+  report["seconds"] = median(seconds);
+  report["spread"] = spread(seconds);
+  if (options.at_once > 1) {
+    report["proofs_at_once"] = options.at_once;
+    report["proofs_per_second"] = options.at_once / median(seconds);
+  }
+  report["verify_seconds"] = median(verdict_time);
+  // Of the last run. Phases overlap, so their sum may exceed the total.
+  report["phases_seconds"] = {{"rows", timings.rows},     {"transforms", timings.ntt},
+                              {"msm_a", timings.msm_a},   {"msm_b1", timings.msm_b1},
+                              {"msm_b2", timings.msm_b2}, {"msm_c", timings.msm_c},
+                              {"msm_h", timings.msm_h},   {"total", timings.total}};
+  const groth16::KeySizes sizes{.wire_count = proving_key.wire_count,
+                                .public_count = proving_key.public_count,
+                                .domain_size = proving_key.domain_size(),
+                                .coefficient_count = proving_key.terms.size()};
+  const double predicted = static_cast<double>(groth16::predicted_memory_bytes(
+                               sizes, static_cast<std::size_t>(options.threads))) /
+                           (1 << 20);
+  report["predicted_memory_mb"] = predicted;
+  report["peak_memory_mb"] = peak_memory;
+  if (options.at_once == 1) report["predicted_to_peak"] = predicted / peak_memory;
+  if (options.scaling) {
+    base::Status status;
+    const auto scaling = parallel::measure_scaling([&] {
+      const auto proof = prove(nullptr);
+      if (!proof.ok()) status = proof.error();
+    });
+    ZKP_CHECK(status);
+    report["scaling"] = describe_scaling(scaling);
+  }
+  return report;
+}
+
+}  // namespace zkp::prover

@@ -1,0 +1,127 @@
+#include "prover/per_curve/circom_program.h"
+
+#include <algorithm>
+#include <atomic>
+
+#include "base/size.h"
+#include "prover/parallel/threads.h"
+#include "prover/per_curve/this_curve.h"
+#include "prover/witness/unrolled/stored_steps.h"
+
+namespace zkp::prover {
+namespace {
+
+witness::UnrollLimits limits_for(std::uint64_t memory_bytes, const std::stop_token& stop) {
+  constexpr std::uint64_t kNodeBytes = 100;  // in the graph, and while it becomes steps
+  witness::UnrollLimits limits{.stop = stop};
+  limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
+  return limits;
+}
+
+base::Error with_blame(const base::Error& error) {
+  switch (error.code) {
+    case base::ErrorCode::invalid_argument:
+      return error.with(base::Reason::wrong_input, base::Subject::inputs);
+    case base::ErrorCode::failed_precondition:
+      return error.with(base::Reason::unsatisfied, base::Subject::inputs);
+    case base::ErrorCode::cancelled:
+      return error;
+    default:
+      return error.with(base::Reason::program_failed, base::Subject::wasm);
+  }
+}
+
+}  // namespace
+
+struct CircomProgram::State {
+  State(witness::Program its_code, const Digest& its_digest, Options its_options)
+      : code(std::move(its_code)), digest(its_digest), options(std::move(its_options)) {}
+
+  const witness::Program code;
+  const Digest digest;
+  const Options options;
+  std::atomic<std::uint64_t> witness_count = 0;
+};
+
+base::Result<CircomProgram> CircomProgram::read(base::ByteView wasm, const Options& options) {
+  ZKP_TRY(witness::Program code,
+          about(base::Subject::wasm, witness::Program::read(wasm, options.limits)));
+  const Digest digest = parallel::run_on(1, [wasm] { return digest_of(wasm); });
+  return CircomProgram(std::make_shared<State>(std::move(code), digest, options));
+}
+
+const witness::Program& CircomProgram::code() const { return state_->code; }
+const Curve& CircomProgram::curve() const { return this_curve(); }
+const Digest& CircomProgram::digest() const { return state_->digest; }
+
+WitnessProgram::Mode CircomProgram::mode() const {
+  const auto [steps, trust] = code().unrolled();
+  if (steps) return Mode::unrolled;
+  return trust == witness::Program::Trust::refuted ? Mode::refuted : Mode::interpreted;
+}
+
+base::Result<circuit::Witness> CircomProgram::calculate(
+    const witness::Inputs& inputs, const witness::CalculateOptions& options) const {
+  auto values = witness::calculate(code(), inputs, options);
+  if (!values.ok()) return with_blame(values.error());
+  const bool is_served =
+      options.is_verified && code().unrolled().trust == witness::Program::Trust::foreign;
+  if (!is_served && ++state_->witness_count == state_->options.unroll_after) unroll_later(inputs);
+  return values;
+}
+
+std::shared_ptr<const witness::Steps> CircomProgram::unroll(std::uint64_t memory_bytes,
+                                                            const std::stop_token& stop) const {
+  const auto [steps, trust] = code().unrolled();
+  if (steps || trust == witness::Program::Trust::refuted) return steps;
+  std::vector<witness::Signal> signals;
+  for (const statement::InputSignal& signal : code().image().inputs.signals()) {
+    signals.push_back({signal.name_hash, signal.value_count});
+  }
+  if (signals.empty() && code().input_count() != 0) return nullptr;
+  const base::Status unrolled = code().unroll(signals, limits_for(memory_bytes, stop));
+  return unrolled.ok() ? code().unrolled().steps : nullptr;
+}
+
+base::Bytes CircomProgram::export_steps(std::uint64_t memory_bytes,
+                                        const std::stop_token& stop) const {
+  const auto steps = inputs_are_wires() ? unroll(memory_bytes, stop) : nullptr;
+  if (!steps || 4 * steps->memory_bytes() > memory_bytes) return {};
+  base::ArrayWriter arrays;
+  witness::write_steps(*steps, arrays);
+  return std::move(arrays).to_bytes();
+}
+
+bool CircomProgram::import_steps(base::ByteView steps) const {
+  if (!inputs_are_wires()) return false;
+  base::ArrayReader arrays(steps);
+  auto read = witness::read_steps(arrays);
+  if (!read || !arrays.is_complete() || read->witness_size != wire_count()) return false;
+  // Each place holds an input, a constant or a result. More places would only waste memory.
+  const std::uint64_t max_places = read->memory_bytes() + code().input_count();
+  if (std::max(read->small_places, read->wide_places) > max_places) return false;
+  code().use(std::move(read), witness::Program::Trust::foreign);
+  return true;
+}
+
+void CircomProgram::unroll_later(const witness::Inputs& inputs) const {
+  const auto [steps, trust] = code().unrolled();
+  const bool has_own_steps = steps && trust != witness::Program::Trust::foreign;
+  if (state_->options.background == nullptr || has_own_steps ||
+      trust == witness::Program::Trust::refuted) {
+    return;
+  }
+  state_->options.background->add(
+      [waiting = std::weak_ptr(state_),
+       signals = witness::signals_of(inputs)](const std::stop_token& stop) {
+        const auto state = waiting.lock();
+        if (!state) return;  // nobody needs the program any more
+        const base::Status unrolled =
+            state->code.unroll(signals, limits_for(state->options.max_unrolling_bytes, stop));
+        if (!unrolled.ok() && state->options.on_not_unrolled) {
+          state->options.on_not_unrolled(unrolled.error());
+        }
+      });
+}
+
+}  // namespace zkp::prover

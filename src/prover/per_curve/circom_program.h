@@ -1,0 +1,44 @@
+#pragma once
+
+#include <memory>
+
+#include "prover/systems/witness_program.h"
+#include "prover/witness/program.h"
+
+namespace zkp::prover {
+
+// Runs a witness::Program, and unrolls it in the background once it is used. It is a curve's only
+// implementation of WitnessProgram. Copies share all state.
+class CircomProgram final : public WitnessProgram {
+ public:
+  // The errors are those of witness::Program::read().
+  static base::Result<CircomProgram> read(base::ByteView wasm, const Options& options);
+
+  [[nodiscard]] const witness::Program& code() const;
+  // Unrolls the program on this thread, unless that was done before. Returns null if it does not
+  // fit into this memory, or if the steps have been refuted.
+  std::shared_ptr<const witness::Steps> unroll(std::uint64_t memory_bytes,
+                                               const std::stop_token& stop) const;
+
+  [[nodiscard]] const Curve& curve() const override;
+  [[nodiscard]] const Digest& digest() const override;
+  [[nodiscard]] std::uint32_t wire_count() const override { return code().witness_size(); }
+  [[nodiscard]] std::uint64_t memory_bytes() const override { return code().memory_bytes(); }
+  [[nodiscard]] Mode mode() const override;
+  base::Result<circuit::Witness> calculate(const witness::Inputs& inputs,
+                                           const witness::CalculateOptions& options) const override;
+  void refute() const override { code().refute(); }
+  [[nodiscard]] bool inputs_are_wires() const override { return code().image().inputs_are_wires; }
+  [[nodiscard]] base::Bytes export_steps(std::uint64_t memory_bytes,
+                                         const std::stop_token& stop) const override;
+  bool import_steps(base::ByteView steps) const override;
+
+ private:
+  struct State;
+  explicit CircomProgram(std::shared_ptr<State> state) : state_(std::move(state)) {}
+  void unroll_later(const witness::Inputs& inputs) const;
+
+  std::shared_ptr<State> state_;
+};
+
+}  // namespace zkp::prover

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "prover/tools/key_setup.h"
+
+namespace zkp::prover {
+
+// Returns the setup of a proof system. REQUIRES: The system belongs to this_curve().
+const KeySetup& key_setup_of(const ProofSystem& system);
+
+}  // namespace zkp::prover

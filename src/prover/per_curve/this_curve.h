@@ -1,0 +1,10 @@
+#pragma once
+
+#include "prover/systems/curve.h"
+
+namespace zkp::prover {
+
+// Returns the curve that this folder is compiled for.
+const Curve& this_curve();
+
+}  // namespace zkp::prover

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "prover/tools/curve_tools.h"
+
+// The tools for the curve that this folder is compiled for.
+namespace zkp::prover {
+
+const CurveTools& this_curve_tools();
+const WitnessTools& this_curve_witness_tools();
+
+}  // namespace zkp::prover

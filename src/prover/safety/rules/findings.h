@@ -1,0 +1,53 @@
+#pragma once
+
+#include <string_view>
+
+#include "base/unaligned_span.h"
+#include "prover/curve/point.h"
+#include "prover/safety/flaws.h"
+#include "prover/safety/rules/ceremony_record.h"
+
+namespace zkp::prover::safety {
+
+// Collects the flaws of one key, with the rules that all proof systems share. One mistake shows in many
+// places, so this keeps only the first reason why the secrets of a phase are known.
+class Findings {
+ public:
+  explicit Findings(bool is_thorough) : is_thorough_(is_thorough) {}
+
+  // Tries to guess the secret `name`, by which `point` differs from the generator.
+  void guess_secret(Phase phase, std::string_view name, const curve::G1Affine& point);
+  void guess_secret(Phase phase, std::string_view name, const curve::G2Affine& point);
+  // Tries to guess the ratio of two secrets. `names` is such as "beta and delta".
+  void guess_ratio(Phase phase, std::string_view names, const curve::G2Affine& first,
+                   const curve::G2Affine& second);
+  // Looks for a root of unity among the powers tau^i G1.
+  void check_powers(base::UnalignedSpan<curve::G1Affine> powers);
+  // Applies all rules to a .ptau, unless `ptau` is empty. Only Groth16 uses its alpha and beta.
+  base::Status check_ptau(base::ByteView ptau, bool needs_alpha_and_beta);
+  void check_record(Phase phase, const CeremonyRecord& record);
+
+  void add_root_of_unity();
+  void add_cancelled_contributions();
+  void add(Flaw flaw) { flaws_.push_back(std::move(flaw)); }
+
+  [[nodiscard]] bool is_thorough() const { return is_thorough_; }
+  [[nodiscard]] bool is_known(Phase phase) const { return is_known_[static_cast<int>(phase)]; }
+  [[nodiscard]] Flaws take() && { return std::move(flaws_); }
+
+ private:
+  [[nodiscard]] unsigned guessed_bits() const { return is_thorough_ ? 24 : 8; }
+  void add_known_secret(Flaw flaw);
+  void add_known_secret(Phase phase, Flaw::Kind kind, std::string_view cause) {
+    add_known_secret(known_secret_flaw(phase, kind, cause));
+  }
+  void add_small_secret(Phase phase, std::string_view name, std::uint64_t secret);
+  template <class Point>
+  void guess_factor(Phase phase, std::string_view name, const Point& point, const Point& generator);
+
+  bool is_thorough_;
+  bool is_known_[2] = {};
+  Flaws flaws_;
+};
+
+}  // namespace zkp::prover::safety

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "prover/tools/key_setup.h"
+
+namespace zkp::prover::groth16 {
+
+// Returns the functions of this folder as the interfaces that commands use.
+const KeySetup& key_setup();
+
+}  // namespace zkp::prover::groth16

@@ -1,0 +1,96 @@
+// The rules that find the flaws of a Groth16 key.
+#include <algorithm>
+#include <numeric>
+
+#include <fmt/format.h>
+
+#include "prover/safety/rules/findings.h"
+#include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
+#include "prover/systems/groth16/system/groth16_system.h"
+
+namespace zkp::prover::groth16 {
+namespace {
+
+using safety::Findings;
+using safety::Phase;
+
+// The verifier sees the public signals only in the sum of their points.
+void find_unbound_signals(std::span<const G1Affine> ic, Findings& findings) {
+  const auto unbound = [&](const std::string& cause) {
+    findings.add({safety::Flaw::Kind::unbound_signal,
+                  cause + ", so anyone can forge proofs with other public signals. Make the key "
+                          "again with `zkp groth16 setup`"});
+  };
+  if (const auto zero = std::ranges::find_if(ic, &G1Affine::is_infinity); zero != ic.end()) {
+    return unbound(fmt::format("IC[{}] is infinity", zero - ic.begin()));
+  }
+  std::vector<std::size_t> order(ic.size());
+  std::iota(order.begin(), order.end(), 0);
+  const auto x_of = [&](std::size_t i) { return ic[i].x.limb; };
+  std::ranges::sort(order, {}, [&](std::size_t i) { return std::pair(x_of(i), i); });
+  if (const auto twin = std::ranges::adjacent_find(order, {}, x_of); twin != order.end()) {
+    unbound(fmt::format("IC[{}] and IC[{}] are equal or opposite", twin[0], twin[1]));
+  }
+}
+
+// Whoever can merge two pairings of e(A, B) = e(alpha, beta) e(IC, gamma) e(C, delta) can solve it for any IC.
+void guess_secrets(const VerifyingKey& key, Findings& findings) {
+  findings.guess_secret(Phase::powers_of_tau, "alpha", key.alpha1);
+  findings.guess_secret(Phase::powers_of_tau, "beta", key.beta2);
+  findings.guess_secret(Phase::key, "delta", key.delta2);
+  findings.guess_ratio(Phase::key, "gamma and delta", key.gamma2, key.delta2);
+  if (key.gamma2.is_infinity()) {
+    findings.add({safety::Flaw::Kind::unbound_signal,
+                  "gamma is infinity, so anyone can forge proofs. Make the key again with `zkp "
+                  "groth16 setup`"});
+  }
+  if (findings.is_known(Phase::powers_of_tau)) return;
+  findings.guess_ratio(Phase::key, "beta and delta", key.beta2, key.delta2);
+  if (key.gamma2 != curve::g2_generator()) {
+    findings.guess_ratio(Phase::powers_of_tau, "beta and gamma", key.beta2, key.gamma2);
+  }
+  find_unbound_signals(key.ic, findings);
+}
+
+base::Status inspect_verification_key(const VerifyingKey& key, base::ByteView contributions,
+                                      Findings& findings) {
+  if (contributions.empty()) {
+    guess_secrets(key, findings);
+    return {};
+  }
+  ZKP_TRY(const auto record, safety::read_phase_2_record(contributions));
+  // Commands accept the first key of a ceremony, so this one must not pass for it.
+  if (record.listed_count > 0 && key.delta2.x == curve::g2_generator().x) {
+    findings.add_cancelled_contributions();
+  }
+  guess_secrets(key, findings);
+  findings.check_record(Phase::key, record);
+  return {};
+}
+
+base::Status inspect_key(const safety::Evidence& evidence, Findings& findings) {
+  if (evidence.zkey.empty()) {
+    ZKP_TRY(const auto key, read_verification_key_json(evidence.verification_key_json));
+    return inspect_verification_key(key, evidence.contributions, findings);
+  }
+  ZKP_TRY(const auto layout, ZkeyLayout::parse(evidence.zkey));
+  ZKP_TRY(const auto header, layout.read_header(formats::PointChecks::curve));
+  ZKP_CHECK(inspect_verification_key(header.verifying, layout.contributions, findings));
+  // H has Lagrange polynomials at tau, which are zero at the other points of their domain.
+  const auto h = base::UnalignedSpan<G1Affine>::of_bytes(layout.h);
+  if (h[0].is_infinity() || h[h.size() - 1].is_infinity()) findings.add_root_of_unity();
+  return {};
+}
+
+}  // namespace
+
+base::Result<safety::Flaws> find_key_flaws(const safety::Evidence& evidence) {
+  const bool has_key = !evidence.zkey.empty() || !evidence.verification_key_json.empty();
+  Findings findings(evidence.is_thorough);
+  ZKP_CHECK(findings.check_ptau(evidence.ptau, /*needs_alpha_and_beta=*/true));
+  if (has_key || evidence.ptau.empty()) ZKP_CHECK(inspect_key(evidence, findings));
+  return std::move(findings).take();
+}
+
+}  // namespace zkp::prover::groth16

@@ -1,0 +1,43 @@
+// The rules that find the flaws of a key for PLONK or FFLONK.
+#include "prover/formats/ptau_layout.h"
+#include "prover/safety/rules/findings.h"
+#include "prover/safety/rules/guessing.h"
+#include "prover/systems/plonkish/json.h"
+#include "prover/systems/plonkish/system.h"
+
+namespace zkp::prover::plonkish {
+
+base::Result<safety::Flaws> System::find_flaws(const safety::Evidence& evidence) const {
+  safety::Findings findings(evidence.is_thorough);
+  ZKP_CHECK(findings.check_ptau(evidence.ptau, /*needs_alpha_and_beta=*/false));
+  VerifyingKey key;
+  base::UnalignedSpan<G1Affine> powers;
+  if (evidence.zkey.empty()) {
+    ZKP_TRY(key, read_verification_key_json(evidence.verification_key_json, dialect_));
+  } else {
+    ZKP_TRY(const auto whole, Key::parse(evidence.zkey, dialect_));
+    key = whole.verifying;
+    powers = whole.powers;
+  }
+  if (powers.size() == 0 && !evidence.ptau.empty()) {
+    ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(evidence.ptau));
+    powers = base::UnalignedSpan<G1Affine>::of_bytes(layout.tau_g1);
+  }
+  findings.guess_secret(safety::Phase::powers_of_tau, "tau", key.tau);
+  findings.check_powers(powers);
+  const std::size_t rows = key.table.size();
+  if (rows < powers.size() && safety::is_twelfth_root_of_unity(powers[rows]))
+    findings.add_root_of_unity();
+  if (findings.is_thorough() &&
+      safety::is_root_of_unity(key.tau, curve::g2_generator(), key.table.domain_log + 2)) {
+    findings.add_root_of_unity();
+  }
+  if (has_unit_tau(key) || cancels_blinding(powers, key.table, dialect_)) {
+    findings.add({safety::Flaw::Kind::leak,
+                  "tau cancels the blinding, so proofs do not hide the witness. Do not prove with "
+                  "real secrets"});
+  }
+  return std::move(findings).take();
+}
+
+}  // namespace zkp::prover::plonkish

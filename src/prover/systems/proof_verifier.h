@@ -1,0 +1,56 @@
+#pragma once
+
+#include <atomic>
+
+#include "base/random.h"
+#include "prover/job/job.h"
+#include "prover/verifier.h"
+
+// The verifier that a proof system makes from a verification key.
+namespace zkp::prover {
+
+// The totals of all verifiers that share these counters. `waiting` proofs have no verdict yet.
+struct BatchCounters {
+  std::atomic<std::size_t> waiting = 0, verified = 0, batches = 0;
+};
+
+// REQUIRES: The objects that the options refer to outlive the verifier.
+struct VerifierOptions {
+  const backend::Kernels& kernels;
+  base::Random& random;
+  // If this is set, proofs that arrive together may be verified as one batch.
+  BatchCounters* batches = nullptr;
+  // If this is set, the verifier precomputes nothing, because that pays only for several proofs.
+  bool is_for_one_proof = false;
+};
+
+enum class ProofVerdict : std::uint8_t {
+  valid,
+  invalid,
+  bad_signals,  // The public signals are not a list of field elements.
+  bad_proof,    // The proof is malformed, or one of its points is not on the curve.
+  wrong_count,  // The key has another number of public signals.
+};
+
+class ProofVerifier : public Verifier {
+ public:
+  struct Outcome {
+    ProofVerdict verdict;
+    // The proof as snarkjs writes it, or else the error: invalid_argument if a text is malformed,
+    // and failed_precondition if the proof is invalid.
+    base::Result<statement::Proof> result;
+  };
+
+  [[nodiscard]] virtual std::size_t public_count() const = 0;
+  // Verifies texts of any size. It reads the proof first, and then the public signals.
+  [[nodiscard]] virtual Outcome check(const statement::Proof& texts) const = 0;
+  // Refuses texts that are too large, calls check(), and adds pointers to its errors.
+  base::Result<statement::Proof> verify(const statement::Proof& texts) const final;
+
+ protected:
+  // Returns the outcome for a well-formed proof that is invalid for the given reason.
+  [[nodiscard]] Outcome refusal(std::string reason, bool is_on_curve,
+                                std::size_t signal_count) const;
+};
+
+}  // namespace zkp::prover

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+#include "base/arrays.h"
+#include "prover/job/job.h"
+#include "prover/values/witness.h"
+
+namespace zkp::prover {
+
+// The measurements of `zkp bench` for one curve. Each returns the members of its report, whose
+// times are the medians of several runs.
+class Benchmarks {
+ public:
+  using Report = nlohmann::ordered_json;
+  struct Options {
+    int threads = 1, runs = 5;
+    // These are for an NTT or an MSM. `windows` also measures other window widths.
+    int log_size = 16;
+    std::string group = "g1";
+    bool windows = false;
+    // These are for proofs. `scaling` also estimates the speed-up on more cores.
+    int at_once = 1;
+    bool scaling = false;
+  };
+  struct Example {
+    base::Bytes zkey;
+    circuit::Witness witness;
+  };
+
+  virtual ~Benchmarks() = default;
+
+  [[nodiscard]] virtual Report field(const Job& job) const = 0;
+  virtual base::Result<Report> ntt(const Options& options, const Job& job) const = 0;
+  virtual base::Result<Report> msm(const Options& options, const Job& job) const = 0;
+  virtual base::Result<Report> witness(base::ByteView wasm, const witness::Inputs& inputs,
+                                       const Options& options, const Job& job) const = 0;
+  // Makes a Groth16 key and a witness for a request to a built-in circuit, or without a request
+  // for a synthetic circuit with this many constraints.
+  virtual base::Result<Example> make_example(std::optional<std::string_view> request_json,
+                                             std::size_t constraints, const Job& job) const = 0;
+  // `cache` is the key's part of its cache. The points of the key are not checked.
+  virtual base::Result<Report> groth16(base::ByteView zkey, const circuit::Witness& witness,
+                                       std::optional<base::ArrayReader> cache,
+                                       const Options& options, const Job& job) const = 0;
+};
+
+}  // namespace zkp::prover

@@ -1,0 +1,49 @@
+#pragma once
+
+#include <span>
+
+#include "prover/formats/generic/r1cs_header.h"
+#include "prover/systems/curve.h"
+#include "prover/tools/audit_report.h"
+#include "prover/tools/key_setup.h"
+#include "prover/tools/powers_of_tau.h"
+#include "prover/tools/witness_tools.h"
+
+namespace zkp::prover {
+
+struct R1csInfo : formats::R1csHeader {
+  enum class Labels : std::uint8_t { usual, missing, of_4_bytes };
+  Labels labels;
+};
+
+// What the commands need of a curve beyond proofs: setups, ceremonies, audits and exports. It is
+// separate from Curve and ProofSystem, because a virtual table links every function in it, and
+// neither libzkp nor the browser's prover may carry these. It has no state, and is thread-safe.
+// Each function fails with invalid_argument for a malformed file, or with an error of `out`.
+class CurveTools {
+ public:
+  virtual ~CurveTools() = default;
+
+  [[nodiscard]] virtual const Curve& curve() const = 0;
+  [[nodiscard]] virtual const ceremony::PowersOfTau& powers_of_tau() const = 0;
+  [[nodiscard]] virtual const WitnessTools& witnesses() const = 0;
+  // REQUIRES: `system` is one of curve().proof_systems().
+  [[nodiscard]] virtual const KeySetup& key_setup(const ProofSystem& system) const = 0;
+
+  // Checks whether the files of a circuit are safe to ship. See audit::audit().
+  virtual base::Result<audit::Report> audit(const audit::Files& files, audit::Options options,
+                                            const Job& job) const = 0;
+
+  // Checks the header of an .r1cs and the sizes of its sections. With `is_for_proofs`, it refuses
+  // custom gates, because the constraints of such a circuit prove less than it states.
+  virtual base::Result<R1csInfo> read_r1cs_info(base::ByteView r1cs, bool is_for_proofs) const = 0;
+  // Reads all constraints, and returns whether the header counts one wire too few.
+  virtual base::Result<bool> check_r1cs(base::ByteView r1cs) const = 0;
+  // These write the same text as `snarkjs r1cs export json` and `snarkjs r1cs print`.
+  // REQUIRES: `names` has an entry for each wire.
+  virtual base::Status export_r1cs_json(base::ByteView r1cs, const base::Append& out) const = 0;
+  virtual base::Status print_r1cs(base::ByteView r1cs, std::span<const std::string> names,
+                                  const base::Append& out) const = 0;
+};
+
+}  // namespace zkp::prover

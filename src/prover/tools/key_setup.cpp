@@ -1,0 +1,19 @@
+#include "prover/tools/key_setup.h"
+
+namespace zkp::prover {
+
+base::Result<std::size_t> KeySetup::verify_origin(base::ByteView r1cs, base::ByteView ptau,
+                                                  base::ByteView zkey, const Job& job) const {
+  if (const KeyCeremony* phase_2 = ceremony()) {
+    ZKP_TRY(const KeyHistory history,
+            phase_2->verify({KeyCeremony::Origin::circuit, r1cs, ptau, zkey}, job));
+    return history.contributions.size();
+  }
+  ZKP_TRY(const std::string key, system().verification_key_json(zkey));
+  ZKP_TRY(const bool has_secrets, has_secrets_of(key, ptau));
+  if (has_secrets) return std::size_t{0};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     "the key was not made from these powers of tau"};
+}
+
+}  // namespace zkp::prover

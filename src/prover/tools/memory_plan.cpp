@@ -1,0 +1,22 @@
+#include "prover/tools/memory_plan.h"
+
+#include <algorithm>
+
+#include "base/assert.h"
+#include "base/size.h"
+
+namespace zkp::prover::ceremony {
+
+// The numbers are measured: test/interop/powers.mjs checks them.
+MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
+  constexpr std::uint64_t kProgramBytes = 20 << 20, kThreadBytes = 4 << 20;
+  constexpr std::uint64_t kArrays = 12;  // of the size of a piece, with what malloc keeps of them
+  ZKP_ASSERT(memory_bytes >= kMinBytes && cores > 0);
+  const std::uint64_t free_bytes = memory_bytes - kProgramBytes;
+  threads =
+      static_cast<unsigned>(std::min<std::uint64_t>(cores, free_bytes * 2 / 3 / kThreadBytes));
+  piece_bytes = base::to_size(
+      std::min<std::uint64_t>((free_bytes - threads * kThreadBytes) / kArrays, SIZE_MAX));
+}
+
+}  // namespace zkp::prover::ceremony

@@ -1,0 +1,17 @@
+#include "prover/tools/memory_plan.h"
+
+#include <gtest/gtest.h>
+
+namespace zkp::prover::ceremony {
+namespace {
+
+TEST(MemoryPlan, UsesFewerThreadsIfMemoryIsShort) {
+  EXPECT_EQ(MemoryPlan(std::uint64_t{4096} << 20, 64).threads, 64U);
+  EXPECT_EQ(MemoryPlan(MemoryPlan::kMinBytes, 1).threads, 1U);
+  const MemoryPlan min(MemoryPlan::kMinBytes, 64);
+  EXPECT_EQ(min.threads, 2U);
+  EXPECT_GE(min.piece_bytes, 1024 * sizeof(curve::G2Affine));
+}
+
+}  // namespace
+}  // namespace zkp::prover::ceremony

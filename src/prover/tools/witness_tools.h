@@ -1,0 +1,80 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <span>
+
+#include <nlohmann/json.hpp>
+
+#include "base/os/new_file.h"
+#include "prover/explain/sources/source_file.h"
+#include "prover/formats/generic/sym.h"
+#include "prover/systems/witness_program.h"
+
+// Checks witnesses, and explains why they are wrong. prover/explain describes the details. All
+// programs and constraints that are passed in must belong to the same curve as the callee.
+namespace zkp::prover {
+
+// An explanation for people and for programs. It contains private values, so only the user who has
+// asked for it may see it.
+struct ExplanationTexts {
+  std::string text;
+  nlohmann::ordered_json json;
+};
+
+// Returns the circuit's .circom files for a failure at this place. If the place is unknown, `file`
+// is empty or `line` is 0.
+using FindSources =
+    std::function<std::vector<explain::SourceFile>(const std::string& file, std::uint32_t line)>;
+
+// The constraints of an .r1cs in memory.
+class Constraints {
+ public:
+  virtual ~Constraints() = default;
+
+  // Returns the first constraint that the witness breaks, if there is one. Fails with
+  // invalid_argument if the witness has the wrong size, or does not begin with 1.
+  virtual base::Result<std::optional<std::size_t>> find_unsatisfied(
+      const circuit::Witness& witness) const = 0;
+  // Returns the error for a witness that breaks this constraint.
+  [[nodiscard]] virtual base::Error unsatisfied(std::size_t constraint) const = 0;
+  // These check that the other file comes from the same run of circom. See explain/fit.h.
+  virtual base::Status check_fit(const WitnessProgram& program) const = 0;
+  virtual base::Status fit_symbols(std::span<formats::Symbol> symbols) const = 0;
+  // REQUIRES: The symbols fit, and find_unsatisfied() finds a constraint.
+  [[nodiscard]] virtual ExplanationTexts explain(const circuit::Witness& witness,
+                                                 std::span<const formats::Symbol> symbols,
+                                                 const FindSources& find_sources) const = 0;
+};
+
+class WitnessTools {
+ public:
+  virtual ~WitnessTools() = default;
+
+  virtual base::Result<std::unique_ptr<const Constraints>> read_constraints(
+      base::ByteView r1cs) const = 0;
+  // Writes the same text as `snarkjs wtns export json`.
+  virtual base::Status export_json(const circuit::Witness& witness,
+                                   const base::Append& out) const = 0;
+
+  // Fails if values are missing or a name is unknown, as far as that shows without a calculation.
+  virtual base::Status check_inputs(const WitnessProgram& program,
+                                    const witness::Inputs& inputs) const = 0;
+  // Returns the names of the inputs that have no value, or nothing if the symbols do not fit.
+  [[nodiscard]] virtual std::vector<std::string_view> name_missing_inputs(
+      const WitnessProgram& program, const witness::Inputs& inputs,
+      std::span<const formats::Symbol> symbols) const = 0;
+  // Checks that both come from the same run of circom. See explain/fit.h.
+  virtual base::Status fit_symbols(std::span<formats::Symbol> symbols,
+                                   const WitnessProgram& program) const = 0;
+  // Explains why the program fails with these inputs, or else why its witness does not satisfy
+  // `constraints`, which may be null. REQUIRES: The symbols and the constraints fit the program.
+  virtual base::Result<ExplanationTexts> explain(const WitnessProgram& program,
+                                                 const witness::Inputs& inputs,
+                                                 std::span<const formats::Symbol> symbols,
+                                                 const Constraints* constraints,
+                                                 const FindSources& find_sources,
+                                                 const std::stop_token& stop) const = 0;
+};
+
+}  // namespace zkp::prover
