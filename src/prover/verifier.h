@@ -5,15 +5,15 @@
 
 namespace zkp::prover {
 
-// Verifies proofs of one circuit. Immutable; any thread.
+// Verifies proofs of one circuit. It is immutable and thread-safe.
 class Verifier {
  public:
   virtual ~Verifier() = default;
 
-  // Returns the proof in the form in which snarkjs writes it. Blocks for about a millisecond.
-  // Proofs that several threads verify at the same time may be verified as one batch.
-  //   invalid_argument     the texts are not a proof; pointers begin with /proof or /public_signals
-  //   failed_precondition  the proof does not verify: the reason
+  // Returns the proof as snarkjs writes it, and blocks for about a millisecond. Proofs that several
+  // threads verify at the same time may be verified as one batch. The errors are:
+  //   invalid_argument     A text is malformed. Pointers begin with /proof or /public_signals.
+  //   failed_precondition  The proof is invalid, and the message says why.
   virtual base::Result<statement::Proof> verify(const statement::Proof& proof) const = 0;
 };
 

@@ -1,4 +1,4 @@
-// zkp usage, zkp circuit delete and zkp proof batch: clients of the HTTP API.
+// The commands `zkp usage`, `zkp circuit delete` and `zkp proof batch`, which call the HTTP API.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"

@@ -1,4 +1,4 @@
-// zkp audit
+// The command `zkp audit`.
 #include <filesystem>
 #include <set>
 
@@ -16,7 +16,7 @@ namespace {
 namespace audit = prover::audit;
 using audit::Severity;
 
-constexpr int kFoundFaults = 1, kCannotAudit = 2;  // exit statuses
+constexpr int kFoundFaults = 1, kCannotAudit = 2;  // These are exit statuses.
 
 struct AuditArguments {
   std::vector<std::string> paths;
@@ -28,7 +28,7 @@ base::Error wrong_file(const std::string& path, std::string message) {
                               base::Reason::wrong_file));
 }
 
-// A contract's pragma can come after a long comment, where no kind is looked for.
+// Unknown text is read as a contract, because a long comment can hide a contract's pragma.
 base::Result<Kind> kind_to_audit(const std::string& path) {
   if (std::error_code none; path == "-" || std::filesystem::is_other(path, none)) {
     return wrong_file(path, "want a regular file, got a pipe or a device");
@@ -121,7 +121,7 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
              watched_job(environment, progress));
 }
 
-// Only faults of the files are failed_precondition.
+// Fails with failed_precondition only if the audit has found faults in the files.
 base::Status audit_files(const AuditArguments& arguments, const Environment& environment) {
   const auto report = audit_paths(arguments, environment);
   if (!report.ok()) {

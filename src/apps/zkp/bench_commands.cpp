@@ -1,5 +1,4 @@
-// zkp bench field | msm | ntt | groth16 | witness: measures the prover. Figures are medians of
-// several runs.
+// The commands of `zkp bench`, which measure the prover.
 #include <algorithm>
 #include <fstream>
 #include <optional>

@@ -7,8 +7,8 @@
 
 namespace zkp::apps {
 
-// The arguments of the Solidity verifier for a proof, as snarkjs prints them. `answer` is a task or its result:
-// an object with `proof` and `public_signals`. invalid_argument if it has none.
+// Returns the arguments of the Solidity verifier, as snarkjs prints them. `answer` is a task or its
+// result. Fails with invalid_argument if that lacks `proof` or `public_signals`.
 base::Result<std::string> calldata_of(const Json& answer);
 
 }  // namespace zkp::apps

@@ -10,8 +10,9 @@
 // The arguments that both phases of a ceremony have.
 namespace zkp::apps {
 
-// For CLI::Option::transform(). snarkjs reads numbers with JavaScript's parseInt(): "010" is 10, "0x10"
-// is 16, and what follows the digits is ignored. Returns other texts unchanged.
+// Normalizes a number for CLI::Option::transform(). snarkjs reads numbers with JavaScript's
+// parseInt(), so "010" is 10, "0x10" is 16, and trailing text is ignored. Other texts are
+// unchanged.
 std::string read_as_parse_int(const std::string& argument);
 
 // Adds the option --entropy.
@@ -26,7 +27,7 @@ struct BeaconWords {
   unsigned iterations_log = 0;
 
   void declare(CLI::App& command);
-  // invalid_argument if the value is not hexadecimal. It may begin with 0x.
+  // Fails with invalid_argument if the value is not hexadecimal. It may begin with 0x.
   [[nodiscard]] base::Result<prover::ceremony::Beacon> read() const;
 };
 

@@ -1,5 +1,5 @@
-// zkp certs: the certificates with which the programs of a cluster recognise each other, and the keys
-// for private inputs.
+// The commands of `zkp certs`. They manage the certificates with which the programs of a cluster
+// recognise each other, and the keys for private inputs.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -28,13 +28,13 @@ using std::filesystem::path;
 constexpr std::size_t kFingerprintBytes = 32;
 constexpr int kDays = static_cast<int>(certificates::kNodeLifetime.count());
 
-// Each node has a folder in that of the CA: "worker-1", and for "worker-*" "worker-any".
+// Each node has a folder inside the CA's folder: "worker-1", or "worker-any" for "worker-*".
 path folder_of(const path& cluster, std::string id) {
   if (id.ends_with('*')) id.replace(id.size() - 1, 1, "any");
   return cluster / id;
 }
 
-// The certificates that a command has made or read: {"certificates": [...]}.
+// The certificates that a command has made or read, to be printed as {"certificates": [...]}.
 struct Shown {
   AnswerFormat format;
   Json certificates = Json::array();
@@ -76,7 +76,7 @@ base::Status add_file(const path& file, Shown& shown) {
   return {};
 }
 
-// The certificate of a node, and a worker's for receipts.
+// Adds the certificate of a node, and for a worker also its certificate for receipts.
 base::Status add_node(const path& node, Shown& shown) {
   ZKP_CHECK(add_file(node / certificates::kCertificateFile, shown));
   const path receipts = node / certificates::kReceiptCertificateFile;
@@ -84,7 +84,7 @@ base::Status add_node(const path& node, Shown& shown) {
   return std::filesystem::exists(receipts, unknown) ? add_file(receipts, shown) : base::Status();
 }
 
-// The folders of all nodes, in the order of their names.
+// Returns the folders of all nodes, in the order of their names.
 base::Result<std::vector<path>> nodes_in(const path& cluster) {
   std::vector<path> nodes;
   std::error_code error;
@@ -107,8 +107,8 @@ base::Status copy_secret(const path& from, const path& to) {
   return base::write_file(to, secret.reveal(), base::kPrivateFileMode);
 }
 
-// Writes the keys for private inputs and for receipts that a node needs into its folder. The originals of
-// those for inputs are beside the CA. The first worker or gateway causes them to be made.
+// Writes the keys for private inputs and for receipts into a node's folder. The original keys for
+// inputs are beside the CA, and are made for the first worker or gateway.
 base::Status give_keys(const Authority& authority, const path& cluster, const path& node,
                        int days) {
   ZKP_TRY(const std::string pem, base::read_file(node / certificates::kCertificateFile));
@@ -236,7 +236,7 @@ struct ShowArguments {
   AnswerFormat format;
 };
 
-// Those of a file, of a node, or of a whole cluster.
+// Adds the certificates of a file, of a node, or of a whole cluster.
 base::Status add_all(const path& place, Shown& shown) {
   std::error_code unknown;
   if (!std::filesystem::is_directory(place, unknown)) return add_file(place, shown);

@@ -1,4 +1,4 @@
-// zkp circuit list | show | add | use: a client of the HTTP API.
+// The commands `zkp circuit list`, `show`, `add` and `use`, which call the HTTP API.
 #include <algorithm>
 #include <climits>
 #include <map>
@@ -24,13 +24,11 @@ namespace {
 struct CircuitOptions {
   ApiOptions api;
   std::string name;
-  // add
   std::string r1cs, wasm, zkey, sym, ptau, input;
   bool allow_insecure_setup = false;
   int timeout_s = 600;
-  // use
   bool force = false;
-  PageOptions page;  // list
+  PageOptions page;
   AnswerFormat format;
 };
 
@@ -40,7 +38,7 @@ base::Status list_circuits(const CircuitOptions& options, const Environment& env
     return api.call({.target = "/api/v1/circuits?" + page_query(page), .stop = environment.stop});
   };
   ZKP_TRY(Json answer, get(options.page));
-  while (options.format.as_release_1 && !text_at(answer, "next_cursor").empty()) {  // all pages
+  while (options.format.as_release_1 && !text_at(answer, "next_cursor").empty()) {
     Json circuits = list_at(answer, "circuits");
     ZKP_TRY(answer, get({options.page.limit, text_at(answer, "next_cursor")}));
     for (const Json& circuit : list_at(answer, "circuits")) circuits.push_back(circuit);
@@ -70,7 +68,7 @@ void declare_name(CLI::App& command, CircuitOptions& options, const char* descri
       ->required();
 }
 
-// By the names of their parts in the request.
+// The files to upload, by the names of their parts in the request.
 using Uploads = std::map<std::string, UserFile>;
 
 base::Result<Uploads> open_uploads(const CircuitOptions& options) {
@@ -102,7 +100,7 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
   }
   for (const auto& [name, file] : uploads) {
     request.parts.push_back({name, "application/octet-stream", file.text()});
-    // The network checks the files before it answers: ten times as fast as this, on an idle machine.
+    // This allows ten times the time that an idle network needs to check the file.
     const auto check_s = static_cast<int>(file.text().size() >> 21);
     request.timeout_s += std::min(check_s, INT_MAX - std::max(request.timeout_s, 0));
   }
@@ -114,7 +112,7 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
 }
 
 // Verifies the ceremony before the upload. The network cannot do this, because it does not know
-// which powers of tau the user trusts. Returns whether these are unsafe.
+// which powers of tau the user trusts. Returns whether the powers are unsafe.
 base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& uploads,
                                   const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");

@@ -4,15 +4,16 @@
 
 namespace zkp::apps {
 
-// Each function adds its commands to `app`. Parsing the command line stores the selected one in
-// `chosen`. REQUIRES: `chosen` outlives the parsing.
+// Each function adds its commands to its first argument. Parsing the command line stores the
+// selected one in `chosen`. REQUIRES: `chosen` outlives the parsing. The groups that a function
+// extends exist already: `export` for key exchange, and `proof` and `circuit` for accounts.
 void add_proof_system_commands(CLI::App& app, Chosen& chosen);
 // The group has the name of its proof system.
 void add_setup_command(CLI::App& group, Chosen& chosen);
 void add_zkey_commands(CLI::App& app, Chosen& chosen);
 void add_wtns_commands(CLI::App& app, Chosen& chosen);
-void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen);  // subcommands of `zkp zkey`
-void add_key_exchange_commands(CLI::App& zkey, Chosen& chosen);  // REQUIRES: it has `export`
+void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen);
+void add_key_exchange_commands(CLI::App& zkey, Chosen& chosen);
 void add_prepare_command(CLI::App& zkey, Chosen& chosen);
 void add_powersoftau_commands(CLI::App& app, Chosen& chosen);
 void add_r1cs_commands(CLI::App& app, Chosen& chosen);
@@ -33,9 +34,9 @@ inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
   }
 }
 void add_proof_commands(CLI::App& app, Chosen& chosen);
-void add_submit_command(CLI::App& proof, Chosen& chosen);  // of `zkp proof`
+void add_submit_command(CLI::App& proof, Chosen& chosen);
 void add_circuit_commands(CLI::App& app, Chosen& chosen);
-void add_account_commands(CLI::App& app, Chosen& chosen);  // REQUIRES: it has `proof`, `circuit`
+void add_account_commands(CLI::App& app, Chosen& chosen);
 void add_certs_commands(CLI::App& app, Chosen& chosen);
 void add_receipt_commands(CLI::App& app, Chosen& chosen);
 void add_operator_commands(CLI::App& app, Chosen& chosen);

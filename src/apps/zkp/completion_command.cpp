@@ -1,4 +1,4 @@
-// zkp completion bash | zsh | fish: prints the script with which a shell completes command lines.
+// The command `zkp completion`, which prints the script that completes command lines in a shell.
 #include <string_view>
 
 #include <fmt/format.h>
@@ -8,8 +8,8 @@
 namespace zkp::apps {
 namespace {
 
-// Each script calls `zkp __complete` with the words up to the cursor. If that prints nothing, the shell offers
-// the names of files.
+// Each script calls `zkp __complete` with the words up to the cursor. If that prints nothing, the
+// shell offers the names of files.
 
 // Bash breaks words also at ':' and '=', so the script breaks the line itself.
 constexpr std::string_view kBash = R"sh(_zkp() {

@@ -1,4 +1,4 @@
-// zkp doctor
+// The command `zkp doctor`, which checks this machine and the connection to a network.
 #include <algorithm>
 #include <iterator>
 

@@ -1,4 +1,4 @@
-// zkp file info
+// The command `zkp file info`, which lists the sections of a file.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"

@@ -9,6 +9,7 @@
 #include "files/about_file.h"
 #include "files/user_file.h"
 
+// What every command that works with files includes.
 namespace zkp::apps {
 
 using files::about_file;

@@ -1,5 +1,5 @@
-// zkp zkey contribute | beacon | verify | verify init: phase 2 of a ceremony.
-// Arguments are in the order of snarkjs.
+// The commands `zkp zkey contribute`, `beacon`, `verify` and `verify init`, for phase 2 of a
+// ceremony. Their arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/ceremony_arguments.h"
@@ -26,7 +26,7 @@ base::Status contribute(const ContributeArguments& arguments,
                         const Environment& environment) {
   const ceremony::Parameters parameters{.name = arguments.name, .beacon = beacon};
   ZKP_CHECK(ceremony::check_parameters(parameters));
-  // The new key may replace the old one: it has all its contributions.
+  // The new key may replace the old key, because it keeps all its contributions.
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out, Kind::zkey}}, {}, environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.in, Kind::zkey));
   ProgressLine progress("contribute");
@@ -69,7 +69,7 @@ base::Status contribute_beacon(const BeaconArguments& arguments, const Environme
 }
 
 struct VerifyKeyArguments {
-  std::string origin;  // the circuit, or the first key
+  std::string origin;  // This is the path of the .r1cs or of the first key.
   std::string ptau = "powersoftau.ptau", zkey = "circuit_final.zkey";
   bool allow_first_key = false, allow_insecure_setup = false;
 };
@@ -110,7 +110,8 @@ void report_contributions(const prover::KeyHistory& history) {
   say(stdout, {kRule});
 }
 
-// Passes a result on. If it refuses the key, snarkjs' voice says so in the word that scripts look for.
+// Returns its argument. If that refuses the key, this prints the line of snarkjs that scripts
+// expect.
 template <class Value>
 base::Result<Value> saying_refusal(base::Result<Value> result) {
   if (!result.ok() && result.error().code == base::ErrorCode::failed_precondition) {
@@ -210,7 +211,7 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
       "The same against the first key of the ceremony, which is not checked against the circuit",
       [=](CLI::App& command, VerifyKeyArguments& arguments) {
         arguments.origin = "circuit_0000.zkey";
-        arguments.allow_first_key = true;  // as in snarkjs
+        arguments.allow_first_key = true;  // snarkjs accepts such a key too.
         declare_insecure(command, arguments);
         add_file_argument(command, "first", arguments.origin, "Key from `groth16 setup` (.zkey)");
         add_file_argument(command, "ptau", arguments.ptau, "Powers of tau (.ptau)");

@@ -1,5 +1,5 @@
-// zkp zkey export json | export bellman | bellman contribute | import bellman: keys of Groth16 in other
-// formats. Arguments are in the order of snarkjs.
+// The commands that convert Groth16 keys: `zkp zkey export json`, `export bellman`, `bellman
+// contribute` and `import bellman`. Their arguments are in the order of snarkjs.
 #include <filesystem>
 #include <variant>
 
@@ -33,7 +33,7 @@ base::Status export_key_json(const KeyExportArguments& arguments, const Environm
       [&](const base::Append& append) { return zkey.ceremony.export_json(zkey.bytes(), append); });
 }
 
-// Leaves out the flaws that the next contribution repairs.
+// Warns only about the flaws that the next contribution does not repair.
 void warn_of_lasting_flaws(const std::string& path, const prover::safety::Evidence& evidence) {
   warn_of(path, after_contribution(flaws_of(path, evidence), prover::safety::Phase::key, false));
 }
@@ -56,7 +56,7 @@ struct BellmanFile {
   std::unique_ptr<const prover::BellmanParameters> parameters;
 };
 
-// The format has no magic bytes, and may begin like any other. So its own reader gets the first look.
+// The format has no magic bytes and may begin like any other, so its own reader is tried first.
 base::Result<BellmanFile> open_bellman_file(const prover::KeyCeremony& phase_2,
                                             const std::string& path) {
   std::error_code missing;
@@ -86,7 +86,7 @@ base::Status contribute_bellman(const BellmanContributeArguments& arguments,
   ZKP_TRY(const auto* tools, tools_of_curve_named(arguments.curve));
   const std::string path =
       arguments.out.empty() ? with_extension(arguments.in, "response") : arguments.out;
-  // The response may replace the parameters: it has all their contributions.
+  // The response may replace the parameters, because it keeps all their contributions.
   ZKP_TRY(auto out, OutputFiles::open({{path}}, {}, environment.stop));
   ZKP_TRY(const BellmanFile file,
           about(base::Subject::mpcparams, open_bellman_file(ceremony_of(*tools), arguments.in)));
@@ -116,7 +116,7 @@ struct BellmanImportArguments {
 
 base::Status import_key_bellman(const BellmanImportArguments& arguments,
                                 const Environment& environment) {
-  // The new key may replace the old one: it has all its contributions.
+  // The new key may replace the old key, because it keeps all its contributions.
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out, Kind::zkey}}, {arguments.parameters},
                                       environment.stop));
   ZKP_TRY(const auto zkey, CeremonyKey::open(arguments.zkey));

@@ -5,10 +5,10 @@
 
 #include "prover/safety/flaws.h"
 
-// How commands tell the flaws of a key. They still succeed, because tests need such keys.
+// Warnings about the flaws of a key. The commands still succeed, because tests need such keys.
 namespace zkp::apps {
 
-// The flaws of the file `path`. If the evidence cannot be read, this warns about that and returns none.
+// Returns the flaws of the file `path`. If the evidence cannot be read, it warns and returns none.
 prover::safety::Flaws flaws_of(const std::string& path, const prover::safety::Evidence& evidence);
 
 void warn_of(const std::string& path, std::span<const prover::safety::Flaw> flaws);

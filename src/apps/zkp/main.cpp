@@ -1,4 +1,5 @@
-// zkp: works with proof files, and calls the HTTP API. Other commands are in zkp-network.
+// The program zkp, which works with proof files and calls the HTTP API. Its other commands are in
+// zkp-network.
 #include "apps/zkp/commands.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/network_program.h"
@@ -11,7 +12,7 @@ namespace {
 using zkp::apps::Chosen;
 
 void add_commands(CLI::App& app, Chosen& chosen) {
-  // Those of zkp-network are here for --help and for completion.
+  // The commands of zkp-network are listed here for --help and for completion.
   const auto add_network_command = [&](const zkp::apps::NetworkCommand& command) {
     app.add_subcommand(command.name, command.description);
   };

@@ -1,4 +1,4 @@
-// zkp in WebAssembly, for Node on any system: the commands for files.
+// The program zkp in WebAssembly, for Node on any system. It has only the commands for files.
 #include <cstdio>
 #include <new>
 #include <stdexcept>
@@ -50,7 +50,7 @@ int run_in_memory_limit(int argc, char** argv) {
     return report_error("zkp", no_memory);
   } catch (const std::length_error&) {
     return report_error("zkp", no_memory);
-  } catch (const std::system_error& error) {  // of fmt, if it cannot print
+  } catch (const std::system_error& error) {  // fmt throws this if it cannot print.
     return report_error("zkp", {base::ErrorCode::unavailable, error.what()});
   }
 }

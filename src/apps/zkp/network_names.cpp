@@ -9,13 +9,13 @@
 namespace zkp::apps {
 namespace {
 
-// The options of the API among these words, and in the environment.
+// Reads the options of the API from these words and from the environment.
 std::optional<ApiOptions> api_options_in(std::vector<std::string> words) {
   ApiOptions options;
   CLI::App app;
   app.allow_extras();
   declare_api(app, options);
-  std::ranges::reverse(words);  // as CLI11 wants them
+  std::ranges::reverse(words);  // CLI11 takes the last word first.
   try {
     app.parse(std::move(words));
   } catch (const CLI::ParseError&) {
@@ -24,7 +24,7 @@ std::optional<ApiOptions> api_options_in(std::vector<std::string> words) {
   return options;
 }
 
-// Shells insert names without quotes, so a hostile network could complete a command.
+// Shells insert names without quotes, so a hostile network could otherwise inject a command.
 bool is_harmless(const Candidate& candidate) {
   return std::ranges::all_of(candidate.text, [](char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 ||

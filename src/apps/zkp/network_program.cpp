@@ -15,8 +15,8 @@
 
 namespace zkp::apps {
 
-// The name of a command is always the first argument: no option before it takes a value. To complete a
-// command line, it must be complete itself.
+// The command is always the first argument, because no option before it takes a value. During
+// completion, it counts only if it has been typed in full.
 bool is_network_command(int argc, char** argv) {
   const bool completes = argc > 1 && argv[1] == kCompleteCommand;
   if (argc < (completes ? 4 : 2)) return false;

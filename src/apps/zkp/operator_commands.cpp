@@ -1,4 +1,4 @@
-// zkp operator: prints an entry for operators.json, and tests the operators of that file.
+// The commands of `zkp operator`, which print an entry for operators.json and test the operators.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
@@ -23,8 +23,8 @@ struct EntryOptions {
   std::string data_dir, certificates, name, url;
 };
 
-// The public key for inputs. A gateway's folder has only this one, other folders the private keys, of
-// which the first is in use.
+// Reads the public key for inputs. A gateway's folder has only that key. Other folders have the
+// private keys, of which the first is in use.
 base::Result<base::HpkePublicKey> read_inputs_key(const path& folder) {
   std::error_code unknown;
   if (std::filesystem::exists(folder / kInputsPublicFile, unknown)) {
@@ -58,7 +58,7 @@ struct CheckOptions {
   int timeout_s = 600;
 };
 
-// Prints what an operator has answered. If it is wrong, saves the evidence.
+// Prints an operator's answer, and saves the evidence if the answer is wrong.
 base::Status report(const std::string& name, const Canary& canary, const path& folder) {
   if (!canary.answer.ok()) {
     fmt::print("{}: no answer: {}\n", name, printable(canary.answer.error().message));

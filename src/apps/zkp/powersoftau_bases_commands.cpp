@@ -1,4 +1,4 @@
-// zkp powersoftau prepare phase2 | convert
+// The commands `zkp powersoftau prepare phase2` and `convert`, which add Lagrange bases to a .ptau.
 #include <fmt/format.h>
 
 #include "apps/zkp/key_warnings.h"
@@ -15,7 +15,7 @@ struct BasesArguments {
   std::string in, out;
 };
 
-// Returns the fraction of the work that was found finished.
+// Returns the fraction of the work that an earlier run had finished.
 base::Result<double> write_bases_to_file(const BasesWriter& writer,
                                          const std::filesystem::path& path,
                                          const std::string& input) {
@@ -56,7 +56,7 @@ base::Result<double> write_bases_to_stream(const BasesWriter& writer, PtauOutput
 
 template <BasesWriter::Bases kBases>
 base::Status add_bases(const BasesArguments& arguments, const PowersRun& run) {
-  // The new file may replace the old one: it has all its content.
+  // The new file may replace the old file, because it keeps all its content.
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
   const auto& powers = powers_of(ptau.bytes());

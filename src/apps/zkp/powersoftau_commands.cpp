@@ -1,5 +1,5 @@
-// zkp powersoftau new | verify | truncate | export: phase 1 of a ceremony.
-// Arguments are in the order of snarkjs.
+// The commands `zkp powersoftau new`, `verify`, `truncate` and `export`, for phase 1 of a ceremony.
+// Their arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/ceremony_arguments.h"

@@ -1,5 +1,5 @@
-// zkp powersoftau contribute | beacon | challenge contribute | import response
-// Arguments are in the order of snarkjs.
+// The commands `zkp powersoftau contribute`, `beacon`, `challenge contribute` and `import
+// response`. Their arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/ceremony_arguments.h"
@@ -29,10 +29,10 @@ base::Status contribute_to_powers(const PowersContributionArguments& arguments,
                                   const PowersRun& run) {
   const ceremony::Parameters parameters{.name = arguments.name, .beacon = beacon};
   ZKP_CHECK(ceremony::check_parameters(parameters));
-  // The new file may replace the old one: it has all its contributions.
+  // The new file may replace the old file, because it keeps all its contributions.
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
-  // Before a beacon is hashed, which can take hours.
+  // The file is checked before a beacon is hashed, which can take hours.
   const ceremony::PowersOfTau& powers = powers_of(ptau.bytes());
   ZKP_TRY_FILE(const auto header, arguments.in,
                powers.read_header(ptau.bytes(), /*needs_bases=*/false));
@@ -70,8 +70,8 @@ struct RespondArguments {
   std::string curve, challenge, response, entropy;
 };
 
-// Challenges and responses are no UserFile: they begin with a hash, which can look like any kind of
-// file.
+// Challenges and responses begin with a hash that can look like any kind of file, so they are not
+// opened as a UserFile.
 base::Status respond_to_challenge(const RespondArguments& arguments, const PowersRun& run) {
   ZKP_TRY(const auto* tools, tools_of_curve_named(arguments.curve));
   std::string path = arguments.response;

@@ -13,7 +13,7 @@
 // What the commands of `zkp powersoftau` share.
 namespace zkp::apps {
 
-// The options of all of them.
+// The options --memory-mb and --threads, which each of these commands has.
 struct PowersLimits {
   std::uint64_t memory_mb = 0;
   unsigned threads = 0;
@@ -22,14 +22,14 @@ struct PowersLimits {
   [[nodiscard]] prover::ceremony::MemoryPlan plan() const;
 };
 
-// Passed to each of them.
+// The context in which one of these commands runs.
 struct PowersRun {
   const prover::Job& job;
   prover::ceremony::Pieces pieces;
   ProgressLine& progress;
 };
 
-// Like add_command(), for an action(arguments, PowersRun) that runs within the limits.
+// Works like add_command(), and runs action(arguments, PowersRun) within the user's limits.
 template <class Arguments, class Declare, class Action>
 void add_powers_command(CLI::App& parent, Chosen& chosen, const std::string& name,
                         const std::string& description, Declare declare, Action action) {
@@ -56,25 +56,25 @@ void add_powers_command(CLI::App& parent, Chosen& chosen, const std::string& nam
       });
 }
 
-// Names the input in an error that its content has caused.
+// Adds the path to an error if the file's content has caused it.
 base::Error about_input(const std::string& path, const base::Error& error);
 
 // A .ptau that is read again while it is written. If it goes to a pipe or a device, it is made in
 // the folder for temporary files first.
 class PtauOutput {
  public:
-  // Errors: those of OutputFiles::open().
+  // The errors are those of OutputFiles::open().
   static base::Result<PtauOutput> open(const std::string& path,
                                        const std::vector<std::string>& inputs,
                                        const PowersRun& run);
 
-  // The regular file, without symbolic links. None for a stream.
+  // Returns the path with symbolic links resolved, or nothing if the output is a stream.
   [[nodiscard]] const std::optional<std::filesystem::path>& file() const { return file_; }
   static std::filesystem::path temporary_folder();
 
-  // Calls `write` with an empty file, and saves that.
+  // Calls `write` with an empty file, and then saves the file.
   base::Status save(const std::function<base::Status(base::NewFile&)>& write);
-  // Writes the stream, with what read(offset, piece) fills the pieces with. REQUIRES: no file().
+  // Streams the bytes that read(offset, piece) provides. REQUIRES: The output has no file().
   using Read = std::function<base::Status(std::uint64_t, std::span<std::uint8_t>)>;
   base::Status stream(std::uint64_t size_bytes, const Read& read);
 

@@ -1,4 +1,4 @@
-// zkp zkey prepare
+// The command `zkp zkey prepare`, which makes the cache of a key.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"

@@ -1,4 +1,5 @@
-// zkp proof status | wait | calldata | cancel | list: calls the HTTP API.
+// The commands `zkp proof status`, `wait`, `calldata`, `cancel` and `list`, which call the HTTP
+// API.
 #include <fmt/format.h>
 
 #include "apps/zkp/calldata.h"

@@ -1,4 +1,5 @@
-// zkp groth16 | plonk | fflonk, with prove | fullprove | verify. Arguments are in the order of snarkjs.
+// The commands `prove`, `fullprove` and `verify` of each proof system. Their arguments are in the
+// order of snarkjs.
 #include <future>
 
 #include <fmt/format.h>
@@ -35,13 +36,14 @@ struct ProofArguments {
   }
 };
 
-// Runs `prove` with a line of progress, and saves the proof. `origin` is the file that the witness
-// is read or calculated from. Errors name it.
+// Runs `prove` with a progress line, and saves the proof. `origin` is the file that the witness is
+// read or calculated from, which errors name.
 base::Status save_proof(
     const ProofArguments& arguments, const std::string& origin, OutputFiles& out,
     const Environment& environment,
     const std::function<base::Result<statement::Proof>(const engine::Options&)>& prove) {
-  std::optional<ProgressLine> progress;  // after the witness, whose log() would overwrite it
+  // The line appears only after the witness, because the circuit's log() would overwrite it.
+  std::optional<ProgressLine> progress;
   engine::Options options = engine_options(environment);
   options.threads = arguments.threads;
   options.progress = [&](prover::Stage stage, double fraction) {

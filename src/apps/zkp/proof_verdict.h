@@ -6,8 +6,8 @@
 
 namespace zkp::apps {
 
-// Prints what `verify` of the proof system with this name has found. Only snarkjs' voice prints a
-// refusal here. In both voices, the command's error gives the reason.
+// Prints the verdict of `verify` for the proof system with this name. A refusal is printed only if
+// the program runs as `snarkjs`. In either case, the command's error gives the reason.
 void say_verdict(std::string_view system, prover::ProofVerdict verdict);
 
 }  // namespace zkp::apps

@@ -1,4 +1,4 @@
-// zkp r1cs info | print | export json. Arguments are in the order of snarkjs.
+// The commands `zkp r1cs info`, `print` and `export json`, with the arguments of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
@@ -14,7 +14,7 @@ namespace formats = prover::formats;
 
 struct R1csArguments {
   std::string r1cs = "circuit.r1cs";
-  std::string other;  // if it is empty, its name follows from the first
+  std::string other;  // If this path is empty, it is derived from `r1cs`.
 };
 
 struct CheckedR1cs : R1csFile {

@@ -1,4 +1,4 @@
-// zkp receipt verify: checks what a worker has signed, without the network.
+// The command `zkp receipt verify`, which checks what a worker has signed, without the network.
 #include <algorithm>
 #include <functional>
 
@@ -21,8 +21,8 @@ using services::Receipt;
 
 struct ReceiptArguments {
   std::string receipt, ca;
-  std::string proof, public_signals;  // optional
-  std::string share, zkey;            // optional
+  std::string proof, public_signals;
+  std::string share, zkey;
 };
 
 void print(const Receipt& receipt) {
@@ -33,7 +33,7 @@ void print(const Receipt& receipt) {
       base::to_rfc3339(receipt.started_at), base::to_rfc3339(receipt.finished_at));
 }
 
-// Gives the same text for all spellings of a value.
+// A function that returns the same text for all notations of a value.
 using Respell = std::function<base::Result<std::string>(std::string_view text)>;
 
 // A proof's calldata has all its numbers.
@@ -49,7 +49,7 @@ Respell respell_signals_of(const Receipt& receipt) {
   return [&curve](std::string_view text) { return curve.normalize_public_signals(text); };
 }
 
-// Whether the file has the same value as this member of the receipt, in any spelling.
+// Checks that the file has the same value as this member of the receipt, in any notation.
 base::Status compare(const Receipt& receipt, const char* member, const std::string& path,
                      const Respell& respell) {
   if (path.empty()) return {};
@@ -88,7 +88,7 @@ base::Status check_answer(const Receipt& receipt, const ReceiptArguments& argume
 
 base::Status check_receipt(const ReceiptArguments& arguments, const Environment& environment) {
   ZKP_TRY(const auto ca, UserFile::open(arguments.ca, Kind::pem));
-  ZKP_TRY(const auto file, UserFile::open(arguments.receipt, Kind::json));  // signed JSON
+  ZKP_TRY(const auto file, UserFile::open(arguments.receipt, Kind::json));
   const std::string text = CLI::detail::trim_copy(std::string(file.text()));
   ZKP_TRY_FILE(const Receipt receipt, arguments.receipt,
                services::verify_receipt(text, std::string(ca.text())));

@@ -30,8 +30,8 @@ struct SetupArguments {
   }
 };
 
-// Whether the last of two arguments is a development key to write, and not the powers of tau. What
-// is named like powers is never written, even if it is missing or something else.
+// Returns whether the last of two arguments is a development key to write, and not the powers of
+// tau. A path that is named like a .ptau is never written, even if it is missing or another file.
 bool names_new_key(const std::string& path) {
   const Kind named = kind_by_name(path);
   if (named == Kind::ptau || path == "-") return false;

@@ -1,4 +1,4 @@
-// zkp proof submit
+// The command `zkp proof submit`.
 #include <fmt/format.h>
 
 #include "apps/zkp/calldata.h"
@@ -37,7 +37,7 @@ base::Result<std::string> request_body(const SubmitOptions& options, const ApiCl
   request.is_registered = [&]() -> base::Result<bool> {
     const auto circuit = api.call({.target = circuit_path(options.circuit), .stop = stop});
     if (circuit.ok()) return circuit->contains("program_digest");
-    // Sizes of a built-in circuit are unknown before their first task.
+    // The network does not know a size of a built-in circuit before the first task with that size.
     if (circuit.error().code == base::ErrorCode::not_found) return false;
     return circuit.error();
   };
@@ -50,7 +50,7 @@ base::Result<std::string> request_body(const SubmitOptions& options, const ApiCl
   return about_file(options.inputs_file, body.error());
 }
 
-// The private way: three operators prove together (docs/PRIVATE_PROVING.md).
+// Lets three operators prove together, so that none learns the inputs (docs/PRIVATE_PROVING.md).
 base::Status submit_privately(const SubmitOptions& options, const Environment& environment) {
   const std::string& folder = options.result.folder;
   ZKP_TRY(const Operators operators, read_operators(options.operators_file, options.circuit));
@@ -71,7 +71,7 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
   for (std::size_t i = 0; i < made.receipts.size(); ++i) {
     const std::string& name = operators.operators[i].name;
     const base::Result<std::string>& receipt = made.receipts[i];
-    if (!receipt.ok()) {  // the proof is valid all the same
+    if (!receipt.ok()) {  // The proof is valid even without a receipt.
       fmt::print(stderr, "zkp: there is no receipt of operator {}: {}\n", name,
                  receipt.error().message);
     } else {
@@ -84,7 +84,7 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
     fmt::print("{}\n", calldata);
     return {};
   }
-  print_answer({.json = true}, result, nullptr);  // there is no task with an id
+  print_answer({.json = true}, result, nullptr);  // There is no task to describe.
   return {};
 }
 

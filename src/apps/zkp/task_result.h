@@ -7,13 +7,14 @@
 #include "cli/command/command.h"
 #include "cli/output/answer.h"
 
+// Waits for a task of the network, and prints or saves its result.
 namespace zkp::apps {
 
 // How a command waits for a task, and what it does with the proof.
 struct ResultOptions {
   int timeout_s = 600;
-  std::string folder;     // for the files of the proof; optional
-  bool calldata = false;  // print the arguments of the Solidity verifier, and not the task
+  std::string folder;     // If it is set, the files of the proof are saved there.
+  bool calldata = false;  // Print the arguments of the Solidity verifier instead of the task.
   AnswerFormat format;
 };
 void declare_result(CLI::App& command, ResultOptions& options);
@@ -22,10 +23,10 @@ void declare_result(CLI::App& command, ResultOptions& options);
 base::Result<Json> wait_visibly(const ApiClient& api, const std::string& task_id, int timeout_s,
                                 const std::stop_token& stop);
 
-// Why a task that has ended has no result, with advice.
+// Returns an error that says why a finished task has no result, and gives advice.
 base::Error why_failed(const Json& task);
 
-// Waits for a task, saves its files and prints it. An error if it has no proof.
+// Waits for a task, saves its files and prints it. Fails if the task has no proof.
 base::Status take_result(const ApiClient& api, const std::string& task_id,
                          const ResultOptions& options, const Environment& environment);
 
@@ -36,7 +37,7 @@ struct ReceiptFile {
   std::string name, text;
   unsigned mode = base::kPublicFileMode;
 };
-// Writes what `zkp` and snarkjs verify a proof with, and the receipts.
+// Writes the proof, its public signals, the verification key and the receipts into the folder.
 base::Status save_proof(const Json& result, std::string_view verification_key,
                         const std::vector<ReceiptFile>& receipts, const std::string& folder);
 

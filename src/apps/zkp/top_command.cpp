@@ -1,4 +1,4 @@
-// zkp top: what the network is doing.
+// The command `zkp top`, which shows what the network is doing.
 #include <future>
 #include <unistd.h>
 
@@ -20,7 +20,7 @@ struct TopOptions {
   AnswerFormat format;
 };
 
-// The answer, or a text that says why there is none: an API key may allow only some of the questions.
+// Returns the answer, or a text that says why there is none. An API key may allow only some calls.
 Json ask(const ApiClient& api, const std::string& target, const std::stop_token& stop) {
   auto answer = api.call_once({.target = target, .timeout_s = 10, .stop = stop});
   return answer.ok() ? *std::move(answer) : Json(answer.error().message);

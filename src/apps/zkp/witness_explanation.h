@@ -17,8 +17,8 @@ void declare_sources(CLI::App& command, SourceArguments& arguments);
 // Fails if the user has named a file that cannot be read, and warns of a missing folder.
 base::Status check_sources(const SourceArguments& arguments);
 
-// Prints the explanation, or puts it into the report of --json. Under the name `snarkjs`, it goes to
-// standard error, because scripts read standard output.
+// Prints the explanation, or puts it into the report of --json. Under the name `snarkjs`, it goes
+// to standard error, because scripts read standard output.
 void show_explanation(const prover::ExplanationTexts& explanation, std::FILE* stream);
 
 }  // namespace zkp::apps

@@ -15,7 +15,8 @@ namespace {
 
 namespace witness = prover::witness;
 
-// The program has only the hashes of its inputs' names. If some have no value, this looks for the names.
+// A program has only the hashes of its inputs' names. If inputs are missing, this looks for their
+// names in the symbols.
 base::Status refuse_missing_inputs(const prover::WitnessProgram& program,
                                    const witness::Inputs& inputs, const WitnessFiles& files,
                                    const UserFile* sym) {

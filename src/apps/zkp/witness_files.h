@@ -6,11 +6,12 @@
 #include "files/user_file.h"
 #include "prover/engine/prove.h"
 
+// Reads witnesses, witness programs and their inputs from files.
 namespace zkp::apps {
 
 struct WitnessFiles {
-  std::string wasm = "circuit.wasm";  // circom's witness program
-  std::string input = "input.json";   // its inputs, JSON
+  std::string wasm = "circuit.wasm";
+  std::string input = "input.json";
 };
 
 // Reads a .wtns, and warns if it has values that are not below r.
@@ -18,7 +19,7 @@ base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& cu
                                                          files::UserFile file,
                                                          const std::string& path);
 
-// Warnings go to standard error. `path` is for errors.
+// Reads circom's input.json, and prints its warnings. Errors name `path`.
 base::Result<prover::witness::Inputs> read_input_file(const prover::Curve& curve,
                                                       const files::UserFile& file,
                                                       const std::string& path);
@@ -27,7 +28,8 @@ struct ProgramAndInputs {
   std::unique_ptr<const prover::WitnessProgram> program;
   prover::witness::Inputs inputs;
 };
-// An error names the missing inputs if `sym`, or else a .sym file near the program, has their names.
+// An error names the missing inputs if `sym`, or else a .sym file near the program, has their
+// names.
 base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files,
                                                   const files::UserFile* sym = nullptr);
 

@@ -86,7 +86,7 @@ class SourceFinder {
     for (const std::filesystem::path& folder : folders_) {
       for (const std::string& output : outputs) {
         const std::string name = std::filesystem::path(output).filename().string();
-        // The second is for NAME.sym.gz.
+        // The second position is for names such as NAME.sym.gz.
         for (const std::size_t end : {name.rfind('.'), name.find('.')}) {
           if (add(folder / (name.substr(0, end) + ".circom"))) return;
         }

@@ -7,7 +7,7 @@
 
 namespace zkp::apps {
 
-// What the user tells about the .circom files. All of it is optional.
+// The user's optional hints about where the .circom files are.
 struct SourceArguments {
   std::string main_file;
   std::vector<std::string> libraries;  // These are folders, like those of circom's -l.

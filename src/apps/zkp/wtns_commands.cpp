@@ -1,4 +1,5 @@
-// zkp wtns calculate | debug | check | export json. Arguments are in the order of snarkjs.
+// The commands `zkp wtns calculate`, `debug`, `check` and `export json`. Their arguments are in the
+// order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
@@ -56,7 +57,7 @@ class Debugger {
         tools_(tools_of(read.program->curve()).witnesses()),
         sym_(sym) {}
 
-  // Does nothing without --r1cs. Other symbols are accepted then, as long as nothing needs them.
+  // Does nothing without --r1cs. Symbols that do not fit are then accepted until they are needed.
   base::Status read_constraints() {
     if (arguments_.r1cs.empty()) return {};
     ZKP_CHECK(read_symbols());
@@ -107,7 +108,8 @@ class Debugger {
   std::unique_ptr<const prover::Constraints> system_;
 };
 
-// calculate() has all checks on already. Programs of circom 2 report no steps, to snarkjs neither.
+// Unlike in snarkjs, this needs no further checks, because calculate() makes them all. Programs of
+// circom 2 cannot report their steps, so --get, --set and --trigger have no effect.
 base::Status debug_witness(DebugArguments arguments, const Environment& environment) {
   if (arguments.sym.empty()) arguments.sym = sym_beside(arguments.files.wasm);
   std::vector<Output> outputs;

@@ -1,4 +1,4 @@
-// zkp zkey export ...: files for verifying proofs.
+// The commands of `zkp zkey export` that write the files for verifying proofs.
 #include <fmt/format.h>
 
 #include "apps/zkp/calldata.h"
@@ -55,7 +55,8 @@ struct CalldataArguments {
   std::string first = "public.json", proof = "proof.json";
 };
 
-// snarkjs has a file for the public signals and one for the proof. Answers of the network have both.
+// snarkjs has a file for the public signals and one for the proof. Answers of the network have
+// both.
 base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
   ZKP_TRY(const auto first, UserFile::open_json(arguments.first, base::Subject::public_signals));
   const Json answer = Json::parse(first.text(), nullptr, false);

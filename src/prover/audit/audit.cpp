@@ -17,14 +17,14 @@ namespace {
 
 using safety::Flaw;
 
-// Otherwise, a damaged circuit would look like that of another key.
+// Without this check, a damaged circuit would look like the circuit of another key.
 base::Status check_readable(const File& r1cs) {
   const auto layout = formats::R1csLayout::parse(r1cs.bytes);
   const auto rows = layout.ok() ? formats::check_rows(*layout) : layout.error();
   return rows.ok() ? base::Status() : r1cs.blame(rows.error());
 }
 
-// Returns the flaws, which the report has got.
+// Adds the flaws to the report, and returns them.
 base::Result<safety::Flaws> audit_flaws(const File& file, safety::Evidence evidence,
                                         Report& report) {
   evidence.is_thorough = true;
@@ -55,7 +55,7 @@ base::Status audit_powers(const File& ptau, Options options, const Job& job, Rep
   if (!layout.ok()) return ptau.blame(layout.error());
   const auto record = safety::read_phase_1_record(layout->contributions);
   if (!record.ok()) return ptau.blame(record.error());
-  if (record->secret_count == 0) return {};  // a flaw, which the report has
+  if (record->secret_count == 0) return {};  // The report has this flaw already.
   audit_record(ptau, *record, report);
   if (options.trusts_powers) {
     report.not_checked.push_back(
@@ -73,7 +73,7 @@ base::Status audit_powers(const File& ptau, Options options, const Job& job, Rep
   return {};
 }
 
-// Returns the powers if they are those of the key, and null otherwise.
+// Returns the .ptau if the key was made from it, and null otherwise.
 base::Result<const File*> powers_of(const Key& key, const Files& files, Report& report) {
   if (!files.ptau) return nullptr;
   const auto fits = key.setup.has_secrets_of(key.json, files.ptau->bytes);

@@ -10,8 +10,8 @@
 // Answers whether the files of one circuit are safe to ship, as far as files can show that.
 namespace zkp::prover::audit {
 
-// Takes as long as the verification of the ceremony, if the files allow that. Uses the threads of the
-// calling tbb arena. Errors: invalid_argument, which names a file that cannot be read; cancelled.
+// May take as long as the verification of a ceremony, on the threads of the calling TBB arena.
+// Fails with invalid_argument, which names a file that cannot be read, or with cancelled.
 base::Result<Report> audit(const Files& files, Options options, const Job& job);
 
 }  // namespace zkp::prover::audit

@@ -20,7 +20,7 @@ bool omits_range_check(const Key& key, const Tokens& code) {
   if (code.has("mstore(add(input, 64), signal)")) {
     return !code.has("lt(signal, r)") && !code.has("lt(signal, R)");
   }
-  // Releases 1 and 2 used this one.
+  // Releases 1 and 2 used this loop.
   if (code.has("calldataload(add(signals, i))")) {
     return !code.has("lt(calldataload(add(signals, i)), R)");
   }
@@ -82,7 +82,8 @@ void audit_plonkish_code(const Key& key, const Tokens& code, Report& report) {
   }
 }
 
-// The export has seen the .zkey, which shows more flaws than the numbers in the contract.
+// Repeats the contract's own warnings. Its export saw the .zkey, which shows more flaws than the
+// numbers in the contract.
 void audit_exported_warnings(const File& contract, Report& report) {
   constexpr std::string_view kMark = "// WARNING: ";
   std::string_view text = base::as_text(contract.bytes);

@@ -4,7 +4,8 @@
 
 namespace zkp::prover::audit {
 
-// Compares a contract with the one that zkp exports, or else looks for the known faults of snarkjs' contracts.
+// Compares a contract with the one that zkp exports, or else looks for the known faults of snarkjs'
+// contracts.
 void audit_contract_code(const Key& contract, bool is_strict, Report& report);
 
 }  // namespace zkp::prover::audit

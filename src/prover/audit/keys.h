@@ -7,16 +7,17 @@
 #include "prover/tools/key_setup.h"
 #include "statement/proof_systems.h"
 
+// Reads and compares the verification keys in the files of an audit.
 namespace zkp::prover::audit {
 
-// The verification key that a file has, in whichever form.
+// The verification key in a .zkey, in a JSON file or in a contract.
 struct Key {
   enum class Form : std::uint8_t { zkey, json, contract };
 
   const File& file;
   Form form;
   const KeySetup& setup;
-  std::string json;  // as snarkjs exports it
+  std::string json;  // It is written as snarkjs exports it.
 
   [[nodiscard]] bool is_groth16() const { return setup.system().name() == statement::kGroth16; }
   [[nodiscard]] std::size_t public_count() const;
@@ -25,7 +26,7 @@ struct Key {
 // The keys of .zkey files come first. REQUIRES: `files` outlives the result.
 base::Result<std::vector<Key>> read_keys(const Files& files);
 
-// The members of two verification keys that differ, such as "vk_delta_2, IC". Empty if none does.
+// Lists the members in which two verification keys differ, such as "vk_delta_2, IC".
 std::string differences(const std::string& first_json, const std::string& second_json);
 
 }  // namespace zkp::prover::audit

@@ -57,7 +57,7 @@ base::Status audit_program(const File& wasm, std::uint64_t wire_count, const Fil
   return {};
 }
 
-// The verification key that a setup makes. For Groth16, it gets the delta of `key`.
+// Returns the verification key that a setup makes. For Groth16, it gets the delta of `key`.
 base::Result<std::string> key_made_again(const Key& key, const SetupFiles& files, const Job& job) {
   if (!key.is_groth16()) {
     const base::Append discard = [](base::ByteView) { return base::Status(); };
@@ -83,7 +83,7 @@ base::Status check_made_from(const Key& key, const SetupFiles& files, const Job&
   return mismatch("it was not made from this circuit: a setup gives other values of " + members);
 }
 
-// What can be said without a setup.
+// Makes the checks that need no setup.
 base::Status audit_without_setup(const Key& key, const Files& files, bool has_chain, const Job& job,
                                  Report& report) {
   if (has_chain) {
@@ -133,7 +133,7 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
   const bool has_chain =
       is_groth16 && is_zkey &&
       groth16::ZkeyLayout::parse(key.file.bytes).value().contribution_count() > 0;
-  if (!is_groth16 && is_zkey && files.r1cs) return {};  // audit_zkey() has compared all of it
+  if (!is_groth16 && is_zkey && files.r1cs) return {};  // audit_zkey() has compared the whole key.
   const bool has_powers =
       ptau != nullptr && (!is_groth16 || formats::PtauLayout::parse_with_bases(ptau->bytes).ok());
   if (!files.r1cs || !has_powers) {

@@ -22,7 +22,7 @@ base::Result<WireUses> uses_in_r1cs(base::ByteView r1cs) {
   return uses;
 }
 
-// Such as "2 (main.fee), 3 (main.relayer)", with the numbers that they have in public.json, from 1 on.
+// Returns a text such as "2 (main.fee), 3 (main.relayer)", with positions in public.json from 1.
 std::string list_unused(const WireUses& uses, std::size_t first, std::size_t last,
                         const std::vector<std::string>& names) {
   constexpr std::size_t kMaxListed = 20;

@@ -30,7 +30,7 @@ void quarter_round(Block& block, std::size_t a, std::size_t b, std::size_t c, st
 // the element's Montgomery form.
 template <class Field>
 Field draw_element(ChaCha& generator) {
-  constexpr std::uint64_t kTopBits = (std::uint64_t{1} << 62) - 1;  // the primes have 254 bits
+  constexpr std::uint64_t kTopBits = (std::uint64_t{1} << 62) - 1;  // The primes have 254 bits.
   Uint256 limbs;
   do {
     for (std::uint64_t& limb : limbs) limb = generator.next_u64();

@@ -23,11 +23,11 @@ class ChaCha {
   ~ChaCha();
 
   std::uint32_t next_u32();
-  std::uint64_t next_u64();  // the upper half is drawn first
+  std::uint64_t next_u64();  // The upper half is drawn first.
 
-  // Uniformly distributed (rejection sampling).
+  // Draws a uniformly distributed scalar by rejection sampling.
   field::Fr draw_scalar();
-  // A random point of the subgroup. Nobody knows its discrete logarithm.
+  // These draw a point of the subgroup whose discrete logarithm nobody knows.
   curve::G1Affine draw_g1();
   curve::G2Affine draw_g2();
 
@@ -35,7 +35,7 @@ class ChaCha {
   void refill();
 
   std::array<std::uint32_t, 16> state_, block_;
-  std::size_t used_ = 16;  // words of block_ that were returned
+  std::size_t used_ = 16;  // This many words of block_ have been returned.
 };
 
 }  // namespace zkp::prover::ceremony

@@ -16,7 +16,7 @@ ChaCha of_counting_bytes() {
 
 Fq fq(const char* decimal) { return Fq::from_decimal(decimal).value(); }
 
-// Expected values: ffjavascript 0.2.63, ChaCha seeded with the words 0x00010203, 0x04050607, ...
+// The expected values come from ffjavascript 0.2.63, seeded with 0x00010203, 0x04050607 and so on.
 TEST(ChaCha, ReturnsTheWordsOfFfjavascript) {
   ChaCha generator = of_counting_bytes();
   std::vector<std::uint32_t> words(20);

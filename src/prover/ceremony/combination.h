@@ -5,13 +5,14 @@
 #include "prover/curve/msm.h"
 #include "prover/job/job.h"
 
+// Random linear combinations, which compare long lists of points cheaply.
 namespace zkp::prover::ceremony {
 
-// Random 128-bit scalars. Two different lists of points have the same MSM with these scalars with
-// probability 2^-128, so comparing the MSMs compares the lists.
+// Returns random 128-bit scalars. Two different lists of points have the same MSM with these
+// scalars with probability 2^-128, so comparing the MSMs compares the lists.
 std::vector<field::Uint256> random_weights(std::size_t count, base::Random& random);
 
-// The MSM of points and weights.
+// Returns the MSM of points and weights.
 template <class Params>
 base::Result<curve::AffinePoint<Params>> affine_msm(
     std::span<const curve::AffinePoint<Params>> points, std::span<const field::Uint256> weights,
@@ -22,8 +23,7 @@ base::Result<curve::AffinePoint<Params>> affine_msm(
 }
 
 // Evaluates a polynomial at all n-th roots of unity, where n is the number of coefficients. Returns
-// the values in standard form.
-// REQUIRES: n is a power of two.
+// the values in standard form. REQUIRES: n is a power of two.
 base::Result<std::vector<field::Uint256>> evaluate_on_domain(std::vector<field::Fr> coefficients,
                                                              const Job& options);
 

@@ -6,8 +6,9 @@
 
 namespace zkp::prover::ceremony {
 
-// A table, because the initial powers have 384 * 2^power bytes. That is 103 GB even for the
-// smallest file that was cut from a ceremony of power 28. first_challenge_test.cpp has the formula.
+// The hashes are in a table, because the initial powers have 384 * 2^power bytes. That is 103 GB
+// even for the smallest file cut from a ceremony of power 28. first_challenge_test.cpp has the
+// formula.
 TranscriptHash first_challenge(std::uint32_t power) {
   static constexpr std::string_view kHashes[kMaxPower] = {
       // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): each hash takes two lines

@@ -6,8 +6,8 @@
 
 namespace zkp::prover::ceremony {
 
-// The hash of the initial powers of a ceremony, which are all generators.
-// REQUIRES: 1 <= power <= kMaxPower.
+// Returns the hash of the initial powers of a ceremony, which are all generators. REQUIRES: 1 <=
+// power <= kMaxPower.
 TranscriptHash first_challenge(std::uint32_t power);
 
 }  // namespace zkp::prover::ceremony

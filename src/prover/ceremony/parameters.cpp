@@ -13,7 +13,7 @@ class ParameterReader {
  public:
   explicit ParameterReader(base::ByteView bytes) : rest_(bytes) {}
 
-  // Returns what is wrong, or nullptr.
+  // Returns what is wrong, or null.
   const char* read(Parameters& parameters, Beacon& beacon) {
     std::uint8_t last = 0;
     while (!rest_.empty()) {

@@ -8,8 +8,7 @@
 #include "prover/formats/generic/container.h"
 #include "prover/tools/contribution.h"
 
-// The parameters of a contribution, and the generator that its secret is drawn from. The same for
-// both phases of a ceremony.
+// The encoding of a contribution's parameters, and the generator that its secrets are drawn from.
 namespace zkp::prover::ceremony {
 
 // Reads type (u32), size (u32) and `size` bytes of parameters, and advances `bytes` past them.

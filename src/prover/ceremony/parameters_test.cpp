@@ -33,7 +33,7 @@ TEST(Parameters, AreParsedAsWritten) {
     ASSERT_TRUE(check_parameters(parameters).ok());
     Bytes bytes;
     append_parameters(bytes, parameters);
-    bytes.push_back(99);  // what follows
+    bytes.push_back(99);  // This byte follows the parameters.
     base::ByteView view = bytes;
     const auto read = take_parameters(container(), view, "it");
     ASSERT_TRUE(read.ok()) << read.error().message;
@@ -71,7 +71,7 @@ TEST(Parameters, ANameHasALengthLimitAndNoControlCharacters) {
   EXPECT_TRUE(allowed(std::string(64, 'x')));
   EXPECT_FALSE(allowed(std::string(65, 'x')));
   std::string characters;
-  for (int i = 0; i < 32; ++i) characters += "\U0001F511";  // two UTF-16 units each
+  for (int i = 0; i < 32; ++i) characters += "\U0001F511";  // Each takes two UTF-16 units.
   EXPECT_TRUE(allowed(characters));
   EXPECT_FALSE(allowed(characters + "x"));
   EXPECT_FALSE(allowed("\x1b[2J"));

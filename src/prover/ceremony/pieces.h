@@ -7,18 +7,18 @@
 #include "prover/job/job.h"
 #include "prover/tools/memory_plan.h"
 
-// The files of a ceremony can be much larger than the memory, so they are worked on in pieces.
 namespace zkp::prover::ceremony {
 
-// Reads parts of one file. Each function ends with the first error of `visit`, or with `cancelled`
-// after a stop request.
+// Reads parts of a file that may be larger than the memory, piece by piece. Each function stops at
+// the first error of `visit`, or with `cancelled` after a stop request.
 class PieceReader {
  public:
   // REQUIRES: `job` outlives this object.
   PieceReader(base::ByteView file, const Pieces& pieces, const Job& job)
       : file_(file), pieces_(pieces), job_(job) {}
 
-  // The number of points in a piece: enough for all threads, if the memory allows it.
+  // Returns the number of points in a piece, which is enough for all threads if the memory allows
+  // it.
   [[nodiscard]] std::size_t piece_points(std::size_t point_bytes) const;
 
   // Calls `visit` with consecutive pieces of `part`, and the index of their first item. Each has
@@ -27,11 +27,11 @@ class PieceReader {
   base::Status read_items(base::ByteView part, std::size_t item_bytes, std::size_t items,
                           const VisitBytes& visit) const;
 
-  // The same for bytes that need no interpretation.
+  // Does the same for bytes that need no interpretation.
   base::Status read_bytes(base::ByteView part,
                           const std::function<base::Status(base::ByteView)>& visit) const;
 
-  // Points of a section, from the index `first` on.
+  // A range of points in a section.
   struct Points {
     const formats::Container& file;
     std::uint32_t section;
@@ -39,7 +39,7 @@ class PieceReader {
     formats::PointChecks checks = formats::PointChecks::subgroup;
   };
   // Calls visit(std::span<Point>, index of the first in the section) with checked copies of them.
-  // REQUIRES: the section has these points.
+  // REQUIRES: The section has these points.
   template <class Point, class Visit>
   base::Status read_points(const Points& points, const Visit& visit) const {
     const std::string name = "section " + std::to_string(points.section);

@@ -8,7 +8,7 @@
 // How ceremonies tell the two points with the same x apart.
 namespace zkp::prover::ceremony {
 
-// True if value > (q - 1) / 2. For Fq2, the coordinate of u decides, unless it is 0.
+// Returns whether value > (q - 1) / 2. For Fq2, the coordinate of u decides, unless it is 0.
 inline bool is_negative(const field::Fq& value) {
   constexpr field::Uint256 kHalf = [] {
     field::Uint256 half{};
@@ -23,7 +23,7 @@ inline bool is_negative(const field::Fq2& value) {
   return is_negative(value.c1.is_zero() ? value.c0 : value.c1);
 }
 
-// The point of the curve with this x and this sign of y, if there is one.
+// Returns the point of the curve with this x and this sign of y, if there is one.
 template <class Params>
 std::optional<curve::AffinePoint<Params>> point_with_x(const typename Params::Coordinate& x,
                                                        bool negative) {

@@ -8,7 +8,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-// tau, alpha or beta of a contribution.
+// One of a contribution's secrets: tau, alpha or beta.
 struct Secret {
   const char* name;
   std::uint8_t number;

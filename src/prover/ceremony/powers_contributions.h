@@ -11,7 +11,7 @@
 #include "prover/formats/ptau_layout.h"
 #include "prover/tools/powers_of_tau.h"
 
-// The contributions to a powers-of-tau ceremony: section 7 of a .ptau.
+// The contributions to a powers-of-tau ceremony, which are in section 7 of a .ptau.
 namespace zkp::prover::ceremony {
 
 using curve::G1Affine;
@@ -19,14 +19,14 @@ using curve::G2Affine;
 using curve::Multiplication;
 using curve::same_ratio;
 
-// Proves that a contributor knew the secret x: the points s and x s of G1, and x times a point of
-// G2 that is derived from them and the challenge.
+// A proof that a contributor knew the secret x. It has the points s and x s of G1, and x times a
+// point of G2 that is derived from them and the challenge.
 struct KnowledgeProof {
   Multiplication<G1Affine> g1;
   G2Affine g2;
 };
 
-// What a contributor has a secret for. An index of the arrays below.
+// The indices of a contributor's three secrets in the arrays below.
 inline constexpr std::uint8_t kTau = 0, kAlpha = 1, kBeta = 2;
 using KnowledgeProofs = std::array<KnowledgeProof, 3>;
 inline constexpr std::size_t kProofsBytes = 6 * sizeof(G1Affine) + 3 * sizeof(G2Affine);
@@ -43,23 +43,24 @@ struct PowersContribution : PowersRecord {
 base::Result<std::vector<PowersContribution>> read_powers_contributions(
     const formats::PtauLayout& layout);
 
-// The bytes of section 7.
+// Returns the bytes of section 7.
 base::Bytes write_powers_contributions(std::span<const PowersContribution> contributions);
 
-// What the first contribution continues from: the generators, and the hashes of a new ceremony.
+// Returns what the first contribution continues from: the generators, and the hashes of a new
+// ceremony.
 PowersContribution ceremony_start(std::uint32_t ceremony_power);
 
-// The proofs as they are hashed, and as a response ends: the points of G1, then those of G2.
+// Encodes the proofs for a hash or for the end of a response: the points of G1, then those of G2.
 base::Bytes uncompressed_proofs(const KnowledgeProofs& proofs);
 
 struct ContributorKey {
   base::Secret<std::array<field::Fr, 3>> secrets;
   KnowledgeProofs proofs;
 };
-// The secrets that a generator yields, and their proofs for this challenge.
+// Draws the secrets from a generator, and makes their proofs for this challenge.
 ContributorKey draw_key(ChaCha& generator, const TranscriptHash& challenge);
 
-// The point of G2 that a proof multiplies by its secret. `what` is kTau, kAlpha or kBeta.
+// Returns the point of G2 that a proof multiplies by its secret. `what` is kTau, kAlpha or kBeta.
 G2Affine proof_base(std::uint8_t what, const TranscriptHash& challenge,
                     const Multiplication<G1Affine>& g1);
 

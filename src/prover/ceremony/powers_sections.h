@@ -21,12 +21,12 @@ struct PowersSection {
   using Point = curve::AffinePoint<Params>;
 
   std::uint32_t id;
-  const char* name;  // as snarkjs calls it
+  const char* name;  // snarkjs uses this name.
   std::size_t count;
 
   [[nodiscard]] std::uint64_t size_bytes() const { return std::uint64_t{count} * sizeof(Point); }
 
-  // Its Lagrange bases are for the domains of 2^0 to 2^largest_log() points.
+  // The section's Lagrange bases are for the domains of 2^0 to 2^largest_log() points.
   [[nodiscard]] bool has_bases() const { return id != ptau_section::kBetaG2; }
   [[nodiscard]] std::uint32_t bases_id() const { return id + 10; }
   [[nodiscard]] std::size_t largest_log() const {
@@ -35,7 +35,7 @@ struct PowersSection {
   [[nodiscard]] std::uint64_t bases_bytes() const {
     return has_bases() ? basis_offset(largest_log() + 1) : 0;
   }
-  // Where the basis for 2^log points begins in its section.
+  // Returns where the basis for 2^log points begins in its section.
   static std::uint64_t basis_offset(std::size_t log) {
     return ((std::uint64_t{1} << log) - 1) * sizeof(Point);
   }
@@ -54,7 +54,7 @@ base::Status for_each_section(std::uint32_t power, const Visit& visit) {
   return visit(InG2{ptau_section::kBetaG2, "betaG2", 1});
 }
 
-// The size of all these sections.
+// Returns the size of all these sections.
 inline std::uint64_t powers_bytes(std::uint32_t power) {
   return (std::uint64_t{384} << power) + 64;
 }
@@ -65,8 +65,8 @@ struct Coset {
   field::Fr shift;
 };
 
-// The domain of a basis of 2^log points. Fr has no root of unity of the order 2^29, so snarkjs makes
-// that domain of two halves.
+// Returns the domain of a basis of 2^log points. Fr has no root of unity of the order 2^29, so
+// snarkjs makes that domain of two halves.
 inline std::vector<Coset> cosets_of_domain(std::size_t log) {
   if (log <= poly::Domain::kMaxLog) return {{log, field::Fr::one()}};
   return {{log - 1, field::Fr::one()}, {log - 1, field::Fr::from_u64(25)}};

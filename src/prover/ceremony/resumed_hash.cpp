@@ -100,7 +100,8 @@ bool is_saved_hash(std::span<const std::uint8_t, kSavedHashBytes> saved) {
 }
 
 SavedHash begin_hash() {
-  constexpr std::uint64_t kParameters = 0x01010040;  // sequential, no key, a digest of 64 bytes
+  // They mean sequential mode, no key, and a digest of 64 bytes.
+  constexpr std::uint64_t kParameters = 0x01010040;
   Saved hash(SavedHash{});
   hash.state = kInitialValues;
   hash.state[0] ^= kParameters;

@@ -16,14 +16,14 @@ using SavedHash = std::array<std::uint8_t, kSavedHashBytes>;
 // Checks the two byte counts.
 bool is_saved_hash(std::span<const std::uint8_t, kSavedHashBytes> saved);
 
-// The unfinished hash of no bytes.
+// Returns the unfinished hash of no bytes.
 SavedHash begin_hash();
 
 // Adds `more` to an unfinished hash (RFC 7693). OpenSSL can neither save nor resume a state. The
 // unused part of the result's block is zeros. REQUIRES: is_saved_hash(saved).
 SavedHash continue_hash(std::span<const std::uint8_t, kSavedHashBytes> saved, base::ByteView more);
 
-// The same, but returns the digest.
+// Does the same, but returns the digest.
 TranscriptHash resume_hash(std::span<const std::uint8_t, kSavedHashBytes> saved,
                            base::ByteView more);
 

@@ -26,11 +26,11 @@ TEST(ResumedHash, EqualsTheHashOfTheWholeInput) {
 
 TEST(ResumedHash, RefusesInvalidByteCounts) {
   SavedHash saved = begin_hash();
-  saved[200] = 129;  // more than a block
+  saved[200] = 129;  // That is more than a block.
   EXPECT_FALSE(is_saved_hash(saved));
   saved[200] = 128;
   EXPECT_TRUE(is_saved_hash(saved));
-  saved[192] = 1;  // no whole block before it
+  saved[192] = 1;  // That is not a number of whole blocks.
   EXPECT_FALSE(is_saved_hash(saved));
 }
 

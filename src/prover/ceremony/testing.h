@@ -6,8 +6,7 @@
 #include "prover/formats/test_files.h"
 #include "prover/job/job.h"
 
-// Shared by the tests of this folder: the ceremony files of prover/testdata,
-// and functions that damage them.
+// Support for tests: the ceremony files of prover/testdata, and functions that damage them.
 namespace zkp::prover::ceremony {
 
 using base::Bytes;

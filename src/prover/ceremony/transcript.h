@@ -30,7 +30,7 @@ class Transcript {
     add_u32(static_cast<std::uint32_t>(points.size()));
     add_points(std::span(points));
   }
-  // Returns the hash. Must be the last call.
+  // Returns the hash. This must be the last call.
   TranscriptHash finish() { return hash_.finish(); }
 
  private:
@@ -41,7 +41,7 @@ class Transcript {
 template <class Params>
 void append_uncompressed(base::Bytes& out, const curve::AffinePoint<Params>& point);
 
-// Reads a coordinate of an uncompressed point. False if a number is not below the prime.
+// Reads a coordinate of an uncompressed point. Returns false if a number is not below the prime.
 bool read_coordinate(const std::uint8_t* bytes, curve::Fq& value);
 bool read_coordinate(const std::uint8_t* bytes, curve::Fq2& value);
 

@@ -14,9 +14,9 @@
 #include "prover/parallel/loops.h"
 #include "prover/poly/roots.h"
 
-// All checks of points use the polynomials p_d(X) = 1 + rho X + ... + (rho X)^(d - 1) for one random
-// rho. Their coefficients and their values have closed forms, so each piece can be checked alone.
-// Wrong points pass only if rho is a root of a polynomial of a degree below 2^29.
+// All checks of points use the polynomials p_d(X) = 1 + rho X + ... + (rho X)^(d - 1) for one
+// random rho. Their coefficients and their values have closed forms, so each piece can be checked
+// alone. Wrong points pass only if rho is a root of a polynomial of a degree below 2^29.
 namespace zkp::prover::ceremony {
 namespace {
 
@@ -26,15 +26,15 @@ using curve::JacobianPoint;
 using field::Uint256;
 using formats::PtauLayout;
 
-// first, first * ratio, first * ratio^2 ...
+// Returns first, first * ratio, first * ratio^2, and so on.
 std::vector<Fr> progression(Fr first, const Fr& ratio, std::size_t count) {
   std::vector<Fr> terms(count);
   for (Fr& term : terms) term = std::exchange(first, first * ratio);
   return terms;
 }
 
-// The values of p_d at `count` points of a coset, from its point `first` on.
-// p_d(x) = ((rho x)^d - 1) / (rho x - 1).
+// Returns the values of p_d(x) = ((rho x)^d - 1) / (rho x - 1) at `count` points of a coset, from
+// its point `first` on.
 std::vector<Fr> values_on_coset(const Fr& rho, std::uint64_t d, const Coset& coset,
                                 std::size_t first, std::size_t count) {
   const Fr root = poly::root_of_order(coset.log);
@@ -84,8 +84,8 @@ class Verifier {
     return {};
   }
 
-  // p_d(tau) times the section's first point, for each domain. d is the size of the domain, but one
-  // less for the largest of section 12, which has one point more than there are powers.
+  // Returns p_d(tau) times the section's first point for each domain. d is the size of the domain,
+  // but one less for the largest of section 12, which has one point more than there are powers.
   template <class Params>
   base::Result<std::vector<JacobianPoint<Params>>> evaluate_with_powers(
       const PowersSection<Params>& section) {
@@ -111,7 +111,7 @@ class Verifier {
     return sums;
   }
 
-  // The same for one domain, from the values of p_d and the Lagrange basis.
+  // Computes the same for one domain, from the values of p_d and the Lagrange basis.
   template <class Params>
   base::Result<JacobianPoint<Params>> evaluate_with_basis(const PowersSection<Params>& section,
                                                           std::size_t log) {

@@ -15,7 +15,7 @@ namespace zkp::prover::ceremony {
 //     below 2^-128. The largest basis of section 12 is checked only up to one direction: as in
 //     snarkjs, adding w^i G to each point i is not noticed. No quotient of a proof uses that direction.
 // Errors: invalid_argument for a damaged file, failed_precondition for a ceremony that must not be
-// used, cancelled. Uses the threads of the calling tbb arena.
+// used, cancelled. Uses the threads of the calling TBB arena.
 base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options,
                                          const Pieces& pieces = {});
 

@@ -17,7 +17,7 @@ std::string verdict(const Bytes& ptau) {
   return report ? "valid" : report.error().message;
 }
 
-// Offset and size of a section.
+// The offset and the size of a section.
 struct Place {
   std::size_t begin, size;
 };
@@ -73,7 +73,8 @@ TEST(VerifyPowers, RefusesPointsThatAreNotPowersOfTau) {
 }
 
 TEST(VerifyPowers, RefusesPowersThatDifferFromTheLastContribution) {
-  for (const std::uint32_t id : {2U, 4U, 5U}) {  // a valid sequence, multiplied by -1
+  // The result is a valid sequence, multiplied by -1.
+  for (const std::uint32_t id : {2U, 4U, 5U}) {
     Bytes file = test_file("product.ptau");
     const Place place = section_of(file, id);
     for (std::size_t i = 0; i < place.size; i += 64) {
@@ -137,7 +138,7 @@ TEST(VerifyPowers, RefusesATamperedContribution) {
   EXPECT_EQ(with(kAlphaG1, g1), who + "alpha in G1" + not_multiplied);
   EXPECT_EQ(with(kBetaG1, g1), who + "beta in G1" + not_multiplied);
   EXPECT_EQ(with(kBetaG2, g2), who + "beta in G2" + not_multiplied);
-  EXPECT_EQ(with(kNext, std::uint64_t{1}),  // the next contribution uses this challenge
+  EXPECT_EQ(with(kNext, std::uint64_t{1}),  // The next contribution uses this challenge.
             "ptau: contribution 2: its proofs do not match its beacon");
   EXPECT_EQ(with(kSaved + 200, std::uint64_t{129}),
             "ptau: section 7: contribution 1 has an invalid saved hash");
@@ -168,7 +169,7 @@ TEST(VerifyPowers, RefusesReorderedOrMissingContributions) {
 }
 
 TEST(VerifyPowers, RefusesPowersWithoutContributions) {
-  Bytes file = with_beacon();  // section 7 is the last one
+  Bytes file = with_beacon();  // Section 7 is the last one.
   const Place place = section_of(file, 7);
   file.resize(place.begin + 4);
   file[place.begin] = 0;
@@ -180,7 +181,7 @@ TEST(VerifyPowers, RefusesPowersWithoutContributions) {
 TEST(VerifyPowers, RefusesInconsistentSizes) {
   Bytes file = with_beacon();
   const std::size_t power = section_of(file, 1).begin + 36;
-  file[power + 4] = 1;  // ceremony_power, now smaller than power
+  file[power + 4] = 1;  // The ceremony's power is now smaller than the file's.
   EXPECT_EQ(verdict(file),
             "ptau: header has power 2 of a ceremony of power 1, want 1 <= power <= ceremony <= 28");
   file[power + 4] = 29;

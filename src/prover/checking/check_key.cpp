@@ -1,3 +1,4 @@
+// The functions of CircomChecker that check the files of a circuit.
 #include <algorithm>
 
 #include <fmt/format.h>

@@ -20,10 +20,10 @@ using statement::ExpectedSignals;
 
 namespace {
 
-constexpr const char* kNoProof = "null";  // see ExpectedSignals
+constexpr const char* kNoProof = "null";  // ExpectedSignals explains this value.
 
-// The number of public signals of a registered circuit. Does not read the points of the key, which
-// would take most of the time of a submission.
+// Returns the number of public signals of a registered circuit. It does not read the key's points,
+// which would take most of the time of a submission.
 Result<std::size_t> public_count_of(std::string_view verification_key_json) {
   const auto key = nlohmann::json::parse(verification_key_json, nullptr, false);
   const auto count = key.is_object() ? key.value("nPublic", nlohmann::json()) : nlohmann::json();

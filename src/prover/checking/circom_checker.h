@@ -10,17 +10,17 @@
 
 namespace zkp::prover {
 
-// For circom circuits and for those in circuit/catalogue. Keys and proofs go to their proof system.
+// The Checker for circom circuits and for the built-in circuits of circuit/catalogue.
 class CircomChecker final : public Checker {
  public:
   struct Options {
     const backend::Kernels& kernels;
     base::Random& random;
-    // A .ptau of a ceremony that the operator trusts, or empty. check_key() calls a key that was
-    // made from it `verified`, which takes about the time and memory of a set-up.
+    // An optional .ptau of a ceremony that the operator trusts. check_key() calls a key that was
+    // made from it `verified`. That check takes about the time and the memory of a setup.
     base::ByteView trusted_powers = {};
   };
-  // REQUIRES: what the options refer to outlives this.
+  // REQUIRES: The objects that the options refer to outlive the checker.
   explicit CircomChecker(const Options& options) : options_(options) {}
 
   [[nodiscard]] std::span<const Family> families() const override;
@@ -64,7 +64,7 @@ class CircomChecker final : public Checker {
 
   const Options options_;
   mutable BatchCounters counters_;
-  mutable std::mutex mutex_;  // guards sizes_
+  mutable std::mutex mutex_;  // It guards sizes_.
   mutable std::map<Shape, FamilySize> sizes_;
 };
 

@@ -1,5 +1,5 @@
-// Each way to a proof blinds it with the caller's random numbers, and with new ones for each proof.
-// The tests of the proof systems show that they use these numbers rightly.
+// Each path to a proof must blind it with the caller's random numbers, and with new ones each time.
+// The tests of the proof systems show that they use these numbers correctly.
 #include <gtest/gtest.h>
 
 #include "prover/engine/prepared.h"

@@ -19,14 +19,15 @@ using base::ErrorCode;
 using base::Result;
 
 constexpr std::array<char, 8> kCacheMagic = {'z', 'k', 'p', 'c', 'a', 'c', 'h', 'e'};
-// Change it with the layout or the meaning of anything in a cache.
+// Increase the version whenever the layout or the meaning of anything in a cache changes.
 constexpr std::uint64_t kCacheVersion = 1;
 
-// The arrays of base/arrays.h follow: one with those of the program, or empty; then those of the key.
+// The head of a cache. Arrays in the format of base/arrays.h follow. The first one holds the steps
+// of the program or is empty, and the others belong to the key.
 struct CacheHead {
   std::array<char, 8> magic;
   std::uint64_t version;
-  Digest checksum;  // of all that follows it
+  Digest checksum;  // It covers all bytes after it.
   Digest key, program;
 };
 static_assert(sizeof(CacheHead) == base::kArrayAlignment);
@@ -125,7 +126,7 @@ Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads) co
     return Error{ErrorCode::data_loss, "it is of another key"};
   }
   base::ArrayReader arrays(file_.bytes.subspan(sizeof(CacheHead)));
-  arrays.view<std::uint8_t>();  // the program
+  arrays.view<std::uint8_t>();  // This skips the steps of the program.
   return arrays;
 }
 

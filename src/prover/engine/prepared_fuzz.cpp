@@ -3,7 +3,7 @@
 #include "prover/engine/prepared.h"
 #include "prover/per_curve/circom_program.h"
 
-using namespace zkp;                  // NOLINT: the entry point stands outside of it
+using namespace zkp;                  // NOLINT: The entry point cannot be in a namespace.
 using namespace zkp::prover::engine;  // NOLINT
 
 namespace {
@@ -14,8 +14,8 @@ base::MappedFile test_file(const char* name) {
 
 }  // namespace
 
-// Forges a cache: each three bytes of the input are a position and a byte, and then the checksum is
-// corrected. Whatever is accepted gives the proof of the right statement.
+// Forges a cache: each three bytes of the input give a position and a new byte, and then the
+// checksum is corrected. Every accepted cache must lead to a proof of the right statement.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   constexpr std::size_t kChecksumAt = 16, kCheckedAt = 32;
   static const auto kZkey = test_file("product.zkey"), kWasm = test_file("product.wasm");
@@ -25,7 +25,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const Options options{**prover::backend::choose_kernels(), random, 1};
   const CircomProgram program = CircomProgram::read(kWasm.bytes(), {}).value();
   static const auto kRight = full_prove(*kKey, program, kInputs, options).value();
-  static const auto kCache =  // small, so that many positions are in its program
+  static const auto kCache =  // It is small, so that many positions are in its program.
       prepare(*kKey, {.program = &program, .memory_bytes = 40'000}, options).value();
 
   const auto file = std::make_shared<base::Bytes>(kCache.bytes.begin(), kCache.bytes.end());

@@ -15,7 +15,7 @@ using base::ErrorCode;
 using formats::test_file;
 using Trust = witness::Program::Trust;
 
-// Where docs/PREPARED_KEYS.md says that they are.
+// These offsets are documented in docs/PREPARED_KEYS.md.
 constexpr std::size_t kVersionAt = 8, kChecksumAt = 16, kCheckedAt = 32;
 
 base::Result<Cache> read(const Bytes& file) {
@@ -23,7 +23,7 @@ base::Result<Cache> read(const Bytes& file) {
   return Cache::read({*kept, kept});
 }
 
-// As somebody would who forges a cache.
+// Corrects the checksum, as somebody would who forges a cache.
 Bytes with_right_checksum(Bytes file) {
   base::store_le(&file[kChecksumAt], digest_of(base::ByteView(file).subspan(kCheckedAt)));
   return file;
@@ -79,7 +79,7 @@ TEST_F(PreparedKeys, ACacheIsOnlyForItsOwnFiles) {
   EXPECT_EQ(other->cache_state(), CacheState::none);
 
   Bytes wasm = test_file("product.wasm");
-  wasm.insert(wasm.end(), {0, 2, 1, 'x'});  // a custom section
+  wasm.insert(wasm.end(), {0, 2, 1, 'x'});  // This appends a custom section.
   EXPECT_FALSE(cache.use_for(CircomProgram::read(wasm, {}).value()));
   EXPECT_FALSE(read(cache_of({}))->use_for(program()));
 }
@@ -130,7 +130,7 @@ TEST_F(PreparedKeys, WrongStepsAreRefutedAndTheProofIsRight) {
   EXPECT_EQ(fresh.code().unrolled().trust, Trust::refuted);
 }
 
-// Their witness is valid, but its public signal is x * x.
+// The forged steps give a valid witness, but its public signal is x * x.
 TEST_F(PreparedKeys, StepsForOtherInputsAreRefutedAndNeverGiveAWitness) {
   const CircomProgram forged = program(), fresh = program();
   cache_of({.program = &forged});

@@ -42,7 +42,7 @@ std::string words_for_length(const LoadedKey& key, std::size_t values) {
                      values);
 }
 
-// The caller has given inputs, and no witness.
+// Attributes an error about the witness to the inputs, because those are what the caller gave.
 Result<statement::Proof> blaming_inputs(Result<statement::Proof> proof) {
   if (proof.ok() || proof.error().subject != base::Subject::wtns) return proof;
   return proof.error().with(proof.error().reason, base::Subject::inputs);
@@ -103,7 +103,8 @@ Error with_reason_of_proof(const Error& error) {
 
 Result<statement::Proof> full_prove(const LoadedKey& key, const WitnessProgram& program,
                                     const witness::Inputs& inputs, const Options& options) {
-  ZKP_CHECK(check_one_circuit(key, program));  // before memory is allocated for so many values
+  // This comes first, because a wrong program may allocate a huge witness.
+  ZKP_CHECK(check_one_circuit(key, program));
   return full_prove([&] { return Result<const LoadedKey*>(&key); }, program, inputs, options);
 }
 
@@ -117,7 +118,7 @@ Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProg
   if (proof.ok() || proof.error().code != ErrorCode::failed_precondition || !was_unrolled) {
     return proof;
   }
-  // In case the unrolled program is wrong, this witness and all later ones are the interpreter's.
+  // The unrolled program may be wrong, so the interpreter calculates this and all later witnesses.
   program.refute();
   Options again = options;
   again.progress = nullptr;

@@ -17,7 +17,7 @@ using base::Bytes;
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-// What is written, or the error.
+// Returns the text that is written, or the error's message.
 std::string written_by(const std::function<base::Status(const base::Append&)>& write) {
   std::string text;
   const base::Status status = write([&text](base::ByteView bytes) -> base::Status {
@@ -122,7 +122,7 @@ TEST(Outline, SortsTheSectionsAndKnowsTheProtocol) {
 TEST(Outline, FindsWhatIsMissingOrRepeated) {
   Bytes file = test_file("product.r1cs");
   for_each_truncation(file, [&](base::ByteView cut) {
-    if (cut.size() == file.size() - (12 + 5 * 8)) return;  // only the labels are missing
+    if (cut.size() == file.size() - (12 + 5 * 8)) return;  // Only the labels are missing.
     const auto outline = outline_of(cut);
     EXPECT_TRUE(cut.size() < 12 ? !outline.ok() : !outline->fault.empty()) << cut.size();
   });

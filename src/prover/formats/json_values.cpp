@@ -44,7 +44,7 @@ std::string label_of(const json& document, const char* key) {
   return found != document.end() && found->is_string() ? to_label(found->get<std::string>()) : "";
 }
 
-// What a document is that lacks what its reader looks for first.
+// Guesses what a document is, given that it lacks the member that its reader looks for first.
 std::string describe_document(const json& document, const DocumentKind& wanted) {
   const std::string protocol = label_of(document, "protocol");
   for (const auto& [label, name] : {std::pair{"GROTH16", "groth16"}, std::pair{"PLONK", "plonk"},
@@ -181,7 +181,7 @@ base::Result<std::vector<Fr>> read_public_json(std::string_view text) {
 }
 
 std::string write_public_json(std::span<const field::Fr> public_signals) {
-  if (public_signals.empty()) return "[\n]";  // as snarkjs writes it
+  if (public_signals.empty()) return "[\n]";  // snarkjs writes it this way.
   ordered_json json = ordered_json::array();
   for (const field::Fr& signal : public_signals) json.push_back(signal.to_decimal());
   return text_of(json);
@@ -189,7 +189,7 @@ std::string write_public_json(std::span<const field::Fr> public_signals) {
 
 ordered_json json_of(const Fr& value) { return value.to_decimal(); }
 
-// Explicit arrays: the library's initializer list would turn ["text", value] into an object.
+// The arrays are explicit, because an initializer list would turn ["text", value] into an object.
 ordered_json json_of(const Fq2& value) {
   return ordered_json::array({value.c0.to_decimal(), value.c1.to_decimal()});
 }

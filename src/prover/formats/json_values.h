@@ -12,8 +12,8 @@
 #include "base/result.h"
 #include "prover/curve/point.h"
 
-// Numbers and points in the JSON files of all proof systems. They are read in every form that snarkjs
-// verifies, and written with the same bytes as it writes.
+// Numbers and points in the JSON files of all proof systems. They are read in every form that
+// snarkjs verifies, and written with the same bytes as it writes.
 namespace zkp::prover::formats {
 
 base::Result<std::vector<field::Fr>> read_public_json(std::string_view text);
@@ -22,10 +22,11 @@ std::string write_public_json(std::span<const field::Fr> public_signals);
 // What a reader expects. Its errors are about `subject`.
 struct DocumentKind {
   base::Subject subject;
-  const char* member = nullptr;  // that such an object has. Null: it is a list.
+  // A member that such an object must have. If it is null, the document is a list.
+  const char* member = nullptr;
   std::string_view protocol = {};
 };
-// If the text is another document, the error says what it is.
+// If the text is another kind of document, the error says which kind it is.
 base::Result<nlohmann::json> parse_document(std::string_view text, const DocumentKind& kind);
 // Returns whether snarkjs takes the text for a name of BN254.
 bool is_curve_name(std::string_view text);
@@ -41,13 +42,14 @@ class JsonReader {
     errors_.add(std::move(pointer), std::move(detail));
   }
 
-  // Never reduces: a contract would refuse the number, and a nullifier could be spent twice.
+  // Never reduces a number, because a contract would refuse it, or a nullifier could be spent
+  // twice.
   template <class Field>
   Field element(const nlohmann::json& value, const std::string& pointer);
   // Reads (x, y), or (x, y, z) in Jacobian coordinates. Infinity is (0, 0), or has z = 0.
   template <class Point>
   Point point(const nlohmann::json& value, const std::string& pointer, Check check);
-  // The element of Fr or the point at this JSON pointer.
+  // Reads the element of Fr or the point at this JSON pointer.
   template <class Value>
   Value at(const nlohmann::json& document, const std::string& pointer, Check check = Check::none);
 
@@ -64,12 +66,12 @@ inline constexpr const char* kCurveName = "bn128";
 
 nlohmann::ordered_json json_of(const field::Fr& value);
 nlohmann::ordered_json json_of(const curve::Fq2& value);
-// Projective coordinates: (x, y, 1), or (0, 1, 0) for infinity.
+// These write projective coordinates: (x, y, 1), or (0, 1, 0) for infinity.
 nlohmann::ordered_json json_of(const curve::G1Affine& point);
 nlohmann::ordered_json json_of(const curve::G2Affine& point);
 std::string text_of(const nlohmann::ordered_json& document);
 
-// A word of Solidity's calldata: 0x and 64 hexadecimal digits.
+// Returns a word of Solidity's calldata, which is 0x and 64 hexadecimal digits.
 std::string hex_word(const field::Uint256& number);
 
 }  // namespace zkp::prover::formats

@@ -1,7 +1,7 @@
 #include "prover/formats/generic/container.h"
 #include "prover/formats/generic/outline.h"
 
-using namespace zkp::prover::formats;  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover::formats;  // NOLINT: The entry point cannot be in a namespace.
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto outline = outline_of({data, size});

@@ -22,7 +22,7 @@ constexpr std::size_t kManyPoints = 256;
 bool is_reduced(const Fq& value) { return field::less_than(value.limb, Fq::kModulus); }
 bool is_reduced(const Fq2& value) { return is_reduced(value.c0) && is_reduced(value.c1); }
 
-// What is wrong with a point, or nullptr.
+// Returns what is wrong with a point, or null.
 template <class Point>
 const char* find_error(const Point& point, PointChecks checks) {
   if (!is_reduced(point.x) || !is_reduced(point.y)) {
@@ -36,8 +36,9 @@ const char* find_error(const Point& point, PointChecks checks) {
   return nullptr;
 }
 
-// The coordinates of the points that are not infinity, and their number. Nothing if one is not reduced.
-// Not inlined: for this loop, a WebAssembly engine would optimise all of its caller.
+// Collects the coordinates of the points that are not infinity, and counts them. Returns nothing if
+// a coordinate is not reduced. It is not inlined, because a WebAssembly engine would otherwise
+// optimise all of its caller for this loop.
 template <class Params, class Arithmetic = curve::ArrayArithmetic<typename Params::Coordinate>>
 [[gnu::noinline]] std::optional<std::size_t> copy_finite(
     base::UnalignedSpan<curve::AffinePoint<Params>> points, typename Arithmetic::Array& x,
@@ -54,12 +55,13 @@ template <class Params, class Arithmetic = curve::ArrayArithmetic<typename Param
 }
 
 const backend::Kernels& kernels_for_checks() {
-  static const auto& chosen = *new auto(backend::choose_kernels());  // threads may outlive main()
+  // Other threads may outlive main().
+  static const auto& chosen = *new auto(backend::choose_kernels());
   return chosen.ok() ? **chosen : backend::portable_kernels();
 }
 
-// True if find_error() finds nothing with PointChecks::curve. In WebAssembly, the kernels for arrays
-// take less than half of its time.
+// Returns whether find_error() would find nothing with PointChecks::curve. In WebAssembly, the
+// kernels for arrays take less than half of its time.
 template <class Params>
 bool are_on_curve(base::UnalignedSpan<curve::AffinePoint<Params>> points) {
   using Arithmetic = curve::ArrayArithmetic<typename Params::Coordinate>;
@@ -114,7 +116,7 @@ base::Status check_points(const Container& file, base::UnalignedSpan<Point> poin
   parallel::for_chunks(points.size(), kPointsPerTask, check_range);
   if (first_wrong < points.size()) {
     const char* error = find_error(points[first_wrong], checks);
-    if (error == nullptr) error = "was changed while it was checked";  // in a mapped file
+    if (error == nullptr) error = "was changed while it was checked";  // A mapped file can change.
     return file.error(fmt::format("{}[{}] {}", name, first_index + first_wrong, error));
   }
   return {};

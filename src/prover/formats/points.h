@@ -10,8 +10,8 @@
 #include "prover/formats/generic/container.h"
 
 // Curve points as .zkey and .ptau files store them: affine coordinates in Montgomery form,
-// little-endian, all zeros for infinity. AffinePoint has the same layout in memory, so reading is
-// copying and checking. Implemented for G1Affine and G2Affine.
+// little-endian, and all zeros for infinity. AffinePoint has the same layout in memory, so a reader
+// only copies and checks. The templates are implemented for G1Affine and G2Affine.
 namespace zkp::prover::formats {
 
 using curve::G1Affine;
@@ -33,21 +33,20 @@ base::Result<Point> take_point(const Container& file, base::ByteView& bytes, Poi
                                std::string_view name);
 
 // Checks each point of a section, or of a part of it that starts at index `first_index`. Uses the
-// threads of the calling tbb arena. Errors name the first invalid point.
+// threads of the calling TBB arena. Errors name the first invalid point.
 template <class Point>
 base::Status check_points(const Container& file, base::UnalignedSpan<Point> points,
                           PointChecks checks, std::string_view name, std::size_t first_index = 0);
 
-// Copies and checks points in the same way.
-// The subgroup check for many points of G2 uses random linear combinations. A point outside the
-// subgroup passes it with probability 2^-130.
-// REQUIRES: bytes.size() is a multiple of the point size.
+// Copies and checks points in the same way. The subgroup check for many points of G2 uses random
+// linear combinations. A point outside the subgroup passes it with probability 2^-130. REQUIRES:
+// bytes.size() is a multiple of the point size.
 template <class Point>
 base::Result<std::vector<Point>> read_points(
     const Container& file, base::ByteView bytes, PointChecks checks, std::string_view name,
     const backend::Kernels& kernels = backend::portable_kernels(), std::size_t first_index = 0);
 
-// The bytes of points in a file.
+// Returns the bytes that these points have in a file.
 template <class Point>
 base::ByteView bytes_of(std::span<const Point> points) {
   return {reinterpret_cast<const std::uint8_t*>(points.data()), points.size_bytes()};

@@ -18,7 +18,7 @@ std::string error_of(const std::vector<G2Affine>& points, PointChecks checks) {
   return read ? "none" : read.error().message;
 }
 
-// Both for few points, which are checked one by one, and for many, which are checked together.
+// This must hold for few points, which are checked one by one, and for many, which are combined.
 TEST(ReadPoints, NamesTheFirstOneOutsideTheSubgroup) {
   base::SeededRandom random(1);
   for (const std::size_t count : {10U, 1000U}) {

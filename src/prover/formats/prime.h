@@ -7,19 +7,19 @@
 #include "prover/field/prime_name.h"
 #include "prover/formats/generic/container.h"
 
-// How the files identify a field: the size of an element in bytes (u32), then the modulus.
+// The files identify a field by the size of an element in bytes (u32), followed by the modulus.
 namespace zkp::prover::formats {
 
 inline constexpr std::size_t kPrimeBytes = 4 + 32;
 
-// Reads a 256-bit number. REQUIRES: 32 bytes at `from`.
+// Reads a 256-bit number. REQUIRES: There are 32 bytes at `from`.
 inline field::Uint256 load_limbs(const std::uint8_t* from) {
   field::Uint256 limbs;
   std::memcpy(limbs.data(), from, sizeof(limbs));
   return limbs;
 }
 
-// The bytes of a 256-bit number in a file.
+// Returns the bytes of a 256-bit number in a file.
 inline base::ByteView bytes_of(const field::Uint256& limbs) {
   return {reinterpret_cast<const std::uint8_t*>(limbs.data()), sizeof(limbs)};
 }
@@ -27,7 +27,7 @@ inline base::ByteView bytes_of(const field::Uint256& limbs) {
 // Checks the field with which `bytes` begin.
 template <class Field>
 base::Status check_prime(const Container& file, base::ByteView bytes) {
-  constexpr std::size_t kMaxBytes = 128;  // of any prime in use
+  constexpr std::size_t kMaxBytes = 128;  // No prime in use is longer.
   const std::size_t size = bytes.size() < 4 ? 0 : base::load_le<std::uint32_t>(bytes.data());
   if (size > kMaxBytes || 4 + size > bytes.size()) return file.error("the header has no prime");
   if (size == Field::kBytes && load_limbs(&bytes[4]) == Field::kModulus) return {};
@@ -36,7 +36,8 @@ base::Status check_prime(const Container& file, base::ByteView bytes) {
                     base::Reason::unsupported_curve);
 }
 
-// A section that begins with its field. That is checked first, because the size depends on it.
+// Returns a section that begins with a field. The field is checked first, as the size depends on
+// it.
 template <class Field>
 base::Result<base::ByteView> header_section(const Container& file, std::uint32_t id,
                                             std::uint64_t size_bytes) {
@@ -45,11 +46,11 @@ base::Result<base::ByteView> header_section(const Container& file, std::uint32_t
   return file.section(id, size_bytes);
 }
 
-// The modulus, as JSON files have it.
+// Returns the modulus in decimal, as JSON files have it.
 template <class Field>
 std::string decimal_modulus() {
   std::string text = (-Field::one()).to_decimal();
-  ++text.back();  // it is even, so nothing is carried
+  ++text.back();  // The number is even, so nothing is carried.
   return text;
 }
 

@@ -10,8 +10,9 @@ namespace zkp::prover::formats {
 namespace {
 
 constexpr std::uint32_t kHeader = 1, kLagrangeTauG1 = 12;
-constexpr std::size_t kHeaderBytes = kPrimeBytes + 8;  // power and ceremony_power, u32 each
-constexpr std::uint32_t kMaxPower = 28;                // Fr has roots of unity up to order 2^28
+// The power and the ceremony's power follow the prime, as u32.
+constexpr std::size_t kHeaderBytes = kPrimeBytes + 8;
+constexpr std::uint32_t kMaxPower = 28;  // Fr has roots of unity up to order 2^28.
 
 }  // namespace
 

@@ -14,26 +14,27 @@
 // convert` appends it, even if it is there already.
 namespace zkp::prover::formats {
 
-// The sections of a .ptau. parse() checks that they have the sizes that the header implies, and
-// allocates nothing else. Holds views into the file's bytes.
+// The sections of a .ptau, as views into its bytes. The parsers check that the sections have the
+// sizes that the header implies, and allocate nothing else.
 struct PtauLayout {
-  // For key generation: reads only the sections that this needs. invalid_argument if the file is
-  // not prepared for phase 2, or too small for a domain of 2^domain_log points.
+  // Reads only the sections that a Groth16 setup needs. Fails with invalid_argument if the file is
+  // not ready for phase 2, or is too small for a domain of 2^domain_log points.
   static base::Result<PtauLayout> parse(base::ByteView bytes, std::uint32_t domain_log);
   // Reads only the header and the contributions. `import response --nopoints` writes no more.
   static base::Result<PtauLayout> parse_history(base::ByteView bytes);
   // Reads sections 1 to 7.
   static base::Result<PtauLayout> parse_powers(base::ByteView bytes);
-  // Reads all sections of a prepared file, also of an old one. `lagrange_tau_g1` is the whole section.
+  // Reads all sections of a file with Lagrange bases, even of an old one. `lagrange_tau_g1` is the
+  // whole section.
   static base::Result<PtauLayout> parse_with_bases(base::ByteView bytes);
-  // For verification: reads all sections. Those of phase 2 are empty if the file is not prepared.
+  // Reads all sections for verification. The Lagrange bases are empty if the file has none.
   static base::Result<PtauLayout> parse_whole(base::ByteView bytes);
 
   [[nodiscard]] bool has_bases() const { return !lagrange_tau_g1.empty(); }
 
   Container file;
   std::uint32_t power = 0;
-  std::uint32_t ceremony_power = 0;  // larger than `power` if the file was truncated
+  std::uint32_t ceremony_power = 0;  // It is larger than `power` if the file was truncated.
   base::ByteView tau_g1, tau_g2, alpha_tau_g1, beta_tau_g1, beta_g2, contributions;
   base::ByteView lagrange_tau_g1, lagrange_tau_g2, lagrange_alpha_tau_g1, lagrange_beta_tau_g1;
 

@@ -79,8 +79,6 @@ base::Result<ConstraintSystem> read_r1cs(base::ByteView bytes) {
   return system;
 }
 
-// Writes the sections in the order of the circom compiler, so that its
-// files are reproduced exactly.
 base::Result<SparseMatrix> read_r1cs_matrix_c(base::ByteView file) {
   ZKP_TRY(const R1csLayout layout, R1csLayout::parse(file));
   SparseMatrix c;
@@ -89,6 +87,7 @@ base::Result<SparseMatrix> read_r1cs_matrix_c(base::ByteView file) {
   return c;
 }
 
+// The sections are in the order of the circom compiler, so that its files are reproduced exactly.
 base::Bytes write_r1cs(const ConstraintSystem& system) {
   const std::array sizes = {constraints_bytes(system), kR1csHeaderBytes,
                             std::size_t{system.wire_count} * 8};

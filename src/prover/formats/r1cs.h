@@ -6,9 +6,9 @@
 
 namespace zkp::prover::formats {
 
-// .r1cs v1
+// These read and write constraint systems in the format .r1cs, version 1.
 base::Result<circuit::ConstraintSystem> read_r1cs(base::ByteView file);
-// Only the matrix C.
+// Reads only the matrix C.
 base::Result<circuit::SparseMatrix> read_r1cs_matrix_c(base::ByteView file);
 base::Bytes write_r1cs(const circuit::ConstraintSystem& system);
 

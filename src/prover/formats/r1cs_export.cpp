@@ -11,7 +11,8 @@
 namespace zkp::prover::formats {
 namespace {
 
-// The coefficients of a row in decimal, by wire. Of a repeated wire, snarkjs shows the last.
+// Returns the coefficients of a row in decimal, by wire. As in snarkjs, a repeated wire's last
+// wins.
 base::Result<std::map<std::uint32_t, std::string>> next_row(R1csRows& rows) {
   std::map<std::uint32_t, std::string> row;
   ZKP_CHECK(rows.next([&row](const R1csTerm& term) {
@@ -38,7 +39,7 @@ class GateSection {
     return base::load_le<Number>(bytes.data());
   }
 
-  // A count, and then so many entries, which `write` turns into the values of a list.
+  // Reads a count and that many entries, which `write` turns into the values of a list.
   template <class Write>
   base::Status write_list(JsonStream& json, const Write& write) {
     ZKP_TRY(const auto count, take_number<std::uint32_t>());

@@ -2,7 +2,7 @@
 
 #include "prover/formats/r1cs_export.h"
 
-using namespace zkp;  // NOLINT: the entry point stands outside of it
+using namespace zkp;  // NOLINT: The entry point cannot be in a namespace.
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto layout = prover::formats::R1csLayout::parse_with_custom_gates({data, size});

@@ -1,7 +1,7 @@
 #include "base/assert.h"
 #include "prover/formats/r1cs.h"
 
-using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
 // Writing a parsed system and parsing it again gives the same system and the same bytes.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

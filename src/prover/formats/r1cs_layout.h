@@ -14,19 +14,21 @@ inline constexpr std::uint32_t kHeader = 1, kConstraints = 2, kLabels = 3, kCust
 }  // namespace r1cs_section
 
 inline constexpr std::size_t kR1csHeaderBytes = kPrimeBytes + 28;
-inline constexpr std::size_t kR1csTermBytes = 4 + sizeof(field::Uint256);  // wire, coefficient
-inline constexpr std::size_t kMinConstraintBytes = 3 * 4;  // three rows without terms
+// A term is a wire and a coefficient.
+inline constexpr std::size_t kR1csTermBytes = 4 + sizeof(field::Uint256);
+inline constexpr std::size_t kMinConstraintBytes = 3 * 4;  // That is three rows without terms.
 
-// The sections of an .r1cs. parse() allocates nothing that depends on the file's numbers. Holds
-// views into the file's bytes.
+// The sections of an .r1cs, as views into its bytes. Parsing allocates nothing that depends on the
+// file's numbers.
 struct R1csLayout : R1csHeader {
-  // Refuses a circuit that uses custom gates: its constraints alone prove less than it states.
+  // Refuses a circuit that uses custom gates, because its constraints prove less than it states.
   static base::Result<R1csLayout> parse(base::ByteView bytes);
-  // For showing a file. Its constraints may also name the wire `wire_count`: see kHeaderOneWireShort.
+  // Parses a file for display. Its constraints may name the wire `wire_count`: see
+  // kHeaderOneWireShort.
   static base::Result<R1csLayout> parse_with_custom_gates(base::ByteView bytes);
 
   Container file;
-  base::ByteView constraints, labels;  // no labels if the file has none of 8 bytes each
+  base::ByteView constraints, labels;  // `labels` is empty unless each label has 8 bytes.
   bool may_name_extra_wire = true;
 
  private:
@@ -37,8 +39,8 @@ struct R1csLayout : R1csHeader {
 };
 
 struct R1csTerm {
-  std::uint32_t wire;          // below the number of wires
-  field::Uint256 coefficient;  // standard form, below r
+  std::uint32_t wire;          // It is below the number of wires.
+  field::Uint256 coefficient;  // It is in standard form, and below r.
 };
 
 // Iterates over the rows of section 2. Each constraint has three: A, B and C.
@@ -47,7 +49,7 @@ class R1csRows {
   // REQUIRES: `layout` outlives this object.
   explicit R1csRows(const R1csLayout& layout) : layout_(layout), rest_(layout.constraints) {}
 
-  // Calls `use` with each term of the next row. REQUIRES: there is another row.
+  // Calls `use` with each term of the next row. REQUIRES: There is another row.
   template <class Use>
   base::Status next(const Use& use) {
     ZKP_TRY(const std::uint32_t count, begin_row());
@@ -61,7 +63,7 @@ class R1csRows {
   // Call after the last row. Returns an error if bytes are left in the section.
   [[nodiscard]] base::Status finish() const;
 
-  // The unread part of the section.
+  // Returns the unread part of the section.
   [[nodiscard]] base::ByteView rest() const { return rest_; }
 
  private:
@@ -73,7 +75,7 @@ class R1csRows {
   std::uint64_t rows_ = 0;
 };
 
-// Reads all rows, for their errors. Returns whether one names the wire `wire_count`.
+// Reads all rows to find their errors. Returns whether a row names the wire `wire_count`.
 base::Result<bool> check_rows(const R1csLayout& layout);
 
 }  // namespace zkp::prover::formats

@@ -48,7 +48,7 @@ TEST(R1cs, ReadsWhatCircomWrote) {
   EXPECT_EQ(system->private_input_count, 2U);
   EXPECT_EQ(system->label_count, 6U);
   EXPECT_THAT(system->wire_labels, testing::ElementsAre(0, 1, 2, 3, 5));
-  // -x * y = -product, then product * x = z - 3
+  // The constraints are -x * y = -product, and product * x = z - 3.
   ASSERT_EQ(system->constraint_count(), 2U);
   EXPECT_THAT(system->a.row(0), testing::ElementsAre(Term{2, -Fr::one()}));
   EXPECT_THAT(system->b.row(0), testing::ElementsAre(Term{3, Fr::one()}));
@@ -197,7 +197,7 @@ TEST(R1cs, NeedsNoLabels) {
   }
   base::store_le<std::uint32_t>(&two_sections[kWires], 1U << 30);
   EXPECT_THAT(error_of(two_sections), testing::HasSubstr("without labels"));
-  Bytes with_gates = announced;  // which a cut must not hide
+  Bytes with_gates = announced;  // A truncation must not hide the gates.
   with_gates[8] = 5;
   EXPECT_THAT(error_of(with_gates), testing::HasSubstr("incomplete"));
 }

@@ -10,7 +10,7 @@
 #include "base/os/file.h"
 #include "base/test_source_path.h"
 
-// Shared by the tests of this folder: access to testdata/, and functions that damage files.
+// Support for tests: access to prover/testdata, and functions that damage files.
 namespace zkp::prover::formats {
 
 inline base::Bytes test_file(const std::string& name) {
@@ -27,7 +27,7 @@ inline std::string test_text(const std::string& name) { return base::to_string(t
 inline void for_each_truncation(const base::Bytes& file,
                                 const std::function<void(base::ByteView)>& check) {
   for (std::size_t size = 0; size < file.size(); ++size) {
-    // A separate copy, so that AddressSanitizer detects reads past the end.
+    // This is a separate copy, so that AddressSanitizer detects reads past the end.
     const base::Bytes cut(file.begin(), file.begin() + static_cast<std::ptrdiff_t>(size));
     check(cut);
   }

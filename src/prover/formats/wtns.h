@@ -6,8 +6,8 @@
 
 namespace zkp::prover::formats {
 
-// .wtns v2. Values are taken modulo r, as by snarkjs: PySNARK does not reduce them. `was_reduced` is set
-// if one was not below r.
+// Reads a .wtns, version 2. As in snarkjs, values are taken modulo r, because PySNARK does not
+// reduce them. `was_reduced` is set if a value was not below r.
 base::Result<circuit::Witness> read_wtns(base::ByteView file, bool* was_reduced = nullptr);
 base::SecretBytes write_wtns(const circuit::Witness& witness);
 

@@ -23,10 +23,10 @@ base::Error wtns_error(const std::string& message) {
   return fault_in(base::Subject::wtns, base::Reason::malformed, message);
 }
 
-// By their ids. See container.h.
+// Returns the sections that start in `beginning`, by their ids. container.h describes the format.
 base::Result<std::map<std::uint32_t, BegunSection>> sections_in(base::ByteView beginning,
                                                                 std::uint64_t file_bytes) {
-  constexpr std::size_t kHeadBytes = 12;  // of the file, and of each section
+  constexpr std::size_t kHeadBytes = 12;  // The file and each section have a head of this size.
   // Container checks the format and its version, if it is told that there are no sections.
   std::array<std::uint8_t, kHeadBytes> head{};
   std::ranges::copy(beginning.first(std::min<std::size_t>(beginning.size(), 8)), head.begin());
@@ -76,7 +76,7 @@ base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint6
   base::SecretBytes shorter(ContainerWriter::file_size(sizes));
   ContainerWriter writer(shorter.reveal_mutable(), kWtnsFile, sizes.size());
   writer.begin_section(1, sizes[0]);
-  writer.write(header.known.first(sizes[0] - 4));  // it ends with the number of values
+  writer.write(header.known.first(sizes[0] - 4));  // The header ends with the number of values.
   writer.write_u32(static_cast<std::uint32_t>(kept_bytes / sizeof(field::Uint256)));
   writer.begin_section(2, kept_bytes);
   writer.write(values.known.first(kept_bytes));

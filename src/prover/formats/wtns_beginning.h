@@ -4,17 +4,17 @@
 #include "base/result.h"
 #include "prover/circuit/constraint_system.h"
 
+// Reads the public signals of a witness that has arrived only in part.
 namespace zkp::prover::formats {
 
 struct FirstValues {
   circuit::Witness values;
-  std::uint64_t value_count = 0;  // of the whole file
+  std::uint64_t value_count = 0;  // The whole file has this many values.
 };
 
-// The first `count` values of a .wtns file, or all if it has fewer. If read_wtns() accepts the whole
-// file, it returns the same ones. invalid_argument if it would not, as far as `beginning` shows, or if
-// these values or the header are not in it.
-// REQUIRES: beginning.size() <= file_bytes.
+// Returns the first `count` values of a .wtns, or all if it has fewer. They are the same as those
+// of read_wtns(). Fails with invalid_argument if `beginning` shows that read_wtns() would fail, or
+// if it lacks the header or these values. REQUIRES: beginning.size() <= file_bytes.
 base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint64_t file_bytes,
                                             std::size_t count);
 

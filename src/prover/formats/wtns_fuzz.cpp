@@ -4,7 +4,7 @@
 #include "prover/formats/wtns.h"
 #include "prover/formats/wtns_beginning.h"
 
-using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto first = formats::read_first_values({data, size - size / 4}, size, 2);

@@ -14,7 +14,7 @@ using base::Bytes;
 using field::Fr;
 using field::Uint256;
 
-constexpr std::size_t kValues = 12 + 12 + 40 + 12;  // offset of the first value
+constexpr std::size_t kValues = 12 + 12 + 40 + 12;  // This is the offset of the first value.
 
 std::string error_of(const Bytes& file) {
   const auto witness = read_wtns(file);
@@ -24,7 +24,7 @@ std::string error_of(const Bytes& file) {
 TEST(Wtns, ReadsWhatSnarkjsWrote) {
   const auto witness = read_wtns(test_file("product.wtns"));
   ASSERT_TRUE(witness.ok()) << witness.error().message;
-  // 1, z = (5 * 7) * 5 + 3, x, y, the product
+  // The wires are 1, z = (5 * 7) * 5 + 3, x, y and the product.
   EXPECT_THAT(witness->reveal(),
               testing::ElementsAre(Uint256{1, 0, 0, 0}, Uint256{178, 0, 0, 0}, Uint256{5, 0, 0, 0},
                                    Uint256{7, 0, 0, 0}, Uint256{35, 0, 0, 0}));

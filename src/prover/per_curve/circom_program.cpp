@@ -12,7 +12,8 @@ namespace zkp::prover {
 namespace {
 
 witness::UnrollLimits limits_for(std::uint64_t memory_bytes, const std::stop_token& stop) {
-  constexpr std::uint64_t kNodeBytes = 100;  // in the graph, and while it becomes steps
+  // A node takes this much in the graph, and while it is turned into steps.
+  constexpr std::uint64_t kNodeBytes = 100;
   witness::UnrollLimits limits{.stop = stop};
   limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
   return limits;
@@ -115,7 +116,7 @@ void CircomProgram::unroll_later(const witness::Inputs& inputs) const {
       [waiting = std::weak_ptr(state_),
        signals = witness::signals_of(inputs)](const std::stop_token& stop) {
         const auto state = waiting.lock();
-        if (!state) return;  // nobody needs the program any more
+        if (!state) return;  // Nobody needs the program any more.
         const base::Status unrolled =
             state->code.unroll(signals, limits_for(state->options.max_unrolling_bytes, stop));
         if (!unrolled.ok() && state->options.on_not_unrolled) {

@@ -14,7 +14,7 @@ using Trust = witness::Program::Trust;
 
 class EngineProgram : public testing::Test {
  protected:
-  // Returns the lines that it logs, after the background thread has done its work.
+  // Returns the lines that the program logs, after the background thread has done its work.
   std::vector<std::string> calculate(const CircomProgram& program, std::string_view inputs) {
     std::vector<std::string> lines;
     const auto log = [&](std::string_view line) { lines.emplace_back(line); };

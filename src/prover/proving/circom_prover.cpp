@@ -31,12 +31,12 @@ using statement::InputKind;
 using statement::Shape;
 using statement::Statement;
 
-// Disk space for unrolled programs: about 100 bytes for each wire of a circuit.
+// The disk space for unrolled programs, which take about 100 bytes for each wire.
 constexpr std::uint64_t kMaxProgramBytes = std::uint64_t{2} << 30;
 // With Poseidon, the constraint system, the key and the files of both take about this much.
 constexpr std::uint64_t kSetupBytesPerWire = 2000;
 
-// A file that load() made of the kind that T stands for.
+// Gets a file from `get_file`. REQUIRES: T is the type that load() makes for this kind.
 template <class T>
 Result<std::shared_ptr<const T>> get(const GetFile& get_file, FileKind kind,
                                      const std::stop_token& stop) {
@@ -49,8 +49,8 @@ Result<Witness> solve(const Shape& shape, base::ByteView inputs_json) {
   return circuit::solve(shape, inputs);
 }
 
-// A proof contains the values of the key's public wires. With too many of them, it would show private
-// values.
+// A proof contains the values of the key's public wires. With too many of them, it would show
+// private values.
 base::Status check_public_count(const LoadedKey& key, const Shape& shape) {
   ZKP_CHECK(circuit::check_shape(shape));
   const std::size_t count = circuit::public_signal_count(shape);
@@ -100,8 +100,9 @@ struct CircomProver::Program final : LoadedFile {
   }
 
   CircomProgram program;
-  base::Sha256Digest digest;                   // of the .wasm
-  mutable std::atomic<bool> is_saved = false;  // or will be
+  base::Sha256Digest digest;  // This is the digest of the .wasm.
+  // Whether the unrolled program has been saved, or is about to be.
+  mutable std::atomic<bool> is_saved = false;
 };
 
 CircomProver::CircomProver(const Options& options) : options_(options) {
@@ -117,8 +118,8 @@ statement::ProofSystems CircomProver::proof_systems() const {
   return names;
 }
 
-// Others have checked the key, but a worker does not trust them with private inputs: load_key()
-// refuses a key whose proofs would not hide them.
+// The network has checked the key, but a worker does not rely on that for private inputs:
+// load_key() refuses a key whose proofs would not hide them.
 Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) const {
   if (kind == FileKind::key) {
     ZKP_TRY(auto key, engine::load_key(file.bytes()));

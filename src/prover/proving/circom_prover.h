@@ -10,21 +10,21 @@
 
 namespace zkp::prover {
 
-// Gives tasks to the engine: those of circom circuits, and of the circuits in circuit/catalogue,
-// whose keys are for Groth16.
+// The Prover for circom circuits, and for the built-in circuits of circuit/catalogue, whose keys
+// are for Groth16. It passes their tasks to the engine.
 class CircomProver final : public Prover {
  public:
   struct Options {
     const backend::Kernels& kernels;
     base::Random& random;
-    witness::Limits witness_limits = {};  // of the circuits' own programs
-    // Where unrolled programs are kept for the next start. The folder belongs to this process: whoever
-    // can write to it decides about witnesses. Empty: they are not kept.
+    witness::Limits witness_limits = {};  // They apply to the programs of registered circuits.
+    // The folder where unrolled programs are kept for the next start, or empty. Only this process
+    // may write to it, because its files decide what the witnesses are.
     std::filesystem::path programs_folder = {};
     // The worker's memory. No setup begins that would need more, and unrolling takes half at most.
     std::uint64_t memory_bytes = UINT64_MAX;
   };
-  // REQUIRES: what the options refer to outlives the prover.
+  // REQUIRES: The objects that the options refer to outlive the prover.
   explicit CircomProver(const Options& options);
 
   [[nodiscard]] std::string_view kernels() const override { return options_.kernels.name; }
@@ -49,7 +49,7 @@ class CircomProver final : public Prover {
   base::Result<statement::Proof> prove_registered(const LoadedKey& key, const ProofTask& task,
                                                   const GetFile& get_file,
                                                   const ProveOptions& options) const;
-  // Lets the background thread save an unrolled program that has given a right witness.
+  // Lets the background thread save an unrolled program once it has given a correct witness.
   void save_when_confirmed(const Program& program) const;
 
   const Options options_;

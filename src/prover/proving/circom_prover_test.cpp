@@ -100,7 +100,7 @@ TEST_F(CircomProverTest, TellsWrongInputsFromFalseStatements) {
   EXPECT_EQ(refused.error().message, "the witness does not satisfy the circuit");
 }
 
-// Its witness would take 1 GiB.
+// The program's witness would take 1 GiB.
 TEST_F(CircomProverTest, AProgramOfAnotherCircuitIsNotRun) {
   TestModule module;
   module.function("getWitnessSize").code = {TestModule::kConst, 0x80, 0x80, 0x80, 0x10};  // 2^25
@@ -115,7 +115,8 @@ TEST_F(CircomProverTest, AProgramOfAnotherCircuitIsNotRun) {
   EXPECT_EQ(stages_, (std::vector{Stage::key, Stage::program, Stage::witness}));
 }
 
-// The first proof lets the background thread unroll the program, a later one lets it save the result.
+// The first proof lets the background thread unroll the program, a later one lets it save the
+// result.
 TEST_F(CircomProverTest, KeepsUnrolledProgramsForTheNextStart) {
   const base::TemporaryFolder folder;
   const auto system = formats::read_r1cs(witness::test_file("weigh.r1cs")).value();
@@ -153,7 +154,7 @@ TEST_F(CircomProverTest, KeepsUnrolledProgramsForTheNextStart) {
   }
 }
 
-// It is the key of the addition, but with the wire of the private input a as a second public signal.
+// The key belongs to the addition, but has the private input a as a second public signal.
 TEST_F(CircomProverTest, RefusesAKeyWhoseProofsWouldContainTheInputs) {
   auto system = circuit::build({"addition", {}}).value();
   ++system.public_input_count;
@@ -170,7 +171,7 @@ TEST_F(CircomProverTest, RefusesAKeyWhoseProofsWouldContainTheInputs) {
             "the key is of another circuit: it has 2 public signals, addition has 1");
 }
 
-// Others have checked the key, but a worker does not trust them with private inputs.
+// The network has checked the key, but a worker does not rely on that for private inputs.
 TEST_F(CircomProverTest, RefusesAKeyWhoseProofsWouldNotHideTheInputs) {
   auto key = groth16::read_zkey(zkey_, formats::PointChecks::none).value();
   key.delta1 = {};
@@ -192,7 +193,7 @@ class CircomProverCacheTest : public CircomProverTest {
   }
 
   static constexpr std::uint64_t kMemory = 1 << 28;
-  // Half of its domain is empty, so the constraints pay.
+  // Half of this circuit's domain is empty, so a cache gains from the constraints.
   const statement::Shape shape_{"poseidon_preimage", {3}};
 };
 

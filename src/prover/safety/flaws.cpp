@@ -29,7 +29,7 @@ const char* name_of(Kind kind) {
 }
 
 bool tells_of_flaw(std::string_view text) {
-  // By text: the words are part of contracts that users have exported, so they never change.
+  // By text: users have exported contracts with these words, so they never change.
   return text.find(" can forge proofs") != std::string_view::npos ||
          text.find(" so proofs do not hide ") != std::string_view::npos;
 }

@@ -10,60 +10,63 @@
 #include "base/bytes.h"
 #include "base/result.h"
 
-// Decides whether a key is unsafe. Every command, library and service asks here, so that all say the
-// same. A key without a flaw is not thereby safe: no file shows whether a contributor has kept a secret.
+// The flaws that make a key unsafe, which engine::find_flaws() finds. A key without a flaw is not
+// necessarily safe, because no file shows whether a contributor has kept a secret.
 namespace zkp::prover::safety {
 
 enum class Phase : std::uint8_t { powers_of_tau, key };
 
 struct Flaw {
   enum class Kind : std::uint8_t {
-    no_phase_1,      // the powers of tau have no contribution
-    no_phase_2,      // a Groth16 key has no contribution
-    only_beacons,    // all contributions of a phase are beacons, whose secrets are public
-    guessed_secret,  // a secret is a small number or a root of unity, or follows from another one
-    unbound_signal,  // a proof stays valid if its public signals are changed
-    leak,            // proofs show private values
-    development,     // there is no record of a ceremony, so the key's maker could forge proofs
+    no_phase_1,      // The powers of tau have no contribution.
+    no_phase_2,      // A Groth16 key has no contribution.
+    only_beacons,    // All contributions of a phase are beacons, whose secrets are public.
+    guessed_secret,  // A secret is small, is a root of unity, or follows from another secret.
+    unbound_signal,  // A proof stays valid if its public signals are changed.
+    leak,            // Proofs show private values.
+    development,     // No ceremony is recorded, so the key's maker could forge proofs.
   };
 
   Kind kind;
-  std::string text;                       // one line with the cause, the danger and the remedy
-  std::optional<Phase> repaired_in = {};  // by a contribution with a secret
+  std::string text;  // One line with the cause, the danger and the remedy.
+  // The phase in which a contribution with a secret repairs the flaw, if any does.
+  std::optional<Phase> repaired_in = {};
 };
 using Flaws = std::vector<Flaw>;
 
-// The enumerator's name, for programs.
+// Returns the enumerator's name, for programs.
 const char* name_of(Flaw::Kind kind);
 
-// Whatever is known of a key. Each part may be empty. More parts can show more flaws.
+// What is known of a key. Each part may be empty, and more parts can show more flaws.
 struct Evidence {
   base::ByteView zkey = {};
   // These two stand in for the .zkey. The second is section 10 of a key for Groth16.
   std::string_view verification_key_json = {};
   base::ByteView contributions = {};
-  // The name of the proof system that the caller uses the verification key with, whatever that says.
+  // The proof system that the caller uses the verification key with, whichever the key names.
   std::string_view system = {};
-  // The powers that the key was made from. Without a key, they are judged for all proof systems.
+  // The powers that the key was made from. Without a key, they are checked for all proof systems.
   base::ByteView ptau = {};
-  // Guesses secrets up to 2^24 and not only up to 2^8, and more roots of unity. That can take a second.
+  // Whether to guess secrets up to 2^24 instead of 2^8, and more roots of unity. That takes a
+  // second.
   bool is_thorough = false;
 };
 
-// Whether a text has the words that all flaws have. Only they mark a flaw in the comments of a contract,
-// and in the warnings that the JavaScript client reads from the program.
+// Returns whether a text has the words that all flaws have. Only these words mark a flaw in the
+// comments of a contract, and in the warnings that the JavaScript client reads from the program.
 bool tells_of_flaw(std::string_view text);
 
 // Returns the flaw that the secrets of a phase are known. `cause` is a sentence without a full stop.
 Flaw known_secret_flaw(Phase phase, Flaw::Kind kind, std::string_view cause);
 Flaw only_beacons_flaw(Phase phase);
-// The flaw of a key that has no record of a ceremony.
+// Returns the flaw of a key that has no record of a ceremony.
 Flaw development_flaw();
 
-// The flaws that remain of `before` after a contribution to `phase`. A beacon repairs nothing.
+// Returns the flaws that remain after a contribution to `phase`. A beacon repairs nothing.
 Flaws after_contribution(Flaws before, Phase phase, bool is_beacon);
 
-// Leaves out the flaw of a development key. Such a key is made for proving, so provers do not warn about it.
+// Leaves out the flaw of a development key. Such a key is made for proving, so provers do not warn
+// about it.
 Flaws public_flaws(Flaws flaws);
 
 std::vector<std::string> texts_of(std::span<const Flaw> flaws);

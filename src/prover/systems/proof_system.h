@@ -18,8 +18,8 @@
 #include "statement/statement.h"
 
 // What a proof system provides: keys, proofs and their verification. It gets witnesses, and knows
-// nothing of inputs, programs, files on disk or threads. Each one has a folder beside this file,
-// and a line in engine/systems.cpp.
+// nothing of inputs, programs, files on disk or threads. Each system has a folder beside this file,
+// and is listed in per_curve/this_curve.cpp.
 namespace zkp::prover {
 
 namespace team {
@@ -29,8 +29,8 @@ class Team;
 enum class CacheState : std::uint8_t {
   none,
   in_use,
-  // The cache gave an invalid proof, and the key alone a valid one, which the caller got. The key has
-  // dropped the cache. Whoever stores it should remove it.
+  // A proof with the cache was invalid, and the caller got a valid one that was made without it.
+  // The key has dropped the cache, and the caller should delete the stored copy.
   refuted,
 };
 
@@ -39,14 +39,14 @@ class Proving {
  public:
   virtual ~Proving() = default;
 
-  // Does the next step. The last one returns the proof. Errors: see LoadedKey::prove(); after one, the
-  // team must abandon its work before this is destroyed.
-  // REQUIRES: the team, if there is one, is idle.
+  // Does the next step. The last one returns the proof. Errors: see LoadedKey::prove(); after one,
+  // the team must abandon its work before this is destroyed. REQUIRES: The team, if there is one,
+  // is idle.
   virtual base::Result<std::optional<statement::Proof>> resume() = 0;
 };
 
-// A proving key that was checked, and is ready for proofs. Any thread. Proofs run on the threads
-// of the calling tbb arena.
+// A proving key that was checked, and is ready for proofs. Any thread. Proofs run on the threads of
+// the calling TBB arena.
 class LoadedKey {
  public:
   virtual ~LoadedKey() = default;
@@ -54,11 +54,11 @@ class LoadedKey {
   [[nodiscard]] virtual std::uint32_t wire_count() const = 0;
   [[nodiscard]] virtual std::uint32_t public_count() const = 0;
   [[nodiscard]] virtual base::ByteView file() const = 0;
-  // Including the file, and a cache that is in use.
+  // The result includes the file, and a cache that is in use.
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
   [[nodiscard]] virtual std::string verification_key_json() const = 0;
 
-  // Returns only a proof that it has verified. REQUIRES: the witness has wire_count() values.
+  // Returns only a proof that it has verified. REQUIRES: The witness has wire_count() values.
   //   invalid_argument     this is no witness
   //   failed_precondition  the witness does not satisfy the circuit
   //   data_loss            the bytes of the key have changed
@@ -71,23 +71,23 @@ class LoadedKey {
     }
   }
   // The same in steps, between which the team computes the MSMs. Without one, the steps do that.
-  // REQUIRES: the key and the arguments outlive the result.
+  // REQUIRES: The key and the arguments outlive the result.
   virtual std::unique_ptr<Proving> begin_proof(const circuit::Witness& witness, const Job& job,
                                                team::Team* team) const = 0;
 
-  // See Prover::prove_share().
+  // Works like Prover::prove_share().
   virtual base::Result<base::SecretBytes> prove_share(base::ByteView /*share*/,
                                                       const Job& /*job*/) const {
     return base::Error{base::ErrorCode::invalid_argument, "this proof system has no shares"};
   }
 
-  // The key's part of a cache. Arguments and errors: see engine/prepared.h. failed_precondition: this
-  // proof system has no caches.
+  // Writes the key's part of a cache, with the arguments and errors of engine::prepare(). Fails
+  // with failed_precondition if this proof system has no caches.
   virtual base::Status prepare(std::optional<base::ByteView> constraints,
                                std::uint64_t memory_bytes, const Job& job,
                                base::ArrayWriter& out) const = 0;
-  // Reads that part, which is the rest of `cache`, for the proofs that begin from now on. Whatever
-  // it contains, they stay valid and zero-knowledge. Error: data_loss.
+  // Makes later proofs use that part, which is the rest of `cache`. They stay valid and
+  // zero-knowledge whatever it contains. Fails with data_loss if the part is malformed.
   virtual base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const = 0;
   [[nodiscard]] virtual CacheState cache_state() const = 0;
 };
@@ -96,13 +96,14 @@ class LoadedKey {
 struct KeyFacts {
   std::string verification_key_json;
   std::uint64_t wire_count = 0, public_count = 0, constraint_count = 0;
-  std::uint64_t proof_memory_bytes = 0;  // estimated peak of a worker that makes one proof
+  // The estimated peak memory of a worker that makes one proof.
+  std::uint64_t proof_memory_bytes = 0;
 };
 
 struct KeyFiles {
-  std::optional<base::ByteView> constraints;  // .r1cs
-  base::ByteView key;                         // .zkey
-  // Gets each part of a file after it was read, so that its memory can be released; may be empty.
+  std::optional<base::ByteView> constraints;  // This is the .r1cs.
+  base::ByteView key;                         // This is the .zkey.
+  // An optional callback for each part of a file that has been read, to release its memory.
   std::function<void(base::ByteView part)> forget = {};
 };
 

@@ -15,14 +15,14 @@ struct File {
   std::string name;
   base::ByteView bytes;
 
-  // Puts the name before the message of an error that the content has caused.
+  // Puts the file's name before the message of an error that its content has caused.
   [[nodiscard]] base::Error blame(base::Error error) const {
     if (error.code != base::ErrorCode::cancelled) error.message = name + ": " + error.message;
     return error;
   }
 };
 
-// Each is optional. All keys should be the same one.
+// The files to audit, each of which is optional. All keys should be the same key.
 struct Files {
   std::vector<File> zkeys, verification_keys, contracts;
   std::optional<File> r1cs, ptau, sym, wasm;
@@ -33,16 +33,16 @@ struct Options {
   bool is_strict = false;      // A missing file and a contract with unknown code get warnings.
 };
 
-// An error must keep the files from production. A warning needs a decision.
+// Files with an error must not go into production. A warning needs the user's decision.
 enum class Severity : std::uint8_t { error, warning };
 
 struct Finding {
   Severity severity;
-  std::string kind;  // for programs; docs/guides/audit.md lists all
+  std::string kind;  // It is a name for programs. docs/guides/audit.md lists them all.
   std::string file, text;
 };
 
-// Each text is one line.
+// The result of an audit. Each text is one line.
 struct Report {
   std::vector<Finding> findings;
   std::vector<std::string> checked, not_checked;

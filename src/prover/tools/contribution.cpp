@@ -13,9 +13,9 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::size_t kMaxNameUnits = 64;
-constexpr std::size_t kMaxBytes = 255;  // the size is stored in one byte
+constexpr std::size_t kMaxBytes = 255;  // The size is stored in one byte.
 
-// The length of a UTF-8 text in UTF-16 units. Characters of four bytes count twice.
+// Returns the length of a UTF-8 text in UTF-16 units. Characters of four bytes count twice.
 std::size_t utf16_units(std::string_view text) {
   std::size_t units = 0;
   for (const char c : text) {

@@ -10,7 +10,8 @@ namespace zkp::prover::ceremony {
 // The numbers are measured: test/interop/powers.mjs checks them.
 MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
   constexpr std::uint64_t kProgramBytes = 20 << 20, kThreadBytes = 4 << 20;
-  constexpr std::uint64_t kArrays = 12;  // of the size of a piece, with what malloc keeps of them
+  // An operation has this many arrays of a piece's size, counting those that malloc keeps.
+  constexpr std::uint64_t kArrays = 12;
   ZKP_ASSERT(memory_bytes >= kMinBytes && cores > 0);
   const std::uint64_t free_bytes = memory_bytes - kProgramBytes;
   threads =

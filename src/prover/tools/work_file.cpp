@@ -19,7 +19,7 @@ base::Result<WorkFile> WorkFile::open(const std::filesystem::path& path) {
   if (file.get() < 0) return base::file_error(path, "create", errno);
   // Some file systems have no locks.
   const bool is_locked = ::flock(file.get(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-  // Its last user may have saved it under its final name in the meantime.
+  // The previous process may have renamed the file to its final name in the meantime.
   struct stat opened{}, named{};
   if (is_locked || ::fstat(file.get(), &opened) != 0 || ::stat(path.c_str(), &named) != 0 ||
       opened.st_ino != named.st_ino) {

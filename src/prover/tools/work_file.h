@@ -9,18 +9,18 @@
 
 namespace zkp::prover::ceremony {
 
-// A file that is read and written at any place, and that outlives the process. Only one process has
-// it open. Errors are those of base/os/file.h.
+// A file with random access that outlives the process, so that interrupted work can continue. Only
+// one process has it open. The errors are those of base/os/file.h.
 class WorkFile {
  public:
-  // Makes the file if there is none. conflict if another process has it open.
+  // Creates the file if necessary. Fails with conflict if another process has it open.
   static base::Result<WorkFile> open(const std::filesystem::path& path);
-  // A file in `folder` that ends with this object.
+  // Creates a file in `folder` that is deleted with this object.
   static base::Result<WorkFile> open_unnamed(const std::filesystem::path& folder);
 
   // New bytes are zeros.
   base::Status resize(std::uint64_t size_bytes);
-  // REQUIRES: these bytes are within the file.
+  // REQUIRES: These bytes are within the file.
   base::Status read(std::uint64_t offset, std::span<std::uint8_t> out) const;
   base::Status write(std::uint64_t offset, base::ByteView bytes);
 

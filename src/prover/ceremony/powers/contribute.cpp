@@ -39,7 +39,7 @@ class KeyMultiplier {
     const auto report = [&](std::size_t count) {
       meter_.add(static_cast<double>(count * sizeof(points[0])), section.name);
     };
-    // As in the first contribution of a ceremony. A table of multiples then replaces all doublings.
+    // All points are equal in a ceremony's first contribution. A table then replaces all doublings.
     if (std::ranges::adjacent_find(points, std::not_equal_to()) == points.end()) {
       ZKP_TRY(const auto products,
               curve::multiply_fixed_base(points[0], factors, job_.kernels, job_.stop));

@@ -4,11 +4,10 @@
 #include "prover/ceremony/pieces.h"
 #include "prover/ceremony/powers_contributions.h"
 
-// The ways in which a ceremony gets a contribution. Secrets are drawn from a generator (see
-// parameters.h), never leave the memory, and are wiped. Points are checked to be in their subgroup
-// first, because multiplying others would leak information about the secrets.
-// All use the threads of the calling tbb arena. Errors: invalid_argument for a damaged input,
-// failed_precondition for one that does not fit, cancelled, and those of `out`.
+// The ways to contribute to powers of tau. Secrets are drawn from a generator, never leave the
+// memory, and are wiped. Points are first checked to be in their subgroup, because multiplying
+// others would leak information about the secrets. tools/powers_of_tau.h describes threads and
+// errors.
 namespace zkp::prover::ceremony::powers {
 
 // Writes the .ptau with one more contribution to the empty file `out`, and returns that
@@ -23,7 +22,7 @@ base::Result<ResponseHashes> respond(base::ByteView challenge, ChaCha& generator
                                      const base::Append& out, const Job& job,
                                      const Pieces& pieces = {});
 
-// Like contribute(), for the contribution in a response. The result equals that of snarkjs.
+// Works like contribute() for the contribution in a response. The result equals that of snarkjs.
 base::Result<PowersContribution> import_response(const Import& import, base::NewFile& out,
                                                  const Job& job, const Pieces& pieces = {});
 

@@ -3,11 +3,11 @@
 #include "prover/ceremony/powers/lagrange_writer.h"
 #include "prover/ceremony/powers_contributions.h"
 
-using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 using zkp::base::Bytes;
 using zkp::base::ByteView;
 
-// The input is a .ptau of any kind: without points, prepared, or of an old version.
+// The input is any kind of .ptau: without points, with Lagrange bases, or of an old version.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   namespace powers = ceremony::powers;
   const ByteView file(data, size);

@@ -19,7 +19,7 @@ using curve::AffinePoint;
 
 constexpr std::uint8_t kNegativeFlag = 0x80, kInfinityFlag = 0x40;
 
-// Returns what is wrong, or nullptr. Does not check the subgroup.
+// Returns what is wrong, or null. It does not check the subgroup.
 template <class Params>
 const char* decode_point(const std::uint8_t* bytes, Form form, AffinePoint<Params>& point) {
   constexpr const char* kTooLarge = "has a coordinate not below the prime";
@@ -42,7 +42,7 @@ const char* decode_point(const std::uint8_t* bytes, Form form, AffinePoint<Param
   return found ? nullptr : kOffCurve;
 }
 
-// The index of the first point of the curve that is not in its subgroup.
+// Returns the index of the first point of the curve that is not in its subgroup.
 std::optional<std::size_t> find_outsider(std::span<const G1Affine> /*points*/, const Job& /*job*/) {
   return std::nullopt;
 }
@@ -68,7 +68,7 @@ std::uint64_t response_bytes(std::uint32_t power) {
   return kHashBytes + powers_bytes(power) / 2 + kProofsBytes;
 }
 
-// What a file of the wrong size is instead.
+// Guesses what a file of the wrong size is instead.
 std::string guess_kind(base::ByteView file) {
   if (base::as_text(file).starts_with(formats::kPtauFile.magic)) return "it is a .ptau";
   for (std::uint32_t power = 1; power <= kMaxPower; ++power) {

@@ -27,20 +27,20 @@ constexpr std::size_t encoded_bytes(Form form) {
 template <class Params>
 base::Bytes encode(std::span<const curve::AffinePoint<Params>> points, Form form);
 
-// Where encoded points are, for errors: "response: tauG1[5] ...".
+// The place of encoded points, for errors such as "response: tauG1[5] ...".
 struct Origin {
   base::Subject file;
-  std::string_view list;  // "tauG1"
+  std::string_view list;  // This is a name such as "tauG1".
   std::size_t first = 0;
 };
 
 // Checks that each point is in its subgroup, and not infinity, which no power of a secret is. Uses
-// the threads of the calling tbb arena. REQUIRES: `bytes` has whole points.
+// the threads of the calling TBB arena. REQUIRES: `bytes` has whole points.
 template <class Params>
 base::Result<std::vector<curve::AffinePoint<Params>>> decode(base::ByteView bytes, Form form,
                                                              const Origin& origin, const Job& job);
 
-// Views into the bytes of a file.
+// The parts of a challenge, as views into its bytes.
 struct Challenge {
   static base::Result<Challenge> parse(base::ByteView file);
 

@@ -4,7 +4,7 @@
 #include "prover/ceremony/powers/exchange.h"
 #include "prover/ceremony/powers_sections.h"
 
-using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 using ceremony::powers::Form;
 
 namespace {

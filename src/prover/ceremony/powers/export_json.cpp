@@ -1,3 +1,4 @@
+// Implements export_json() of copies.h.
 #include <algorithm>
 #include <cstring>
 #include <string>
@@ -21,7 +22,7 @@ using formats::JsonStream;
 constexpr std::string_view kBasePrime =
     "21888242871839275222246405745257275088696311157297823662689037894645226208583";
 
-// snarkjs takes any bytes for an element of Fr in Montgomery form. REQUIRES: 32 bytes at `from`.
+// snarkjs reads any bytes as an element of Fr in Montgomery form. REQUIRES: `from` has 32 bytes.
 void add_bytes(JsonStream& json, const void* from) {
   const field::Uint256 limbs = formats::load_limbs(static_cast<const std::uint8_t*>(from));
   json.text(Fr{Fr::montgomery_multiply(Fr::kR, limbs)}.to_decimal());
@@ -68,7 +69,7 @@ void add_contribution(JsonStream& json, const PowersContribution& contribution, 
   json.end_object();
 }
 
-// "lTauG1" for "tauG1".
+// Returns "lTauG1" for "tauG1".
 std::string name_of_bases(std::string name) {
   name[0] = static_cast<char>(name[0] - 'a' + 'A');
   return 'l' + name;

@@ -6,12 +6,12 @@
 
 namespace zkp::prover::ceremony::powers {
 
-// The contributions of a ceremony that goes on.
+// The contributions of a ceremony that is to be continued.
 struct History {
-  // failed_precondition if the file was truncated.
+  // Fails with failed_precondition if the file was truncated.
   static base::Result<History> read(const formats::PtauLayout& layout);
 
-  // What the next contribution continues from.
+  // Returns what the next contribution continues from.
   [[nodiscard]] PowersContribution last() const {
     return contributions.empty() ? ceremony_start(power) : contributions.back();
   }

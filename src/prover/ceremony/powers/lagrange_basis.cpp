@@ -33,8 +33,8 @@ struct Matrix {
   WorkFile& file;
   std::uint64_t offset;
   std::size_t lines, length;
-  bool lines_are_columns;                 // if not, one line follows the other in the file too
-  std::uint64_t stored = lines * length;  // later points are read as infinity
+  bool lines_are_columns;                 // Otherwise, one line follows the other in the file too.
+  std::uint64_t stored = lines * length;  // Later points are read as infinity.
 
   base::Result<std::vector<Point>> read(Lines some) const {
     std::vector<Point> points(some.count * length);
@@ -79,7 +79,7 @@ struct Shape {
   std::size_t height, width;
 };
 
-// Of the transform of one line, for each of its points. A unit is a multiplication of a byte.
+// Returns the cost of one line's transform for each of its points.
 double butterflies_per_point(std::size_t length) { return std::countr_zero(length) / 2.0; }
 
 }  // namespace
@@ -161,7 +161,7 @@ class BasisMaker::Transform {
     double work_per_byte;
   };
 
-  // Enough for all threads, and for long runs in the file, if the memory allows it.
+  // Returns enough lines for all threads and for long runs in the file, if the memory allows it.
   [[nodiscard]] std::size_t lines_per_piece(std::size_t length) const {
     constexpr std::size_t kPointsPerThread = 1 << 13, kRunBytes = 4096;
     const std::size_t enough =
@@ -169,7 +169,7 @@ class BasisMaker::Transform {
     return std::clamp<std::size_t>(maker_.pieces_.max_bytes / (length * sizeof(Point)), 1, enough);
   }
 
-  // The pieces of a pass that have a line which is not finished.
+  // Returns the pieces of a pass that have an unfinished line.
   base::Result<std::vector<Lines>> find_missing(const Pass& pass) {
     std::vector<Lines> missing;
     const std::size_t lines = pass.output.lines, step = lines_per_piece(pass.output.length);
@@ -225,7 +225,7 @@ class BasisMaker::Transform {
                                      formats::bytes_of<Seal>(seals_of(pass, some, points)));
   }
 
-  // The powers from `first` on.
+  // Returns the powers from `first` on.
   [[nodiscard]] Matrix<Point> powers_from(std::uint64_t first) const {
     return {maker_.files_.points,
             basis_.powers_offset + first * sizeof(Point),
@@ -237,7 +237,8 @@ class BasisMaker::Transform {
 
   // Columns of x. With one coset, these are the powers. With two, a Lagrange polynomial of the
   // coset with the shift s is l(X / s) (X^n - t^n) / (s^n - t^n), where l is one of the unshifted
-  // coset, and t the shift of the other. So x[k] = (power[n + k] - t^n power[k]) / s^k / (s^n - t^n).
+  // coset, and t the shift of the other. So x[k] = (power[n + k] - t^n power[k]) / s^k / (s^n -
+  // t^n).
   base::Result<std::vector<Point>> read_coefficients(Lines some) const {
     ZKP_TRY(std::vector<Point> points, powers_from(0).read(some));
     if (basis_.cosets.size() == 1) return points;
@@ -260,7 +261,7 @@ class BasisMaker::Transform {
     return points;
   }
 
-  // The transform of each line with the inverse root.
+  // Transforms each line with the inverse root.
   base::Status transform_lines(std::span<Point> points, std::size_t length) const {
     ZKP_CHECK(poly::forward_rows(points, length, options_));
     for (std::size_t first = 0; first < points.size(); first += length) {

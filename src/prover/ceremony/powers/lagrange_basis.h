@@ -8,51 +8,51 @@
 #include "prover/job/progress_meter.h"
 #include "prover/tools/work_file.h"
 
-// Calculates Lagrange bases from powers, in a file, and continues where an earlier process stopped.
+// Calculates Lagrange bases from powers in a file, and continues where an earlier process stopped.
 //
-// A basis is the inverse NTT of the powers. They are taken as a matrix, which needs two passes of
+// A basis is the inverse NTT of the powers. They are treated as a matrix, which needs two passes of
 // short transforms (Bailey 1990, "four steps"). A pass works on one line of the matrix after the
-// other, and writes to another place than it reads from, so any line can be made again.
-// Each written line gets a seal: a hash of its points, of its place, and of the input file. A line
-// is finished if its seal matches what is on the disk. So the order of writes does not matter, and
-// lines that are torn, damaged or of another input are made again.
+// other, and never overwrites its input, so any line can be computed again. Each written line gets
+// a "seal", which is a hash of its points, its place and the input file. A line is finished if its
+// seal matches what is on the disk. So the order of writes does not matter, and lines that are
+// torn, damaged or from another input are computed again.
 namespace zkp::prover::ceremony::powers {
 
 // The basis for one domain. Offsets are in the file of points.
 struct Basis {
   std::uint64_t powers_offset;
-  std::uint64_t powers_count;  // all later powers count as infinity
-  std::vector<Coset> cosets;   // see cosets_of_domain()
+  std::uint64_t powers_count;  // All later powers count as infinity.
+  std::vector<Coset> cosets;   // They come from cosets_of_domain().
   std::uint64_t offset;
   const char* name;
 
-  // In the unit of the ProgressMeter.
+  // Returns the cost of the basis, in the unit of the ProgressMeter.
   [[nodiscard]] double work(std::size_t point_bytes) const;
-  // The bytes of notes that it needs for itself, and those that all bases can share.
+  // These return the bytes of notes that only this basis uses, and those that all bases reuse.
   [[nodiscard]] std::uint64_t seals_bytes() const;
   [[nodiscard]] std::uint64_t scratch_bytes(std::size_t point_bytes) const;
 };
 
 struct BasisFiles {
   WorkFile& points;
-  WorkFile& notes;               // has the seals, and the points between the two passes
-  std::uint64_t scratch_offset;  // in the notes, behind all seals
-  TranscriptHash input;          // identifies the powers
+  WorkFile& notes;               // It holds the seals, and the points between the two passes.
+  std::uint64_t scratch_offset;  // It is an offset in the notes, behind all seals.
+  TranscriptHash input;          // It identifies the powers.
 };
 
-// For one thread at a time. It uses the threads of the calling tbb arena.
+// Computes bases on the threads of the calling TBB arena. It is not thread-safe.
 class BasisMaker {
  public:
-  // `total_work` is that of all bases. REQUIRES: the files have their full size.
+  // `total_work` is the cost of all bases. REQUIRES: The files have their full size.
   BasisMaker(const BasisFiles& files, double total_work, const Job& job, const Pieces& pieces)
       : files_(files), job_(job), pieces_(pieces), meter_(job.progress, total_work) {}
 
-  // Each process must call this for the same bases in the same order. Errors: cancelled, and those
-  // of the files. REQUIRES: the powers are in their group.
+  // Each process must call this for the same bases in the same order. Fails with cancelled or with
+  // an error of the files. REQUIRES: The powers are in their group.
   template <class Params>
   base::Status make(const Basis& basis);
 
-  // The work that earlier processes had done.
+  // Returns the work that earlier processes had done.
   [[nodiscard]] double found_work() const { return found_work_; }
 
  private:
@@ -63,10 +63,10 @@ class BasisMaker {
   const Job& job_;
   Pieces pieces_;
   ProgressMeter meter_;
-  std::uint64_t seals_offset_ = 0;  // of the next transform
+  std::uint64_t seals_offset_ = 0;  // The next transform's seals begin here.
   double found_work_ = 0;
   double unreported_work_ =
-      0;  // found, and reported with the next work, for a good estimate of time
+      0;  // It is reported with the next work, for a good estimate of the time.
 };
 
 }  // namespace zkp::prover::ceremony::powers

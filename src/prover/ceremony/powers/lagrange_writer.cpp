@@ -88,7 +88,7 @@ base::Result<double> LagrangeWriter::run(WorkFile& out, WorkFile& notes) const {
     seals_bytes += basis.seals_bytes();
     scratch_bytes = std::max(scratch_bytes, basis.scratch_bytes(point_bytes));
   }
-  // Like snarkjs, this forgets that the input was truncated.
+  // As in snarkjs, the result does not record that the input was truncated.
   const base::Bytes head = file_head({kSectionsWithBases, layout_.power});
   ZKP_CHECK(out.write(0, base::Bytes(head.size())));
   ZKP_CHECK(out.resize(size_bytes_));

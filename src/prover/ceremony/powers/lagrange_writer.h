@@ -8,12 +8,11 @@
 
 namespace zkp::prover::ceremony::powers {
 
-// Prepares a ceremony for phase 2: adds the Lagrange bases of all domains to its .ptau. The result
-// equals that of snarkjs byte for byte. Uses the threads of the calling tbb arena.
+// Makes a ceremony ready for phase 2 by adding the Lagrange bases of all domains to its .ptau. The
+// result equals that of snarkjs byte for byte. Uses the threads of the calling TBB arena.
 class LagrangeWriter final : public BasesWriter {
  public:
-  // Checks the whole input, and writes nothing. Errors: invalid_argument, cancelled.
-  // REQUIRES: `ptau` and `job` outlive the result.
+  // Implements PowersOfTau::plan_bases().
   static base::Result<LagrangeWriter> plan(base::ByteView ptau, Bases bases, const Job& job,
                                            const Pieces& pieces = {});
 
@@ -24,8 +23,8 @@ class LagrangeWriter final : public BasesWriter {
   // A section of the result.
   struct Part {
     std::uint32_t id;
-    std::uint64_t offset, size_bytes;  // of its content
-    base::ByteView copied;             // what it begins with
+    std::uint64_t offset, size_bytes;  // They describe the section's content.
+    base::ByteView copied;             // The content begins with these bytes.
   };
   struct Task {
     Basis basis;

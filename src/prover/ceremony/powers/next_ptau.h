@@ -17,10 +17,10 @@ inline constexpr TranscriptHash kUnknownChallenge = [] {
 }();
 
 // Writes the .ptau after a contribution, and makes the record of that contribution. Call begin(),
-// add() for all pieces of all sections in their order, and finish(). One thread at a time.
+// add() for all pieces of all sections in their order, and finish(). It is not thread-safe.
 class NextPtau {
  public:
-  // Which command of snarkjs the file is to equal.
+  // The command of snarkjs whose file is to be reproduced.
   enum class Source { contribution, response, response_without_points };
 
   // REQUIRES: `out` is empty, and outlives this object.
@@ -28,8 +28,8 @@ class NextPtau {
 
   base::Status begin();
 
-  // Points of a section from the index `first` on, and the same compressed. Without points, only
-  // the first two of a section are needed uncompressed.
+  // Adds points of a section from the index `first` on, which `compressed` holds too. For a file
+  // without points, `points` needs only the first two of each section.
   template <class Params>
   base::Status add(const PowersSection<Params>& section, std::size_t first,
                    std::span<const curve::AffinePoint<Params>> points, base::ByteView compressed);

@@ -11,15 +11,15 @@ inline constexpr std::uint32_t kSectionsWithoutPoints = 2, kSectionsOfPowers = 7
                                kSectionsWithBases = 11;
 
 struct PtauHeader {
-  std::uint32_t sections;  // of the whole file
+  std::uint32_t sections;  // The whole file has this many sections.
   std::uint32_t power;
   std::uint32_t ceremony_power = power;
 };
 
-// The beginning of the file, up to the end of section 1.
+// Returns the beginning of the file, up to the end of section 1.
 base::Bytes file_head(const PtauHeader& header);
 
-// What comes before the content of a section.
+// Returns the bytes that come before the content of a section.
 base::Bytes section_head(std::uint32_t id, std::uint64_t size_bytes);
 
 }  // namespace zkp::prover::ceremony::powers

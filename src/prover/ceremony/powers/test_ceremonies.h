@@ -9,10 +9,10 @@
 #include "prover/ceremony/testing.h"
 #include "prover/ceremony/verify_powers.h"
 
-// Shared by the tests of this folder: the steps of a ceremony, with files as bytes.
+// Support for tests: the steps of a ceremony, with files as bytes.
 namespace zkp::prover::ceremony::powers {
 
-// Three points of G1 or one of G2, so that no section is a whole number of pieces.
+// A piece has three points of G1 or one of G2, so that no section is a whole number of pieces.
 inline constexpr Pieces kTinyPieces = {.max_bytes = 3 * sizeof(G1Affine)};
 
 inline const Job& fast_job() {
@@ -28,7 +28,7 @@ inline base::Append append_to(Bytes& file) {
   };
 }
 
-// What `write` puts into a NewFile.
+// Returns what `write` puts into a NewFile.
 template <class Write>
 base::Result<Bytes> written_by(const Write& write) {
   auto file = base::NewFile::create_unnamed(std::filesystem::temp_directory_path()).value();
@@ -56,7 +56,7 @@ inline base::Result<Bytes> with_beacon(const Bytes& ptau, const Pieces& pieces =
 struct Workplace {
   WorkFile out = WorkFile::open_unnamed(std::filesystem::temp_directory_path()).value();
   WorkFile notes = WorkFile::open_unnamed(std::filesystem::temp_directory_path()).value();
-  double found = 0;  // by the last run
+  double found = 0;  // The last run found this fraction finished.
 
   base::Result<Bytes> prepare(const Bytes& ptau, const Pieces& pieces = {},
                               const Job& job = fast_job(),
@@ -74,7 +74,7 @@ inline std::string verdict_on(const Bytes& ptau, const Pieces& pieces = {}) {
   return report ? "valid" : report.error().message;
 }
 
-// Where a section's content begins.
+// Returns where a section's content begins.
 inline std::size_t offset_of(const Bytes& ptau, std::uint32_t section) {
   const auto file = formats::Container::parse(ptau, formats::kPtauFile).value();
   return static_cast<std::size_t>(file.section(section)->data() - ptau.data());

@@ -70,7 +70,7 @@ base::Result<Container> Container::parse(base::ByteView file, const FileKind& ki
     container.sections_.push_back({id, rest.first(base::to_size(size))});
     rest = rest.subspan(base::to_size(size));
   }
-  return container;  // like snarkjs, ignores what follows the last section
+  return container;  // Like snarkjs, this ignores what follows the last section.
 }
 
 const Container::Section* Container::find(std::uint32_t id) const {

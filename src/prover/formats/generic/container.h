@@ -8,18 +8,17 @@
 #include "base/bytes.h"
 #include "base/result.h"
 
-// The container format that .r1cs, .wtns, .zkey and .ptau share. All numbers are little-endian:
+// The container format of .r1cs, .wtns, .zkey and .ptau files. All numbers are little-endian:
 //   magic (4 bytes), version u32, number of sections u32
 //   then for each section: id u32, size u64, `size` bytes
-//
-// The readers of these formats take the bytes of the whole file (see base/os/file.h for large files),
-// and check every size against the length of the file before they allocate memory.
-// Errors: invalid_argument with the section's number, the expected and the actual value.
+// The readers of these formats take the bytes of the whole file, and check every size against its
+// length before they allocate memory. They fail with invalid_argument, and the message has the
+// section's number, the expected value and the actual value.
 namespace zkp::prover::formats {
 
 // The magic bytes of a format, and the only version that is supported.
 struct FileKind {
-  std::string_view magic;  // 4 characters
+  std::string_view magic;  // It has 4 characters.
   std::uint32_t version;
   base::Subject subject;
 };
@@ -28,7 +27,7 @@ inline constexpr FileKind kWtnsFile = {"wtns", 2, base::Subject::wtns};
 inline constexpr FileKind kZkeyFile = {"zkey", 1, base::Subject::zkey};
 inline constexpr FileKind kPtauFile = {"ptau", 1, base::Subject::ptau};
 
-// The sections of a file, which may be in any order. Holds views into the file's bytes.
+// The sections of a file, which may be in any order. It holds views into the file's bytes.
 class Container {
  public:
   // Returns an error for a different format or version, sizes that do not match the file, and
@@ -63,7 +62,7 @@ class Container {
 // copies of secrets in freed memory.
 class ContainerWriter {
  public:
-  // The size of a file with sections of these sizes.
+  // Returns the size of a file with sections of these sizes.
   static std::size_t file_size(std::span<const std::size_t> section_sizes);
 
   ContainerWriter(std::span<std::uint8_t> out, const FileKind& kind, std::uint32_t section_count);
@@ -71,7 +70,7 @@ class ContainerWriter {
   ContainerWriter(const ContainerWriter&) = delete;
   ContainerWriter& operator=(const ContainerWriter&) = delete;
 
-  // REQUIRES: the previous section was written completely.
+  // REQUIRES: The previous section was written completely.
   void begin_section(std::uint32_t id, std::size_t size_bytes);
 
   void write(base::ByteView bytes);

@@ -8,26 +8,25 @@
 
 namespace zkp::prover::formats {
 
-// Writes a container from front to back, piece by piece. Errors are those of `out`.
+// Writes a container from front to back, piece by piece. The errors are those of `out`.
 class ContainerStream {
  public:
   // REQUIRES: `out` outlives this object.
   explicit ContainerStream(const base::Append& out) : out_(out) {}
 
   base::Status begin(const FileKind& kind, std::uint32_t section_count);
-  // REQUIRES: the previous section was written completely.
+  // REQUIRES: The previous section was written completely.
   base::Status begin_section(std::uint32_t id, std::uint64_t size_bytes);
-  // REQUIRES: the bytes fit into the section.
+  // REQUIRES: The bytes fit into the section.
   base::Status write(base::ByteView bytes);
   base::Status write_u32(std::uint32_t value);
-  // A whole section.
   base::Status write_section(std::uint32_t id, base::ByteView bytes);
-  // Whole sections of another file. Error: one is missing.
+  // Copies whole sections of another file, and fails if one is missing.
   base::Status copy_sections(const Container& from, std::initializer_list<std::uint32_t> ids);
 
  private:
   const base::Append& out_;
-  std::uint64_t left_bytes_ = 0;  // of the section
+  std::uint64_t left_bytes_ = 0;  // The current section lacks this many bytes.
 };
 
 }  // namespace zkp::prover::formats

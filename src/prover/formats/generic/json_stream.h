@@ -8,29 +8,29 @@
 
 namespace zkp::prover::formats {
 
-// Writes JSON of any size piece by piece, in the layout of snarkjs' files: each value on its own line,
-// one space for each level, and a line break also in an empty list. After an error of `out`, it
-// writes nothing more.
+// Writes JSON of any size piece by piece, in the layout of snarkjs' files: each value on its own
+// line, one space for each level, and a line break also in an empty list. After an error of `out`,
+// it writes nothing more.
 class JsonStream {
  public:
   // REQUIRES: `out` outlives this object.
   explicit JsonStream(const base::Append& out) : out_(out) {}
 
-  // Names the next value. REQUIRES: as for text().
+  // Names the next value. REQUIRES: No character needs an escape.
   JsonStream& key(std::string_view name);
 
   void begin_object() { begin('{'); }
   void end_object() { end('}'); }
   void begin_list() { begin('['); }
   void end_list() { end(']'); }
-  // REQUIRES: no character needs an escape.
+  // REQUIRES: No character needs an escape.
   void text(std::string_view value);
   void number(std::uint64_t value) { literal(std::to_string(value)); }
-  void literal(std::string_view value);  // such as null
+  void literal(std::string_view value);  // It writes a value such as null, without quotes.
 
-  // The first error of `out`.
+  // Returns the first error of `out`.
   [[nodiscard]] base::Status status() const { return status_; }
-  // Must be the last call.
+  // This must be the last call.
   base::Status finish();
 
  private:

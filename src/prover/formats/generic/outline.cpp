@@ -19,7 +19,7 @@ std::string protocol_of(std::uint32_t id) {
 }  // namespace
 
 base::Result<Outline> outline_of(base::ByteView file) {
-  constexpr std::size_t kHeadBytes = 12;  // of the file, and of each section
+  constexpr std::size_t kHeadBytes = 12;  // The file and each section have a head of this size.
   constexpr std::uint32_t kMaxListed = 1024;
   if (file.size() < kHeadBytes) {
     return base::Error{base::ErrorCode::invalid_argument,
@@ -54,7 +54,8 @@ base::Result<Outline> outline_of(base::ByteView file) {
     outline.sections.push_back(std::move(section));
   }
   if (outline.fault.empty() && outline.sections.size() < count &&
-      !Container::parse(file, kR1csFile).ok()) {  // which may count labels that it does not have
+      // An .r1cs may count a section of labels that it lacks.
+      !Container::parse(file, kR1csFile).ok()) {
     outline.fault =
         fmt::format("file ends after {} sections, want {}", outline.sections.size(), count);
   }

@@ -9,23 +9,23 @@
 
 namespace zkp::prover::formats {
 
-// The sections of a container (container.h), also of one that is damaged.
+// The list of sections of a container (container.h), which may be damaged.
 struct Outline {
   struct Section {
     std::uint32_t id;
-    std::uint64_t offset;  // of its id
+    std::uint64_t offset;  // This is the position of the section's id.
     std::uint64_t size_bytes;
-    std::string fault;  // empty if there is none
+    std::string fault;  // It is empty if the section is intact.
   };
 
   std::string magic;
   std::uint32_t version = 0;
-  std::string protocol;           // of a key: groth16, plonk or fflonk
-  std::vector<Section> sections;  // by id
-  std::string fault;              // the first of the file; empty if there is none
+  std::string protocol;           // A key has "groth16", "plonk" or "fflonk" here.
+  std::vector<Section> sections;  // They are sorted by id.
+  std::string fault;              // This is the first fault of the file, or empty.
 };
 
-// invalid_argument if the file has no header, or more sections than any format has.
+// Fails with invalid_argument if the file has no header, or more sections than any format has.
 base::Result<Outline> outline_of(base::ByteView file);
 
 }  // namespace zkp::prover::formats

@@ -8,13 +8,14 @@
 
 #include "base/result.h"
 
+// Reads the names of signals from circom's .sym files.
 namespace zkp::prover::formats {
 
-// Reads the names of a circuit's wires from circom's .sym, which has a line LABEL,WIRE,COMPONENT,NAME
-// for each signal. Several names of a wire are joined by '|'. Wire 0 is "one", and a wire without a
-// name is empty.
-// It fails with invalid_argument for another kind of line, for a name with control characters, and for
-// a wire that is not below `wire_count`. REQUIRES: wire_count > 0.
+// Reads the names of a circuit's wires from circom's .sym, which has a line
+// LABEL,WIRE,COMPONENT,NAME for each signal. Several names of a wire are joined by '|'. Wire 0 is
+// "one", and a wire without a name is empty. It fails with invalid_argument for another kind of
+// line, for a name with control characters, and for a wire that is not below `wire_count`.
+// REQUIRES: wire_count > 0.
 base::Result<std::vector<std::string>> read_wire_names(std::string_view sym,
                                                        std::uint32_t wire_count);
 
@@ -29,9 +30,9 @@ struct Symbol {
 inline constexpr std::size_t kMaxSymbolBytes = 16 << 10;
 
 // Returns all signals, each at the index of its label. The first is the constant "one". The names
-// point into `sym`. The wires are not checked.
-// It fails with invalid_argument for another kind of line, for a name that has control characters or
-// more than kMaxSymbolBytes, and if the labels are not the numbers from 1 to the number of lines.
+// point into `sym`. The wires are not checked. It fails with invalid_argument for another kind of
+// line, for a name that has control characters or more than kMaxSymbolBytes, and if the labels are
+// not the numbers from 1 to the number of lines.
 base::Result<std::vector<Symbol>> read_symbols(std::string_view sym);
 
 }  // namespace zkp::prover::formats

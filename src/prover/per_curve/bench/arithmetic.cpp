@@ -25,8 +25,8 @@ std::vector<Field> random_elements(std::size_t count, base::Random& random) {
   return elements;
 }
 
-// Nanoseconds per field multiplication: of arrays in the L1 cache, and in registers, which is the
-// peak rate.
+// The nanoseconds for one field multiplication: with arrays in the L1 cache, and at the peak rate,
+// with values in registers.
 template <class Field>
 struct MultiplicationNs {
   double arrays, peak;
@@ -48,7 +48,7 @@ struct MultiplicationNs {
   }
 };
 
-// Multiplications in Fq per affine addition of a batch.
+// These return the multiplications in Fq that one affine addition in a batch takes.
 double multiplications_per_addition(const curve::G1Affine& /*group*/) { return 6; }
 double multiplications_per_addition(const curve::G2Affine& /*group*/) { return 15; }
 
@@ -169,7 +169,8 @@ base::Result<Report> ThisCurveBenchmarks::witness(base::ByteView wasm,
   const auto unrolling = measure(
       1, [&] { status = program->unroll(witness::signals_of(inputs), {.stop = job.stop}); });
   if (status.ok()) {
-    (void)witness::calculate(*program, inputs, {});  // compares both
+    // The first run compares the steps with the interpreter.
+    (void)witness::calculate(*program, inputs, {});
     report["unroll_ms"] = 1e3 * median(unrolling);
     report["unrolled_ms"] = 1e3 * median(calculate());
     report["is_used"] = program->unrolled().trust == witness::Program::Trust::confirmed;

@@ -9,7 +9,7 @@ namespace zkp::prover {
 double peak_memory_mb();
 void reset_peak_memory();
 
-// The seconds of each run of `work`, sorted.
+// Returns the seconds of each run of `work`, sorted.
 template <class Work>
 std::vector<double> measure(int runs, const Work& work) {
   std::vector<double> seconds;
@@ -23,7 +23,7 @@ std::vector<double> measure(int runs, const Work& work) {
   return seconds;
 }
 double median(const std::vector<double>& sorted);
-// The range of the runs divided by the median, as a measure of the noise.
+// Returns the range of the runs divided by the median, as a measure of the noise.
 double spread(const std::vector<double>& sorted);
 
 }  // namespace zkp::prover

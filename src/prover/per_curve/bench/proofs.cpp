@@ -103,7 +103,7 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
     report["proofs_per_second"] = options.at_once / median(seconds);
   }
   report["verify_seconds"] = median(verdict_time);
-  // Of the last run. Phases overlap, so their sum may exceed the total.
+  // These times come from the last run. Phases overlap, so their sum may exceed the total.
   report["phases_seconds"] = {{"rows", timings.rows},     {"transforms", timings.ntt},
                               {"msm_a", timings.msm_a},   {"msm_b1", timings.msm_b1},
                               {"msm_b2", timings.msm_b2}, {"msm_c", timings.msm_c},

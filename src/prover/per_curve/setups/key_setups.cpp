@@ -46,7 +46,7 @@ class PlonkishSetup final : public KeySetup {
     return powers.size() > 1 && powers[1] == key.tau;
   }
 
-  // Each public signal has one of the first gates for itself.
+  // Each public signal has one of the first gates for itself, which does not count as a use.
   base::Result<WireUses> wire_uses(base::ByteView zkey) const override {
     ZKP_TRY(const auto key, plonkish::Key::parse(zkey, system_.dialect()));
     WireUses uses{std::vector<bool>(key.table().public_count + 1), key.wire_count};

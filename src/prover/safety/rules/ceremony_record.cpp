@@ -10,8 +10,9 @@ namespace {
 constexpr std::size_t kHashBytes = 64, kSavedHashBytes = 216;
 constexpr std::size_t kG1Bytes = sizeof(curve::G1Affine), kG2Bytes = sizeof(curve::G2Affine);
 
-// The list follows its count (u32) at `count_at`. An entry has `fixed_bytes` that begin with the new tau
-// or delta in G1, then its type (u32, 1 for a beacon), the size of its parameters (u32), and these.
+// Reads a list that follows its count (u32) at `count_at`. An entry has `fixed_bytes` that begin
+// with the new tau or delta in G1, its type (u32, 1 for a beacon), and its parameters with their
+// size (u32).
 base::Result<CeremonyRecord> read_record(base::ByteView rest, std::size_t count_at,
                                          std::size_t fixed_bytes) {
   const base::Error truncated{base::ErrorCode::invalid_argument,
@@ -32,7 +33,7 @@ base::Result<CeremonyRecord> read_record(base::ByteView rest, std::size_t count_
     rest = rest.subspan(parameter_bytes);
     if (type == 1) {
       ++record.beacon_count;
-    } else if (!std::ranges::equal(x, x_before)) {  // otherwise its secret was 1 or -1
+    } else if (!std::ranges::equal(x, x_before)) {  // Otherwise its secret was 1 or -1.
       ++record.secret_count;
     }
     x_before = x;

@@ -5,12 +5,13 @@
 #include "base/bytes.h"
 #include "base/result.h"
 
-// What the list of contributions in a file claims. Only the verification of a ceremony shows that it is true.
+// What the list of contributions in a file claims. Only the verification of a ceremony shows that
+// it is true.
 namespace zkp::prover::safety {
 
 struct CeremonyRecord {
   std::uint32_t listed_count = 0;
-  std::uint32_t secret_count = 0;  // contributions that have changed the file with a secret
+  std::uint32_t secret_count = 0;  // These contributions have changed the file with a secret.
   std::uint32_t beacon_count = 0;
 };
 

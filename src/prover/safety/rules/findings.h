@@ -9,8 +9,8 @@
 
 namespace zkp::prover::safety {
 
-// Collects the flaws of one key, with the rules that all proof systems share. One mistake shows in many
-// places, so this keeps only the first reason why the secrets of a phase are known.
+// Collects the flaws of one key, with the rules that all proof systems share. One mistake shows in
+// many places, so this keeps only the first reason why the secrets of a phase are known.
 class Findings {
  public:
   explicit Findings(bool is_thorough) : is_thorough_(is_thorough) {}
@@ -18,7 +18,7 @@ class Findings {
   // Tries to guess the secret `name`, by which `point` differs from the generator.
   void guess_secret(Phase phase, std::string_view name, const curve::G1Affine& point);
   void guess_secret(Phase phase, std::string_view name, const curve::G2Affine& point);
-  // Tries to guess the ratio of two secrets. `names` is such as "beta and delta".
+  // Tries to guess the ratio of two secrets. `names` is a text such as "beta and delta".
   void guess_ratio(Phase phase, std::string_view names, const curve::G2Affine& first,
                    const curve::G2Affine& second);
   // Looks for a root of unity among the powers tau^i G1.

@@ -15,7 +15,7 @@ using curve::G2Affine;
 using curve::JacobianPoint;
 using field::Fr;
 
-// 64 bits of the x coordinate, which a point shares with its negative.
+// Returns 64 bits of the x coordinate, which a point has in common with its negative.
 std::uint64_t fingerprint_of(const curve::G1Affine& point) { return point.x.limb[0]; }
 std::uint64_t fingerprint_of(const G2Affine& point) { return point.x.c0.limb[0]; }
 
@@ -23,7 +23,7 @@ struct Meeting {
   std::size_t baby_step, giant_step;
 };
 
-// Finds two points that are equal or each other's negative: Shanks' baby-step giant-step method.
+// Finds two points that are equal or opposite, as in Shanks' baby-step giant-step method.
 template <class Point>
 std::optional<Meeting> find_meeting(const std::vector<Point>& baby_steps,
                                     const std::vector<Point>& giant_steps) {
@@ -42,7 +42,7 @@ std::optional<Meeting> find_meeting(const std::vector<Point>& baby_steps,
   return {};
 }
 
-// first, first + step, first + 2 step, ...
+// Returns first, first + step, first + 2 step, and so on.
 template <class Params>
 std::vector<AffinePoint<Params>> walk(JacobianPoint<Params> first, const AffinePoint<Params>& step,
                                       std::size_t count) {
@@ -57,7 +57,7 @@ Fr root_of_order_3_times(unsigned log) {
          Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();
 }
 
-// point, factor * point, factor^2 * point, ...
+// Returns point, factor * point, factor^2 * point, and so on.
 template <class Point>
 std::vector<Point> multiples_by_powers(const Point& point, const Fr& factor, std::size_t count) {
   std::vector<Fr> powers(count, Fr::one());
@@ -67,8 +67,8 @@ std::vector<Point> multiples_by_powers(const Point& point, const Fr& factor, std
 
 }  // namespace
 
-// With m baby steps on each side of infinity, giant steps of 2m times `base` go from the point in both
-// directions.
+// With m baby steps on each side of infinity, giant steps of 2m times `base` go from the point in
+// both directions.
 template <class Params>
 std::optional<std::uint64_t> find_small_ratio(const AffinePoint<Params>& point,
                                               const AffinePoint<Params>& base, unsigned bits) {
@@ -76,7 +76,7 @@ std::optional<std::uint64_t> find_small_ratio(const AffinePoint<Params>& point,
   const std::size_t m = std::size_t{1} << (bits + 1) / 2;
   const auto baby_steps = walk(Jacobian::infinity(), base, m + 1);
   const Jacobian stride = Jacobian::from_affine(baby_steps.back()).doubled();
-  Jacobian half_way = stride;  // m / 2 strides
+  Jacobian half_way = stride;  // It becomes m / 2 strides.
   for (std::size_t count = 1; count < m / 2; count *= 2) half_way = half_way.doubled();
   const auto giant_steps = walk(-half_way + point, stride.to_affine(), m + 1);
   const std::optional<Meeting> met = find_meeting(baby_steps, giant_steps);
@@ -118,9 +118,9 @@ bool is_twelfth_root_of_unity(const curve::G1Affine& point) {
 // A beacon's first secret is tau or delta, and its third one beta. Each was hashed 2^10 times.
 bool is_of_known_beacon(const G2Affine& tau_beta_or_delta) {
   constexpr std::array<std::uint64_t, 6> kFingerprints = {
-      0xe6678922eff2fc43, 0xdfaf6ed8db6a2840,  // 0102...1f, of snarkjs' tutorial
+      0xe6678922eff2fc43, 0xdfaf6ed8db6a2840,  // 0102...1f, in snarkjs' tutorial
       0x07911a7d01d7383d, 0xb81284261365f20f,  // 0102...1f20
-      0x3bbe37bf00695e7e, 0x16a86834fd42e38c,  // 32 zeros, of hardhat-circom
+      0x3bbe37bf00695e7e, 0x16a86834fd42e38c,  // 32 zeros, in hardhat-circom
   };
   return std::ranges::count(kFingerprints, fingerprint_of(tau_beta_or_delta)) > 0;
 }

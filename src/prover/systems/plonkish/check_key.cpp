@@ -1,3 +1,4 @@
+// Implements System::check_key().
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -28,7 +29,7 @@ base::Status check_extensions(const Key& key, const Forget& forget, const Job& j
   return key.file.error("the values of a polynomial do not fit its coefficients");
 }
 
-// What differs between a key and a circuit, or nothing.
+// Describes the first difference between a key and a circuit, or returns an empty text.
 std::string find_difference(const Key& key, FixedValues circuit, const Forget& forget) {
   const Gates& gates = circuit.gates;
   if (key.wire_count != gates.wire_count || key.table().public_count != gates.public_count ||
@@ -42,7 +43,7 @@ std::string find_difference(const Key& key, FixedValues circuit, const Forget& f
     const Columns<std::uint32_t> wires = {key.wires[0][row], key.wires[1][row], key.wires[2][row]};
     if (wires != gates.rows[row].wires) return fmt::format("gate {} has other wires", row);
   }
-  circuit.table = key.table();  // which may have its own k1 and k2
+  circuit.table = key.table();  // The key may have its own k1 and k2.
   for (std::uint8_t polynomial = 0; polynomial < kFixedCount; ++polynomial) {
     const Polynomial wanted = circuit.column(Fixed{polynomial});
     const Elements values = key.fixed[polynomial].values;
@@ -60,7 +61,7 @@ std::uint64_t predicted_proof_bytes(const Key& key, const Dialect& dialect) {
   constexpr std::uint64_t kUsualMaxThreads = 16;
   const std::uint64_t elements = key.wire_count + dialect.peak_elements * key.table().size();
   const std::uint64_t g1_buffers =
-      curve::msm_buffer_bytes(key.powers.size()) / 3;  // the rest is for G2
+      curve::msm_buffer_bytes(key.powers.size()) / 3;  // The rest is for G2.
   return kProgram + key.used_bytes() + elements * sizeof(Fr) +
          curve::msm_memory_bytes<curve::G1Params>(key.powers.size()) +
          kUsualMaxThreads * (kThread + g1_buffers);

@@ -109,7 +109,7 @@ std::string write_verification_key_json(const VerifyingKey& key, const Dialect& 
   return formats::text_of(document);
 }
 
-// snarkjs has one space, after the first word.
+// snarkjs prints only one space, which follows the first word.
 std::string write_calldata(const Proof& proof, std::span<const Fr> public_signals,
                            const Dialect& dialect) {
   const auto word = [&](const auto& value) {

@@ -7,8 +7,8 @@
 #include "base/result.h"
 #include "prover/systems/plonkish/dialect.h"
 
-// Proofs and verification keys as text: the same bytes that snarkjs writes. Errors: invalid_argument
-// with JSON pointers.
+// Reads and writes proofs and verification keys as JSON, with the same bytes as snarkjs. The
+// readers fail with invalid_argument and JSON pointers.
 namespace zkp::prover::plonkish {
 
 // Leaves the check of the points to the verifier.

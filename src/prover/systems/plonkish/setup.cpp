@@ -1,3 +1,4 @@
+// Implements System::setup(), which writes a key.
 #include <algorithm>
 #include <bit>
 
@@ -24,7 +25,7 @@ base::Result<ReferenceString> read_reference_string(base::ByteView ptau, std::si
                                                     const FixedValues& circuit, const Job& job) {
   ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(ptau));
   const auto all = base::UnalignedSpan<G1Affine>::of_bytes(layout.tau_g1);
-  if (all.size() < count) {  // a ceremony of 2^p has 2^(p + 1) - 1 powers
+  if (all.size() < count) {  // A ceremony of 2^p has 2^(p + 1) - 1 powers.
     return layout.file.error(
         fmt::format("a ceremony of 2^{}, the circuit has {} gates and needs 2^{}", layout.power,
                     circuit.gates.rows.size(), std::bit_width(count) - 1),
@@ -119,7 +120,7 @@ base::Bytes header_of(const Gates& gates, const VerifyingKey& key, const Dialect
   return header;
 }
 
-// The same job, for the part of its progress that begins at `from`.
+// Returns a job whose progress is mapped to the part of `job` that begins at `from`.
 Job part_of(const Job& job, double from, double share) {
   Job part = job;
   part.progress = [&job, from, share](double fraction, const char* stage) {

@@ -17,18 +17,19 @@ struct NewKey {
 };
 
 // A proof system for tables of gates, with one reference string for all circuits. PLONK and FFLONK
-// add their rounds. Long functions run on the threads of the calling tbb arena, and can be cancelled.
+// add their rounds. Long functions run on the threads of the calling TBB arena, and can be
+// cancelled.
 class System : public ProofSystem {
  public:
   explicit System(const Dialect& dialect) : dialect_(dialect) {}
   [[nodiscard]] const Dialect& dialect() const { return dialect_; }
 
-  // Writes the same .zkey as snarkjs. The .ptau need not be prepared for phase 2.
-  // invalid_argument, whose message begins with "r1cs" or "ptau"; errors of `out`.
+  // Writes the same .zkey as snarkjs. The .ptau need not be ready for phase 2. Fails with
+  // invalid_argument, whose subject is the r1cs or the ptau, or with an error of `out`.
   base::Result<NewKey> setup(const circuit::ConstraintSystem& constraints, base::ByteView ptau,
                              const Job& job, const base::Append& out) const;
 
-  // failed_precondition with the reason if the proof is invalid.
+  // Fails with failed_precondition and the reason if the proof is invalid.
   [[nodiscard]] base::Status verify(const VerifyingKey& key, std::span<const Fr> public_signals,
                                     const Proof& proof) const;
 
@@ -51,13 +52,13 @@ class System : public ProofSystem {
                                          const Job& job) const = 0;
 
  private:
-  // REQUIRES: the number of signals is the key's, and the points are on the curve.
+  // REQUIRES: The number of signals is the key's, and the points are on the curve.
   virtual base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
                                       const Proof& proof) const = 0;
-  // Those of a verification key. They commit to each coefficient once.
+  // Returns the commitments of a verification key. They commit to each coefficient once.
   virtual base::Result<std::vector<G1Affine>> commit_to_circuit(const FixedCoefficients& fixed,
                                                                 Committer& committer) const = 0;
-  // Sections of a .zkey after the powers of tau.
+  // Writes the sections of a .zkey that follow the powers of tau.
   virtual base::Status write_own_sections(const FixedCoefficients& /*fixed*/,
                                           formats::ContainerStream& /*file*/) const {
     return {};
@@ -66,7 +67,7 @@ class System : public ProofSystem {
   const Dialect& dialect_;
 };
 
-// The usual reason why a proof is invalid.
+// Returns the usual reason why a proof is invalid.
 base::Error wrong_equation();
 
 }  // namespace zkp::prover::plonkish

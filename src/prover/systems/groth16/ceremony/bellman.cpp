@@ -20,9 +20,9 @@ using base::ByteView;
 using curve::Fr;
 using groth16::ZkeyLayout;
 
-constexpr std::size_t kBellmanPiece = std::size_t{1} << 15;  // points
+constexpr std::size_t kBellmanPiece = std::size_t{1} << 15;  // A piece has this many points.
 
-// Options that report the progress of so many multiplications, in steps of 1 %.
+// Returns options that report the progress of `total` multiplications, in steps of 1 %.
 curve::ScaleOptions counting_options(const Job& job, std::size_t total, const char* stage) {
   if (!job.progress) return {job.kernels, job.stop};
   struct Count {
@@ -39,15 +39,16 @@ curve::ScaleOptions counting_options(const Job& job, std::size_t total, const ch
   return {job.kernels, job.stop, report};
 }
 
-// points[i] = first * ratio^i * points[i]
+// Multiplies points[i] by first * ratio^i.
 base::Status scale_by_powers(std::span<G1Affine> points, const Fr& first, const Fr& ratio,
                              const curve::ScaleOptions& options) {
   const auto factor_of = [&](std::size_t i) { return first * ratio.power(i); };
   return curve::scale_each(points, factor_of, options);
 }
 
-// A key has H in the Lagrange basis of the points s, s^3, s^5, ..., where s has the order 2n. There,
-// x^k (x^n - 1) has the values -2 s^k w^(ik), with w = s^2. Bellman has H in this basis, for k < n - 1.
+// A key has H in the Lagrange basis of the points s, s^3, s^5, ..., where s has the order 2n.
+// There, x^k (x^n - 1) has the values -2 s^k w^(ik), with w = s^2. Bellman has H in this basis, for
+// k < n - 1.
 base::Result<std::vector<G1Affine>> monomial_h(const ZkeyLayout& key, const Job& job) {
   ZKP_TRY(auto points,
           formats::read_points<G1Affine>(key.file, key.h, formats::PointChecks::curve, "H"));
@@ -60,7 +61,7 @@ base::Result<std::vector<G1Affine>> monomial_h(const ZkeyLayout& key, const Job&
   return points;
 }
 
-// The inverse. No proof needs the point that is missing, so it is taken for infinity.
+// Reverses monomial_h(). No proof needs the missing point, so it is taken to be infinity.
 base::Result<std::vector<G1Affine>> lagrange_h(const BellmanLayout& parameters,
                                                std::uint32_t domain_log, const Job& job) {
   const std::size_t size = std::size_t{1} << domain_log;
@@ -93,7 +94,7 @@ class BellmanWriter {
     return out_(piece);
   }
 
-  // Points as a .zkey has them.
+  // Converts points from the encoding of a .zkey.
   template <class Point>
   base::Status convert(const ZkeyLayout& key, ByteView bytes, std::string_view name) {
     const auto all = base::UnalignedSpan<Point>::of_bytes(bytes);
@@ -153,7 +154,7 @@ base::Error not_of_this_key(std::string_view text) {
   return invalid_key(text).with(base::Reason::mismatch);
 }
 
-// The contributions of the parameters that the key does not have.
+// Returns the contributions of the parameters that the key does not have.
 base::Result<std::vector<KeyContribution>> new_contributions(const ZkeyLayout& key,
                                                              const BellmanLayout& parameters) {
   ZKP_TRY(const KeyContributions old, read_key_contributions(key));

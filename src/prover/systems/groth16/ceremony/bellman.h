@@ -5,24 +5,24 @@
 #include "base/os/new_file.h"
 #include "prover/systems/groth16/ceremony/bellman_layout.h"
 
-// A contribution to a key in three steps, of which the second can be done by other programs. Each
-// writes its file piece by piece, and holds at most the points of H in memory.
-// Errors: invalid_argument for a damaged file, whose kind begins the message; cancelled; those of
-// `out`. They use the threads of the calling tbb arena.
+// A contribution to a key in three steps, of which other programs can do the second. Each step
+// writes its file piece by piece, and holds at most the points of H in memory. tools/key_setup.h
+// describes threads and errors.
 namespace zkp::prover::ceremony {
 
 // Writes the bytes of `snarkjs zkey export bellman`.
 base::Status export_bellman(const groth16::ZkeyLayout& key, const base::Append& out,
                             const Job& job);
 
-// Like contribute(). Returns the hash of the contribution.
+// Works like contribute(), and returns the hash of the contribution.
 base::Result<TranscriptHash> contribute_to_bellman(const BellmanLayout& parameters,
                                                    ChaCha& generator, const base::Append& out,
                                                    const Job& job);
 
 // Writes the bytes of `snarkjs zkey import bellman`: the key with the delta, H and L of the
 // parameters, and with their new contributions under this name. Returns these contributions, which
-// only verify_key() checks. failed_precondition if the parameters do not continue this key's ceremony.
+// only verify_key() checks fully. Fails with failed_precondition if they do not continue the key's
+// ceremony.
 base::Result<std::vector<KeyContribution>> import_bellman(const groth16::ZkeyLayout& key,
                                                           const BellmanLayout& parameters,
                                                           const std::string& name,

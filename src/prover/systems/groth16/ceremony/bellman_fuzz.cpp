@@ -1,9 +1,9 @@
 #include "base/random.h"
 #include "prover/systems/groth16/ceremony/bellman.h"
 
-using namespace zkp;  // NOLINT: the entry point stands outside of it
+using namespace zkp;  // NOLINT: The entry point cannot be in a namespace.
 
-// A contribution to whatever is read can be read too.
+// Whenever the input can be parsed, the result of a contribution to it can be parsed too.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using prover::ceremony::BellmanLayout;
   const auto parameters = BellmanLayout::parse({data, size});

@@ -17,7 +17,8 @@ base::Error invalid_parameters(std::string_view message) {
   return fault_in(base::Subject::mpcparams, base::Reason::malformed, message);
 }
 
-// None if it is not a point of the group. For infinity, bellman sets a flag, and snarkjs writes zeros.
+// Returns nothing for a point outside its group. bellman marks infinity with a flag, snarkjs with
+// zeros.
 template <class Point>
 std::optional<Point> decode_bellman_point(ByteView bytes) {
   constexpr std::uint8_t kInfinityFlag = 0x40;
@@ -101,7 +102,7 @@ base::Result<BellmanLayout> BellmanLayout::parse(ByteView bytes) {
   BellmanLayout layout;
   BellmanReader file(bytes);
   ZKP_TRY(layout.constants, file.take(2 * sizeof(G1Affine) + 2 * sizeof(G2Affine), "the header"));
-  // The lists come first: their errors say more about a file of another kind.
+  // The lists are checked first, because their errors say more about a file of another kind.
   ZKP_TRY(const ByteView delta_bytes, file.take(sizeof(G1Affine) + sizeof(G2Affine), "the header"));
   ZKP_TRY(layout.ic, file.take_list<G1Affine>("IC"));
   ZKP_TRY(layout.h, file.take_list<G1Affine>("H"));
@@ -135,7 +136,7 @@ base::Result<groth16::VerifyingKey> read_bellman_key(const BellmanLayout& layout
 base::Result<std::vector<G1Affine>> read_bellman_points(ByteView list, std::size_t first,
                                                         std::size_t count, std::string_view name) {
   std::vector<G1Affine> points;
-  points.reserve(count + 1);  // H gets one more
+  points.reserve(count + 1);  // The caller adds a point to H.
   for (std::size_t i = first; i < first + count; ++i) {
     const auto point =
         decode_bellman_point<G1Affine>(list.subspan(i * sizeof(G1Affine), sizeof(G1Affine)));

@@ -12,17 +12,17 @@
 //   the circuit hash, and the list of contributions, which have no names
 namespace zkp::prover::ceremony {
 
-// The parts of such a file. Holds views into its bytes. Errors are invalid_argument, and begin with
+// The parts of such a file, as views into its bytes. Errors are invalid_argument, and begin with
 // "mpcparams: ".
 struct BellmanLayout {
-  static constexpr std::uint32_t kMaxContributions = 30'000;  // as many as a .zkey holds
+  static constexpr std::uint32_t kMaxContributions = 30'000;  // A .zkey holds no more.
 
   // Checks the sizes of the lists, and the points of delta and of the contributions.
   static base::Result<BellmanLayout> parse(base::ByteView bytes);
 
-  base::ByteView constants;  // alpha1 to gamma2
+  base::ByteView constants;  // These are alpha1 to gamma2.
   Delta delta;
-  base::ByteView ic, h, l, a, b1, b2;  // without their lengths
+  base::ByteView ic, h, l, a, b1, b2;  // They do not include their lengths.
   KeyContributions contributions;
 };
 

@@ -10,30 +10,30 @@ namespace zkp::prover::groth16 {
 
 void add_header_points(ceremony::Transcript& hash, const ProvingKeyHeader& key);
 
-// H is hashed in monomial form: as (tau^(n + i) - tau^i) G1, for a domain of n points. The list says
-// that it has n - 1 points. But snarkjs reads 2^14 at a time and does not shorten the last read, so
-// for n > 2^14 it hashes n. The extra one needs tau^(2n - 1). A ceremony of exactly this size does not
-// have it, and snarkjs uses the bytes that follow section 2 instead.
+// H is hashed in monomial form: as (tau^(n + i) - tau^i) G1, for a domain of n points. The list
+// says that it has n - 1 points. But snarkjs reads 2^14 at a time and does not shorten the last
+// read, so for n > 2^14 it hashes n. The extra one needs tau^(2n - 1). A ceremony of exactly this
+// size does not have it, and snarkjs uses the bytes that follow section 2 instead.
 std::size_t hashed_h_count(std::size_t domain_size);
 
-// Adds `count` of these points, from i = `first` on. `powers` are the 2n * 64 bytes from the start of
-// section 2 of a .ptau. They are not checked.
+// Adds `count` of these points, from i = `first` on. `powers` are the 2n * 64 bytes from the start
+// of section 2 of a .ptau. They are not checked.
 void add_monomial_h(ceremony::Transcript& hash, base::ByteView powers, std::size_t first,
                     std::size_t count);
 
-// The bytes for add_monomial_h(). invalid_argument if the file ends before them.
+// Returns the bytes for add_monomial_h(). Fails with invalid_argument if the file is too short.
 base::Result<base::ByteView> hashed_powers(base::ByteView ptau, const formats::PtauLayout& layout,
                                            std::size_t domain_size);
 
 // Before version 0.7, snarkjs hashed infinity like bellman: as the byte 0x40 and zeros.
 enum class HashedInfinity : std::uint8_t { zeros, flag };
 
-// Calculates the circuit hash from the first key of a ceremony and the powers that it was made from.
-// Returns invalid_argument for a damaged file.
+// Calculates the circuit hash from the first key of a ceremony and the powers that it was made
+// from. Returns invalid_argument for a damaged file.
 base::Result<ceremony::TranscriptHash> circuit_hash_of(const ZkeyLayout& first, base::ByteView ptau,
                                                        HashedInfinity infinity);
 
-// Section 10 of a key with this hash and no contributions.
+// Returns section 10 of a key with this hash and no contributions.
 base::Bytes without_contributions(const ceremony::TranscriptHash& circuit_hash);
 
 }  // namespace zkp::prover::groth16

@@ -11,10 +11,10 @@
 #include "prover/curve/endomorphism.h"
 #include "prover/parallel/loops.h"
 
-// Circuits repeat their coefficients, so the points of a column whose coefficients differ at most in
-// sign are added first. What remains is multiplied by Straus' method, in which a column's terms share
-// their doublings. All columns take their steps together, so that the steps are batches of affine
-// additions.
+// Circuits repeat their coefficients, so the points of a column whose coefficients differ at most
+// in sign are added first. What remains is multiplied by Straus' method, in which a column's terms
+// share their doublings. All columns take their steps together, so that the steps are batches of
+// affine additions.
 namespace zkp::prover::groth16 {
 namespace {
 
@@ -34,7 +34,8 @@ class StrausSums {
 
   [[nodiscard]] bool is_full() const { return tables_.size() == kMaxProducts; }
 
-  // REQUIRES: !is_full(); sum < kMaxProducts, and not less than in the call before; 0 < factor < r.
+  // REQUIRES: !is_full(), and 0 < factor < r. `sum` is below kMaxProducts, and not less than in the
+  // previous call.
   void add(std::uint32_t sum, const field::Uint256& factor, const Affine& point) {
     const bool is_short = factor[3] == 0 && factor[2] == 0 && factor[1] >> 63 == 0;
     const curve::HalfScalars halves =
@@ -52,7 +53,7 @@ class StrausSums {
     tables_.push_back(table);
   }
 
-  // Returns the first `count` sums, and forgets all products.
+  // Returns the first `count` sums, and clears all products.
   std::vector<Affine> take(std::size_t count) {
     fill_tables();
     std::vector<Affine> sums(count);
@@ -76,8 +77,8 @@ class StrausSums {
   }
 
  private:
-  static constexpr int kPeriod = 32;                        // digits are odd, and below half of it
-  static constexpr std::uint32_t kTableSize = kPeriod / 4;  // P, 3 P ... 15 P
+  static constexpr int kPeriod = 32;                        // Digits are odd, and below half of it.
+  static constexpr std::uint32_t kTableSize = kPeriod / 4;  // A table has P, 3 P, ..., 15 P.
 
   // The odd multiples of a point in multiples_. Lambda times these may follow.
   struct Table {
@@ -136,10 +137,10 @@ class StrausSums {
   std::vector<Table> tables_;
   std::vector<Affine> multiples_;
   std::array<Position, 128> positions_;
-  std::size_t length_ = 0;  // no digit is at this position or above
+  std::size_t length_ = 0;  // No digit is at this position or above.
 };
 
-// 0 only for 1.
+// The fingerprint is 0 only for the magnitude 1.
 std::uint32_t fingerprint_of(const field::Uint256& magnitude) {
   if (magnitude == field::Uint256{1, 0, 0, 0}) return 0;
   std::uint64_t mixed = 0;
@@ -181,8 +182,8 @@ class ColumnSums<Params>::Task {
 
  private:
   struct Term {
-    std::uint64_t key;  // the column, and the fingerprint of the magnitude
-    Entry entry;        // of magnitudes_ and points_
+    std::uint64_t key;  // It combines the column and the fingerprint of the magnitude.
+    Entry entry;        // It is an index of magnitudes_ and points_.
 
     [[nodiscard]] std::uint32_t column() const { return static_cast<std::uint32_t>(key >> 32); }
     [[nodiscard]] bool is_unit() const { return static_cast<std::uint32_t>(key) == 0; }
@@ -191,7 +192,7 @@ class ColumnSums<Params>::Task {
     return magnitudes_[term.entry & ~kNegative];
   }
 
-  // Leaves one of the terms with the same column and magnitude. merged_ gets their signed sums.
+  // Keeps one of the terms with the same column and magnitude. merged_ gets their signed sums.
   void merge_terms() {
     std::ranges::sort(terms_, {}, &Term::key);
     std::vector<Entry> entries(terms_.size());

@@ -11,18 +11,19 @@
 
 namespace zkp::prover::groth16 {
 
-// How much a ColumnSums does at once.
+// The number of tasks that a ColumnSums runs in parallel, and the number of terms in each.
 struct SumTasks {
-  std::size_t count = 1;  // in parallel
-  std::size_t terms = 1;  // of each
+  std::size_t count = 1;
+  std::size_t terms = 1;
 
   // The memory of one task, in G2. In G1 it is less.
   static constexpr std::size_t kFixedBytes = std::size_t{6} << 20, kTermBytes = 512;
 };
 
-// The product of a sparse matrix and a list of points: for each column, the sum of
-// coefficient * point over its terms. Fastest if terms of the same column come close together, as in
-// the rows of a circuit. Variable time. One thread calls it, and those of its tbb arena help.
+// Multiplies a sparse matrix by a list of points: each column gets the sum of coefficient * point
+// over its terms. It is fastest if terms of the same column come close together, as in the rows of
+// a circuit. It does not run in constant time. One thread calls it, and the others in its TBB arena
+// help.
 template <class Params>
 class ColumnSums {
  public:
@@ -36,7 +37,7 @@ class ColumnSums {
   // REQUIRES: column < column_count; the coefficient is in standard form and below r; the point is
   // in its group.
   void add(std::uint32_t column, const field::Uint256& coefficient, const Affine& point);
-  // Must be the last call.
+  // This must be the last call.
   std::vector<Affine> finish();
 
  private:
@@ -48,7 +49,7 @@ class ColumnSums {
   const std::stop_token stop_;
   std::vector<std::unique_ptr<Task>> tasks_;
   std::size_t full_tasks_ = 0;
-  std::mutex mutex_;  // of sums_
+  std::mutex mutex_;  // It guards sums_.
   std::vector<Affine> sums_;
 };
 

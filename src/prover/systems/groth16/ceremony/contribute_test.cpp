@@ -27,8 +27,8 @@ Parameters beacon_of_product() {
   return {.name = "last", .beacon = std::move(beacon)};
 }
 
-// product.zkey before its last contribution. That one is a beacon, so its secret is public and can
-// be divided out.
+// Returns product.zkey before its last contribution. That is a beacon, so its secret is public and
+// can be divided out.
 Bytes without_beacon() {
   const Bytes file = test_file("product.zkey");
   auto key = groth16::read_zkey(file, formats::PointChecks::subgroup).value();

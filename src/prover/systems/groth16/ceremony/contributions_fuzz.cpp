@@ -2,7 +2,7 @@
 #include "prover/ceremony/powers_contributions.h"
 #include "prover/systems/groth16/ceremony/key_contributions.h"
 
-using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
 namespace {
 

@@ -41,7 +41,8 @@ KeyContribution make_contribution(const KeyContributions& past, const Delta& del
 }  // namespace
 
 base::Result<Delta> read_delta(const groth16::ZkeyLayout& layout) {
-  constexpr std::size_t kBytes = sizeof(G1Affine) + sizeof(G2Affine);  // at the end of the header
+  // Delta is at the end of the header.
+  constexpr std::size_t kBytes = sizeof(G1Affine) + sizeof(G2Affine);
   ByteView rest = layout.header_points.last(kBytes);
   Delta delta;
   ZKP_TRY(delta.g1,

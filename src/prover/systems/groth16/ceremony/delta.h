@@ -3,7 +3,7 @@
 #include "base/secret.h"
 #include "prover/systems/groth16/ceremony/key_contributions.h"
 
-// What a contribution does to the small parts of a key, in whichever format that is.
+// What a contribution does to the small parts of a key, in a .zkey or in bellman's format.
 namespace zkp::prover::ceremony {
 
 struct Delta {
@@ -16,17 +16,17 @@ base::Result<Delta> read_delta(const groth16::ZkeyLayout& layout);
 struct DeltaChange {
   KeyContribution contribution;
   Delta after;
-  base::Secret<curve::Fr> inverse;  // of the secret: the factor for C and H
+  base::Secret<curve::Fr> inverse;  // The inverse of the secret, by which C and H are multiplied.
 };
 
-// Draws a secret from `generator`, and multiplies delta by it. failed_precondition if delta is not
-// that of the last contribution. REQUIRES: delta's points are in their groups.
+// Draws a secret from `generator`, and multiplies delta by it. Fails with failed_precondition if
+// delta is not that of the last contribution. REQUIRES: delta's points are in their groups.
 base::Result<DeltaChange> change_delta(const Delta& delta, const KeyContributions& past,
                                        ChaCha& generator, const Parameters& parameters);
 
-// Section 2 of the key, with another delta.
+// Returns section 2 of the key, with another delta.
 base::Bytes header_with(const groth16::ZkeyLayout& layout, const Delta& delta);
-// Section 10 of the key, with more contributions.
+// Returns section 10 of the key, with more contributions.
 base::Bytes contributions_with(const groth16::ZkeyLayout& layout,
                                std::span<const KeyContribution> added);
 

@@ -1,5 +1,6 @@
-// A contribution leaves none of its secret scalars in the memory that it deletes. This does not search stacks, registers or
-// oneTBB's storage for threads, and it does not look for the signed digits that a multiplication derives from a scalar.
+// A contribution leaves none of its secret scalars in the memory that it deletes. This does not
+// search stacks, registers or oneTBB's storage for threads, and it does not look for the signed
+// digits that a multiplication derives from a scalar.
 #include <atomic>
 #include <cstring>
 #include <new>
@@ -14,10 +15,11 @@ namespace zkp::prover::ceremony::erasure_test {
 
 using field::Fr;
 
-// While it exists, it searches each block that any thread frees for the secrets.
+// While this object exists, it searches each block that any thread frees for the secrets.
 class FreedMemory {
  public:
-  // Looks for 64 bits of each scalar: in Montgomery form, as a number, and split for the endomorphism.
+  // Looks for 64 bits of each scalar: in Montgomery form, as a number, and split for the
+  // endomorphism.
   explicit FreedMemory(std::initializer_list<Fr> secrets) {
     for (const Fr& secret : secrets) {
       const auto half = static_cast<std::uint64_t>(curve::split(secret).first.magnitude);

@@ -25,7 +25,7 @@ namespace {
 
 using base::ByteView;
 
-constexpr std::size_t kListPiece = std::size_t{1} << 14;  // points or terms
+constexpr std::size_t kListPiece = std::size_t{1} << 14;  // A piece has this many points or terms.
 
 // Follows a reader through a part of a file, and releases the memory behind it.
 class Trail {
@@ -52,15 +52,15 @@ class Trail {
   std::size_t released_ = 0;
 };
 
-// The Lagrange basis for the domain of 2^log points. The smaller domains before it have 2^log - 1
-// points in total.
+// Returns the Lagrange basis for the domain of 2^log points. The smaller domains before it have
+// 2^log - 1 points in total.
 template <class Point>
 ByteView basis_in(ByteView section, std::uint32_t log) {
   const std::size_t size = std::size_t{1} << log;
   return section.subspan((size - 1) * sizeof(Point), size * sizeof(Point));
 }
 
-// For the matrices A, B and C: the basis whose points belong to its rows. Empty to leave it out.
+// The Lagrange basis for the rows of each of the matrices A, B and C. An empty one is left out.
 using Bases = std::array<ByteView, 3>;
 
 // The points of some wires. Each is the sum of coefficient * point over the wire's terms.
@@ -110,17 +110,18 @@ class FirstKeyWriter {
   }
 
  private:
-  // Shares of the time, roughly.
+  // These are rough fractions of the total time.
   static constexpr double kCheckShare = 0.1, kHShare = 0.05, kListsShare = 0.85;
-  static constexpr double kG2Work = 3;  // relative to G1
+  static constexpr double kG2Work = 3;  // This is the cost relative to G1.
 
   [[nodiscard]] base::Status check_stop() const {
     if (!job_.stop.stop_requested()) return {};
     return base::Error{base::ErrorCode::cancelled, "the setup was cancelled"};
   }
 
-  // Calls use(matrix, row, term) for the terms of the constraints, and then for the rows 1 * wire of
-  // A that follow them for the constant and the public signals. Calls end_row(row) after each row.
+  // Calls use(matrix, row, term) for the terms of the constraints, and then for the rows 1 * wire
+  // of A that follow them for the constant and the public signals. Calls end_row(row) after each
+  // row.
   template <class Use, class EndRow>
   base::Status for_each_term(const Use& use, const EndRow& end_row) const {
     formats::R1csRows rows(r1cs_);
@@ -178,8 +179,8 @@ class FirstKeyWriter {
     return key;
   }
 
-  // Anybody can publish a ceremony file, so the points are checked completely. Returns those that
-  // have a row.
+  // Anybody can publish a ceremony file, so the points are checked completely. Returns the points
+  // that belong to a row.
   template <class Point>
   base::Result<ByteView> check_basis(std::uint32_t id, ByteView section, std::uint32_t domain_log) {
     // The subgroup check is faster for many points.
@@ -318,17 +319,17 @@ class FirstKeyWriter {
   formats::ContainerStream file_;
   ceremony::Transcript hash_;
   ProgressMeter meter_{job_.progress, 1};
-  std::array<std::uint64_t, 3> term_counts_{};  // of A, B and C
-  double lists_work_ = 0;                       // in terms of G1
+  std::array<std::uint64_t, 3> term_counts_{};  // They count the terms of A, B and C.
+  double lists_work_ = 0;                       // Its unit is one term in G1.
 };
 
 }  // namespace
 
 SetupPieces SetupPieces::within(std::uint64_t memory_bytes) {
   ZKP_ASSERT(memory_bytes >= kMinSetupMemoryBytes);
-  // The program itself, the pages of the files that are being read, and what malloc keeps.
+  // This covers the program itself, the pages of the files being read, and what malloc keeps.
   constexpr std::uint64_t kOtherBytes = std::uint64_t{32} << 20;
-  // With more, the terms of a column meet hardly more often, and the caches are too small.
+  // More terms would hardly let more of them merge, and would not fit into the CPU's caches.
   constexpr std::size_t kMaxTerms = std::size_t{1} << 15;
   const std::size_t half =
       base::to_size(std::min<std::uint64_t>(memory_bytes - kOtherBytes, SIZE_MAX) / 2);

@@ -7,7 +7,7 @@
 #include "prover/curve/same_ratio.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
-// The contributions to a key's phase 2 ceremony: section 10 of a .zkey.
+// The contributions to phase 2 of a ceremony, which are in section 10 of a .zkey.
 namespace zkp::prover::ceremony {
 
 using curve::G1Affine;
@@ -21,17 +21,17 @@ struct KeyContribution {
   G1Affine delta_after;
   Multiplication<G1Affine> proof_g1;  // s, x s
   G2Affine proof_g2;                  // x hash_to_g2(transcript)
-  TranscriptHash transcript{};        // hash of all previous contributions, s and x s
+  TranscriptHash transcript{};        // It hashes all previous contributions, s and x s.
   Parameters parameters;
 };
 
 struct KeyContributions {
   TranscriptHash circuit_hash{};
   std::vector<KeyContribution> list;
-  bool is_before_snarkjs_0_7 = false;  // set by verify_key() if the circuit hash shows it
+  bool is_before_snarkjs_0_7 = false;  // verify_key() sets this from the circuit hash.
 };
 
-// The error for a key that must not be used: failed_precondition.
+// Returns the error for a key that must not be used, whose code is failed_precondition.
 base::Error invalid_key(std::string_view message);
 
 // Checks the curve and subgroup of each point, but not the proofs of knowledge.
@@ -43,7 +43,7 @@ class KeyTranscript {
  public:
   explicit KeyTranscript(const TranscriptHash& circuit_hash) { past_.add(circuit_hash); }
 
-  // The transcript hash of the next contribution, whose proof is `proof_g1`.
+  // Returns the transcript hash of the next contribution, whose proof is `proof_g1`.
   [[nodiscard]] TranscriptHash next(const Multiplication<G1Affine>& proof_g1) const;
   void add(const KeyContribution& contribution);
 

@@ -9,14 +9,13 @@
 namespace zkp::prover::groth16 {
 
 base::Bytes write_zkey(const ProvingKey& key);
-// Its section 2.
+// Returns section 2 of the key's file.
 base::Bytes zkey_header(const ProvingKeyHeader& key);
-// The size of the file of a key with these sizes and no contributions.
+// Returns the size of the file of a key with these sizes and no contributions.
 std::uint64_t zkey_bytes(const KeySizes& sizes);
-// Section 10 of a key without contributions: a circuit hash (BLAKE2b-512) and a count of 0. Assign
-// the result to key.contributions.
-// For development keys, which belong to no ceremony. The hash covers the points of H as they are in
-// the file. write_zkey() calls this if key.contributions is empty.
+// Returns section 10 for a development key, which belongs to no ceremony: a circuit hash and a
+// count of 0. The hash covers the points of H as they are in the file. write_zkey() calls this
+// function if key.contributions is empty.
 base::Bytes initial_contributions(const ProvingKey& key);
 
 }  // namespace zkp::prover::groth16

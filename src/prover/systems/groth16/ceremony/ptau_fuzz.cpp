@@ -5,7 +5,7 @@
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/test_circuits.h"
 
-using namespace zkp;          // NOLINT: the entry point stands outside of it
+using namespace zkp;          // NOLINT: The entry point cannot be in a namespace.
 using namespace zkp::prover;  // NOLINT
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -5,7 +5,7 @@
 #include "prover/ceremony/testing.h"
 #include "prover/systems/groth16/ceremony/contribute.h"
 
-// Shared by the tests of this folder.
+// Support for tests: offsets in product.zkey, temporary files, and contributions.
 namespace zkp::prover::ceremony {
 
 // Offsets of sections and points in product.zkey.
@@ -19,11 +19,12 @@ inline constexpr std::size_t kIc = 712, kCoefficients = 852, kA = 1132, kB1 = 14
 inline constexpr std::size_t kFirst = kContributions + 68;  // delta, s, x s, point of G2, hash ...
 inline constexpr std::size_t kS = kFirst + 64, kXs = kS + 64, kProofG2 = kXs + 64,
                              kTranscript = kProofG2 + 128, kType = kTranscript + 64;
-inline constexpr std::size_t kName = kType + 8 + 2 - kFirst;  // of a contribution: "one", "last"
+// The contributions are named "one" and "last".
+inline constexpr std::size_t kName = kType + 8 + 2 - kFirst;
 inline constexpr std::size_t kFirstBytes = kName + 3;
 }  // namespace product_zkey
 
-// A temporary file with a unique name. Removed by the destructor.
+// A temporary file with a unique name, which the destructor removes.
 class ScratchFile {
  public:
   ScratchFile() : path_(std::filesystem::path(testing::TempDir()) / unique_name()) {}

@@ -1,3 +1,4 @@
+// The functions of verify_key.h that check the chain of contributions.
 #include <fmt/format.h>
 
 #include "prover/systems/groth16/ceremony/verify_key.h"

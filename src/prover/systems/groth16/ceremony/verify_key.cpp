@@ -23,7 +23,7 @@ using field::Uint256;
 using formats::PointChecks;
 using groth16::ZkeyLayout;
 
-constexpr double kInitialKeyShare = 0.8;  // of the total time
+constexpr double kInitialKeyShare = 0.8;  // The first key takes this fraction of the total time.
 
 // Compares two lists of entries. The error names the first entry that differs.
 base::Status check_same(ByteView bytes, ByteView want, std::size_t entry_bytes,
@@ -83,7 +83,7 @@ base::Status check_circuit_hash(const ZkeyLayout& initial, ByteView ptau,
   return invalid_key("the circuit hash does not match the circuit and the powers of tau");
 }
 
-// Checks delta * of_key == initial.
+// Returns whether delta * in_key == initial.
 bool is_divided(const G1Affine& of_key, const G1Affine& initial, const G2Affine& delta2) {
   if (of_key.is_infinity() && initial.is_infinity()) return true;
   return same_ratio({of_key, initial}, {curve::g2_generator(), delta2});
@@ -107,7 +107,7 @@ base::Status check_c(const ZkeyLayout& key, const ZkeyLayout& initial, const G2A
   return {};
 }
 
-// The sum of w_i (tau^(n + i) - tau^i) G1 for i < n - 1: the value of w(x) (x^n - 1) at tau.
+// Returns the sum of w_i (tau^(n + i) - tau^i) G1 for i < n - 1, which is w(x) (x^n - 1) at tau.
 base::Result<G1Affine> msm_of_powers(const formats::PtauLayout& ptau,
                                      std::span<const Uint256> weights, const Job& options) {
   const std::size_t n = weights.size() + 1;
@@ -122,9 +122,8 @@ base::Result<G1Affine> msm_of_powers(const formats::PtauLayout& ptau,
   return affine_msm<curve::G1Params>(powers, scalars, options);
 }
 
-// The values of w(x) (x^n - 1) at s, s^3, s^5, ..., where s is a root of unity of order 2n and
-// therefore x^n = -1.
-// At the even powers of s the polynomial is 0, so these values are its
+// Returns the values of w(x) (x^n - 1) at s, s^3, s^5, ..., where s is a root of unity of order 2n
+// and therefore x^n = -1. At the even powers of s the polynomial is 0, so these values are its
 // coordinates in the basis of H.
 base::Result<std::vector<Uint256>> coset_values(std::span<const Uint256> weights, std::size_t log,
                                                 const Job& options) {

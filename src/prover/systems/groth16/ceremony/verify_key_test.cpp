@@ -83,7 +83,7 @@ TEST(VerifyKey, RefusesATamperedContribution) {
   }
   EXPECT_EQ(verdict_with(at::kTranscript, std::uint64_t{1}),
             "zkey: contribution 1: its transcript does not match the previous contributions");
-  EXPECT_EQ(verdict_with(at::kContributions, std::uint64_t{1}),  // the circuit hash
+  EXPECT_EQ(verdict_with(at::kContributions, std::uint64_t{1}),  // This changes the circuit hash.
             "zkey: contribution 1: its transcript does not match the previous contributions");
 }
 
@@ -109,7 +109,7 @@ TEST(VerifyKey, RefusesContributionsInAnotherOrder) {
 
 TEST(VerifyKey, RefusesAnotherBeacon) {
   Bytes file = test_file("product.zkey");
-  file.back() ^= 1;  // of the beacon's value
+  file.back() ^= 1;  // This changes the beacon's value.
   EXPECT_EQ(verdict(file), "zkey: contribution 2: its points do not match its beacon");
 }
 
@@ -118,7 +118,7 @@ TEST(VerifyKey, RefusesAnotherDelta) {
             "zkey: delta1 does not match the last contribution");
   EXPECT_EQ(verdict_with(at::kDelta2, -other_g2()),
             "zkey: delta2 is not the same multiple of its generator as delta1");
-  // From another ceremony, whose two points of delta match each other.
+  // This key comes from another ceremony, and its two points of delta match each other.
   const Bytes other = contributed(test_file("product.zkey"));
   Bytes file = test_file("product.zkey");
   std::copy_n(other.begin() + at::kDelta1, 64 + 128, file.begin() + at::kDelta1);
@@ -213,7 +213,7 @@ TEST(VerifyKey, RefusesAnotherCircuit) {
             "zkey: another circuit: 5 wires, 1 public signals and a domain of 2^2, want 6, 1 and "
             "2^2");
   other = product();
-  other.c.terms[0].coefficient += Fr::one();  // matrix C affects only sections IC and C
+  other.c.terms[0].coefficient += Fr::one();  // Matrix C affects only the sections IC and C.
   EXPECT_NE(verdict(test_file("product.zkey"), test_file("product.ptau"), other), "valid");
 }
 

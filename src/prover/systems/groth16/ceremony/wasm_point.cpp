@@ -6,7 +6,7 @@ namespace {
 using curve::Fq;
 using field::Uint256;
 
-// (value + carry * 2^256) mod 2^256, minus q if it is at least q.
+// Returns (value + carry * 2^256) mod 2^256, minus q if it is at least q.
 Uint256 less_modulus(const Uint256& value, std::uint64_t carry) {
   if (carry == 0 && field::less_than(value, Fq::kModulus)) return value;
   Uint256 reduced{};
@@ -27,7 +27,7 @@ struct Raw {
     for (std::size_t i = 0; i < 4; ++i) sum[i] = field::add_carry(a.value[i], b.value[i], carry);
     return {less_modulus(sum, carry)};
   }
-  // a - b, plus q if the difference is negative, modulo 2^256.
+  // Returns a - b, plus q if the difference is negative, modulo 2^256.
   friend Raw operator-(const Raw& a, const Raw& b) {
     Uint256 difference{};
     std::uint64_t borrow = 0, carry = 0;
@@ -39,8 +39,8 @@ struct Raw {
     }
     return {difference};
   }
-  // Montgomery multiplication (CIOS). Fq's own version has no carry word `t[5]`,
-  // because its inputs are reduced.
+  // Multiplies in Montgomery form (CIOS). Fq's own version has no carry word `t[5]`, because its
+  // inputs are reduced.
   friend Raw operator*(const Raw& a, const Raw& b) {
     std::uint64_t t[6] = {};
     for (std::size_t i = 0; i < 4; ++i) {
@@ -63,13 +63,13 @@ struct Raw {
     return {less_modulus({t[0], t[1], t[2], t[3]}, t[4])};
   }
 
-  // The residue of this number modulo q.
+  // Returns the residue of this number modulo q.
   [[nodiscard]] Fq element() const { return Fq{Fq::montgomery_multiply(Fq::kR, value)}; }
 };
 
 }  // namespace
 
-// Mixed addition mmadd-2007-bl, with the operations in the order of wasmcurves' addAffine.
+// This is the mixed addition mmadd-2007-bl, in the order of operations of wasmcurves' addAffine.
 curve::G1 subtract_as_wasm(const RawPoint& from, const curve::G1Affine& point) {
   const Raw x1{from.x}, y1{from.y};
   const Raw x2{point.x.limb}, y2{(-point.y).limb};

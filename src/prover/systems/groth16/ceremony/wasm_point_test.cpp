@@ -21,7 +21,7 @@ RawPoint raw_of(const std::string& hex) {
   return {formats::load_limbs(bytes.data()), formats::load_limbs(bytes.data() + 32)};
 }
 
-// The encoding that is hashed: uncompressed and big-endian.
+// Returns the encoding that is hashed, which is uncompressed and big-endian.
 std::string text_of(const G1Affine& point) {
   base::Bytes bytes(64);
   point.x.to_bytes(std::span<std::uint8_t, 32>(bytes.data() + 32, 32));
@@ -45,8 +45,8 @@ TEST(WasmPoint, LosesTheSameCarriesAsFfjavascript) {
             "07232e19f8225ec2687d82d5a2d64b455039a4d17d50b70bfc6d7e2372ef7d52");
 }
 
-// The same functions with arbitrary bytes: the SHA-512 digests of "from0" and "from1", minus two
-// and three times the generator. Intermediate results exceed 256 bits.
+// This runs the same functions with arbitrary bytes: the SHA-512 digests of "from0" and "from1",
+// minus two and three times the generator. Intermediate results exceed 256 bits.
 TEST(WasmPoint, LosesTheSameCarriesForArbitraryBytes) {
   const G1 twice = G1::from_affine(curve::g1_generator()).doubled();
   const G1Affine first = twice.to_affine(), second = (twice + curve::g1_generator()).to_affine();

@@ -1,3 +1,4 @@
+// Implements new_key.h.
 #include <array>
 
 #include "prover/formats/generic/zkey_protocol.h"

@@ -1,3 +1,4 @@
+// Implements solidity.h.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -7,7 +8,7 @@
 namespace zkp::prover::groth16 {
 namespace {
 
-// A field element as snarkjs prints it: a quoted 256-bit hexadecimal number.
+// Formats a field element as snarkjs does, as a quoted hexadecimal number of 256 bits.
 template <class Field>
 std::string word(const Field& value) {
   return fmt::format("\"{}\"", formats::hex_word(value.to_standard()));

@@ -20,10 +20,10 @@ using base::Error;
 using base::ErrorCode;
 using field::Fr;
 
-constexpr std::size_t kPieceBytes = 2 << 20;  // bytes read between calls of `forget`
+constexpr std::size_t kPieceBytes = 2 << 20;  // This much is read between calls of `forget`.
 constexpr std::size_t kPointsAtOnce = 16'384;
 
-// base^i for i < count. Two tables of at least 1024 and count / 1024 entries replace an
+// Provides base^i for i < count. Two tables of at least 1024 and count / 1024 entries replace an
 // exponentiation by one multiplication.
 class Powers {
  public:
@@ -141,7 +141,7 @@ class Checker {
         }));
         sum += row_sum * fingerprint.weight(matrix, row);
       }
-      ZKP_CHECK(rows.next([](const formats::R1csTerm&) {}));  // C
+      ZKP_CHECK(rows.next([](const formats::R1csTerm&) {}));  // This skips the row of C.
       if (read.size() - rows.rest().size() < kPieceBytes) continue;
       forget(read.first(read.size() - rows.rest().size()));
       read = rows.rest();

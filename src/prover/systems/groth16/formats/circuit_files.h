@@ -9,6 +9,7 @@
 #include "prover/systems/groth16/keys.h"
 #include "prover/systems/groth16/prove.h"
 
+// Checks that a .zkey is intact, and that it belongs to an .r1cs.
 namespace zkp::prover::groth16 {
 
 // What is known about a circuit after its files have been checked.
@@ -22,31 +23,27 @@ struct CircuitCheckOptions {
   const backend::Kernels& kernels;
   base::Random& random;
   std::stop_token stop = {};
-  // Called with each part of either file after it was read, so that the caller
-  // can free its memory. Optional.
+  // An optional callback for each part of a file that has been read, to release its memory.
   std::function<void(base::ByteView part)> forget = {};
 };
 
 // Checks that the key is complete and belongs to the constraint system (.r1cs):
 //   - Sizes match, and all numbers are below their prime.
-//   - Each point is on its curve and in its subgroup. The points in the header meet
-//     the conditions of read_zkey().
+//   - Each point is on its curve and in its subgroup. The header is checked as in read_zkey().
 //   - Matrices A and B equal those of the constraint system (error probability below 2^-200).
 //   - B1 and B2 are the same multiples of the generators (error probability 2^-64).
-// Without an .r1cs, the matrices are compared with nothing. Then the check is that they have the
-// form that every key has: entries within their sizes, and last rows that bind the public signals.
+// Without an .r1cs, the matrices need only the form that every key has: entries within their sizes,
+// and last rows that bind the public signals. ceremony::verify_key() checks whether the points of
+// A, B, C and H belong to these matrices, and find_key_flaws() whether proofs can be forged.
 //
-// Not checked: whether the points of A, B, C and H belong to these matrices (ceremony::verify_key
-// does this), and whether proofs can be forged (safety::judge_key does this).
 // Reads each file from front to back, and the matrices a second time if there is no .r1cs. Runs on
-// the threads of the calling tbb arena. Allocates a few MiB, plus 32 bytes for every 1024 wires and
-// rows.
-// Errors: invalid_argument with the file and the reason; cancelled.
+// the threads of the calling TBB arena. Allocates a few MiB, plus 32 bytes for every 1024 wires and
+// rows. Fails with invalid_argument, whose subject is the file at fault, or with cancelled.
 base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1cs,
                                                base::ByteView zkey,
                                                const CircuitCheckOptions& options);
 
-// Only the checks of sizes and matrices.
+// Checks only the sizes and the matrices.
 base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey,
                                      const CircuitCheckOptions& options);
 

@@ -55,7 +55,7 @@ TEST_F(CircuitFilesTest, AnotherMatrixIsRefused) {
     changed[from + i] ^= 1;
     EXPECT_NE(message_of(r1cs_, changed), "it passes") << "byte " << i << " of section 4";
   }
-  base::Bytes swapped = zkey_;  // the order of entries does not matter
+  base::Bytes swapped = zkey_;  // The order of entries does not matter.
   std::swap_ranges(&swapped[from], &swapped[from + kZkeyTermBytes],
                    &swapped[from + kZkeyTermBytes]);
   EXPECT_EQ(message_of(r1cs_, swapped), "it passes");
@@ -157,7 +157,7 @@ TEST_F(CircuitFilesTest, CanBeStopped) {
   EXPECT_EQ(check(r1cs_, zkey_, stop.get_token()).error().code, base::ErrorCode::cancelled);
 }
 
-// Larger than one piece of either file.
+// Both files are larger than one piece.
 TEST_F(CircuitFilesTest, AcceptsALargeCircuit) {
   const auto system = synthetic_circuit(34'000, 1).system;
   base::SystemRandom random;

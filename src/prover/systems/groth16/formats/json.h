@@ -12,7 +12,7 @@ namespace zkp::prover::groth16 {
 using formats::read_public_json;
 using formats::write_public_json;
 
-// JSON with the same bytes that snarkjs writes.
+// Proofs and verification keys as JSON. The writers produce the same bytes as snarkjs.
 std::string write_proof_json(const Proof& proof);
 std::string write_verification_key_json(const VerifyingKey& key);
 base::Result<Proof> read_proof_json(std::string_view text);

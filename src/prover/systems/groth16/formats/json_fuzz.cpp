@@ -1,7 +1,7 @@
 #include "base/assert.h"
 #include "prover/systems/groth16/formats/json.h"
 
-using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
 // Writing a parsed value and parsing it again gives the same value.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

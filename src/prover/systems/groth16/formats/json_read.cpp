@@ -15,7 +15,7 @@ using nlohmann::json;
 
 base::Result<Proof> read_proof_json(std::string_view text) {
   constexpr auto kSubject = base::Subject::proof;
-  constexpr auto kCheck = JsonReader::Check::none;  // the verifier checks the points
+  constexpr auto kCheck = JsonReader::Check::none;  // The verifier checks the points.
   ZKP_TRY(const json document, formats::parse_document(text, {kSubject, "pi_a", "groth16"}));
   JsonReader reader;
   const Proof proof = {reader.at<G1Affine>(document, "/pi_a", kCheck),

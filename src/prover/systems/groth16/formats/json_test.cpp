@@ -15,7 +15,7 @@ namespace {
 using field::Fr;
 using testing::HasSubstr;
 
-// `text` with the first `from` after `after` replaced.
+// Returns `text` with the first `from` after `after` replaced.
 std::string replaced(std::string text, std::string_view after, std::string_view from,
                      std::string_view to) {
   const std::size_t start = text.find(after);
@@ -164,7 +164,7 @@ TEST(Json, RefusesASignalAtTheModulus) {
   const std::string below = (-Fr::one()).to_decimal();
   EXPECT_TRUE(read_public_json(fmt::format("[\"{}\"]", below)).ok());
   std::string modulus = below;
-  ++modulus.back();  // it ends in 6
+  ++modulus.back();  // The last digit is 6.
   EXPECT_EQ(error_of(read_public_json(fmt::format("[\"{}\"]", modulus))),
             "public signals: /0: want a number that is not negative, and below the modulus of Fr");
 }

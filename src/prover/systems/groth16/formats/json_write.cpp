@@ -1,3 +1,4 @@
+// Implements the writers of json.h.
 #include <nlohmann/json.hpp>
 
 #include "prover/curve/pairing.h"

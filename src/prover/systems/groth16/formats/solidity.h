@@ -7,7 +7,7 @@
 
 namespace zkp::prover::groth16 {
 
-// The arguments of the contract's verifyProof(uint[2], uint[2][2], uint[2], uint[n]).
+// Returns the arguments of the contract's verifyProof(uint[2], uint[2][2], uint[2], uint[n]).
 std::string write_solidity_calldata(const Proof& proof, std::span<const field::Fr> public_signals);
 
 }  // namespace zkp::prover::groth16

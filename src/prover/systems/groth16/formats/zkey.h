@@ -11,7 +11,7 @@ namespace zkp::prover::groth16 {
 
 // `checks` applies to sections 3 to 9. The points of the header are always checked completely.
 base::Result<ProvingKey> read_zkey(base::ByteView file, formats::PointChecks checks);
-// The same for the prover, which uses the lists in the file. REQUIRES: `file` outlives the result.
+// Does the same, but the lists remain in the file. REQUIRES: `file` outlives the result.
 base::Result<ProvingKeyView> view_zkey(base::ByteView file, formats::PointChecks checks);
 base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView file);
 base::Result<KeySizes> read_zkey_sizes(base::ByteView file);

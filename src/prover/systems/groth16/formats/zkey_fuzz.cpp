@@ -3,7 +3,7 @@
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/formats/zkey.h"
 
-using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
 // The three readers accept the same files. Writing a parsed key and parsing
 // it again gives the same bytes.

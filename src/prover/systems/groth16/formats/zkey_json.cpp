@@ -70,7 +70,7 @@ base::Status stream_terms(JsonStream& json, const ZkeyLayout& key) {
     json.key("matrix").number(term.matrix);
     json.key("constraint").number(term.row);
     json.key("signal").number(term.wire);
-    // The file has the Montgomery form of the Montgomery form.
+    // The file has the coefficient times R^2, so it is converted from Montgomery form twice.
     json.key("value").text(
         Fr{Fr{formats::load_limbs(term.coefficient)}.to_standard()}.to_decimal());
     json.end_object();

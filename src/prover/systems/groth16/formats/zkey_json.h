@@ -5,8 +5,8 @@
 
 namespace zkp::prover::groth16 {
 
-// Writes the bytes of `snarkjs zkey export json`, piece by piece. Points need not be on their curves.
-// Errors: invalid_argument for a number that is out of range, and those of `out`.
+// Writes the bytes of `snarkjs zkey export json`, piece by piece. Points need not be on their
+// curves. Fails with invalid_argument for a number that is out of range, or with an error of `out`.
 base::Status write_zkey_json(const ZkeyLayout& key, const base::Append& out);
 
 }  // namespace zkp::prover::groth16

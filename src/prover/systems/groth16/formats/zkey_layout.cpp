@@ -12,10 +12,10 @@ namespace {
 using field::Fq;
 using field::Fr;
 
-// Enough for about 30,000 contributions. A loaded key keeps them in memory.
+// This is enough for about 30,000 contributions. A loaded key keeps them in memory.
 constexpr std::size_t kMaxContributionsBytes = 16 << 20;
-// delta after the contribution, the public key (2 points of G1, 1 of G2), the transcript, type u32.
-// The size of the parameters (u32) follows.
+// A record has the new delta, the public key (2 points of G1, 1 of G2), the transcript and the type
+// (u32). The size of the parameters (u32) follows.
 constexpr std::size_t kContributionBytes =
     3 * formats::kPointBytes<G1Affine> + formats::kPointBytes<G2Affine> + kCircuitHashBytes + 4;
 

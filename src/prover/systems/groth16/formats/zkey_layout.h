@@ -17,8 +17,10 @@ inline constexpr std::uint32_t kCount = 10;
 inline constexpr std::size_t kZkeyNumbersBytes = 2 * formats::kPrimeBytes + 3 * 4;
 inline constexpr std::size_t kZkeyHeaderBytes =
     kZkeyNumbersBytes + 3 * formats::kPointBytes<G1Affine> + 3 * formats::kPointBytes<G2Affine>;
-inline constexpr std::size_t kCircuitHashBytes = 64;  // BLAKE2b-512; section 10 begins with it
-// matrix (0 is A, 1 is B) u32, row u32, wire u32, coefficient
+// Section 10 begins with this BLAKE2b-512 hash.
+inline constexpr std::size_t kCircuitHashBytes = 64;
+// A term has its matrix (u32, 0 for A and 1 for B), its row (u32), its wire (u32) and a
+// coefficient.
 inline constexpr std::size_t kZkeyTermBytes = 3 * 4 + 32;
 // The prover evaluates on a coset, which needs a root of unity of twice the domain size. Fr has
 // them up to order 2^28.
@@ -30,8 +32,8 @@ struct ZkeyTerm {
   const std::uint8_t* coefficient;
 };
 
-// The sections of a .zkey. parse() checks that they have the sizes that the header implies, and
-// allocates nothing else. Holds views into the file's bytes.
+// The sections of a .zkey, as views into its bytes. parse() checks that they have the sizes that
+// the header implies, and allocates nothing else.
 struct ZkeyLayout {
   static base::Result<ZkeyLayout> parse(base::ByteView bytes);
 
@@ -41,7 +43,7 @@ struct ZkeyLayout {
   base::ByteView ic, coefficients, a, b1, b2, c, h;
   base::ByteView contributions;  // circuit hash (64 bytes), count u32, records
 
-  // Sections 2 and 3. Each point is checked by itself, and may be infinity.
+  // Reads sections 2 and 3. Each point is checked by itself, and may be infinity.
   [[nodiscard]] base::Result<ProvingKeyHeader> read_header(formats::PointChecks checks) const;
   // REQUIRES: index < coefficient_count.
   [[nodiscard]] ZkeyTerm term(std::size_t index) const;

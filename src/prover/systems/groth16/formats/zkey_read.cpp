@@ -1,3 +1,4 @@
+// Implements zkey.h.
 #include <fmt/format.h>
 
 #include "prover/curve/same_ratio.h"
@@ -11,10 +12,10 @@ namespace {
 
 using base::UnalignedSpan;
 
-// The points in the header. They are always checked, because the zero-knowledge property depends on
-// them: the prover adds random multiples of delta1 to A and of delta2 to B, which makes A and B
-// uniformly random. C is then determined by A, B and the public signals, because the prover
-// verifies its own proof.
+// Reads the points in the header. They are always checked, because zero knowledge depends on them:
+// the prover adds random multiples of delta1 to A and of delta2 to B, which makes both uniformly
+// random. C then follows from A, B and the public signals, because the prover verifies its own
+// proof.
 base::Result<ProvingKeyHeader> read_finite_header(const ZkeyLayout& layout) {
   ZKP_TRY(ProvingKeyHeader header, layout.read_header(formats::PointChecks::subgroup));
   const VerifyingKey& key = header.verifying;
@@ -40,8 +41,9 @@ base::Status check_multiples(const formats::Container& file, const ProvingKeyHea
   return check("delta", header.delta1, header.verifying.delta2);
 }
 
-// Sets key.terms. They are in the order of rows in files of snarkjs. Others are sorted in memory.
-// Not inlined: for this loop, a WebAssembly engine would optimise all of its caller.
+// Sets key.terms. snarkjs writes them in the order of their rows, and other files are sorted in
+// memory. It is not inlined, because a WebAssembly engine would otherwise optimise all of its
+// caller.
 [[gnu::noinline]] base::Status find_terms(const ZkeyLayout& layout, ProvingKeyView& key) {
   std::uint32_t last_row = 0;
   bool is_sorted = true;

@@ -62,8 +62,8 @@ TEST(Zkey, HasTheCircuitsShape) {
   EXPECT_EQ(key.domain_log, 2U);
   EXPECT_EQ(key.c.size(), 3U);
   EXPECT_EQ(key.h.size(), 4U);
-  // A: the two constraints, then wires 0 and 1. B: the constraints.
-  std::vector<std::pair<std::uint32_t, std::uint32_t>> places;  // matrix and row
+  // A has rows for the two constraints and for wires 0 and 1. B has rows for the constraints.
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> places;  // Each place is a matrix and a row.
   for (const KeyTerm& term : key.terms) places.emplace_back(term.matrix, term.row);
   EXPECT_EQ(places, (decltype(places){{0, 0}, {1, 0}, {0, 1}, {1, 1}, {0, 2}, {0, 3}}));
   EXPECT_EQ(std::bit_cast<field::Uint256>(key.terms[4].coefficient_r2), field::Fr::kRSquared);
@@ -99,7 +99,7 @@ TEST(Zkey, ReadsANewKeyAsWritten) {
   ASSERT_TRUE(key->contributions.empty());
   const auto back = read_zkey(write_zkey(*key), formats::PointChecks::subgroup);
   ASSERT_TRUE(back.ok()) << back.error().message;
-  key->contributions = initial_contributions(*key);  // added by write_zkey()
+  key->contributions = initial_contributions(*key);  // write_zkey() has added them.
   EXPECT_TRUE(equal(*back, *key));
 
   const auto proof = prove(*back, circuit.witness, {backend::portable_kernels(), random});
@@ -120,7 +120,7 @@ TEST(Zkey, CoefficientsComeInAnyOrderOfRows) {
   EXPECT_TRUE(equal(*key, product_key()));
 }
 
-// The same file with the contributions in front.
+// Returns the same file with the contributions in front.
 Bytes with_contributions_first(base::ByteView file) {
   const formats::Container sections = formats::Container::parse(file, formats::kZkeyFile).value();
   Bytes moved(file.size());
@@ -133,7 +133,7 @@ Bytes with_contributions_first(base::ByteView file) {
   return moved;
 }
 
-// Files with the coefficients in another order, and with all lists at odd addresses.
+// The files have the coefficients in another order, or all lists at odd addresses.
 TEST(Zkey, ProvesFromTheFileAsFromMemory) {
   const auto circuit = synthetic_circuit(3000, 1);
   base::SeededRandom random(2);
@@ -152,14 +152,15 @@ TEST(Zkey, ProvesFromTheFileAsFromMemory) {
   EXPECT_EQ(proof_from(write_zkey(key)), proof);
   std::ranges::reverse(key.terms);
   EXPECT_EQ(proof_from(write_zkey(key)), proof);
-  key.contributions.assign(64 + 4 + 388 + 4 + 1, 0);  // one, with a parameter of one byte
+  // This is one contribution with a parameter of one byte.
+  key.contributions.assign(64 + 4 + 388 + 4 + 1, 0);
   key.contributions[64] = key.contributions[64 + 4 + 388] = 1;
   const Bytes odd = with_contributions_first(write_zkey(key));
   ASSERT_EQ((ZkeyLayout::parse(odd).value().h.data() - odd.data()) % 2, 1);
   EXPECT_EQ(proof_from(odd), proof);
 }
 
-TEST(Zkey, SectionsComeInAnyOrder) {  // as in keys without contributions
+TEST(Zkey, SectionsComeInAnyOrder) {  // Keys without contributions have another order.
   const auto key =
       read_zkey(formats::test_file("product_0000.zkey"), formats::PointChecks::subgroup);
   ASSERT_TRUE(key.ok()) << key.error().message;
@@ -312,8 +313,8 @@ TEST(Zkey, ChecksTheCurveOfEveryPoint) {
   }
 }
 
-// A point with x = 1 on the curve of G2 but outside the subgroup, like almost all points of that
-// curve. y is F2.sqrt(1 + 3 / (9 + u)) from ffjavascript.
+// Returns a point with x = 1 on the curve of G2 but outside the subgroup, like almost all points of
+// that curve. y is F2.sqrt(1 + 3 / (9 + u)) from ffjavascript.
 G2Affine point_outside_the_group() {
   return {Fq2::one(),
           {*Fq::from_decimal(
@@ -335,8 +336,8 @@ TEST(Zkey, ChecksTheSubgroupOnRequest) {
             "zkey: gamma2 is not in its subgroup");
 }
 
-// Enough points for several parallel tasks. The error must name the first invalid point, whichever
-// task finishes first.
+// There are enough points for several parallel tasks. The error must name the first invalid point,
+// whichever task finishes first.
 TEST(Zkey, NamesTheFirstWrongPoint) {
   ProvingKey key = product_key();
   key.domain_log = 13;
@@ -358,11 +359,12 @@ TEST(Zkey, RefusesContributionsThatDoNotFillTheirSection) {
   EXPECT_EQ(error_of(write_zkey(key)),
             "zkey: section 10 has 0 bytes left for contribution 2, want 392");
   key.contributions = contributions;
-  key.contributions.resize(std::size_t{17} << 20);  // above the limit
+  key.contributions.resize(std::size_t{17} << 20);  // That is above the limit.
   EXPECT_EQ(error_of(write_zkey(key)),
             "zkey: section 10 has 17825792 bytes, want at most 16777216");
   key.contributions = contributions;
-  key.contributions[68 + 388 + 3] = 0xff;  // size of the first contribution's parameters
+  // This is the size of the first contribution's parameters.
+  key.contributions[68 + 388 + 3] = 0xff;
   EXPECT_THAT(error_of(write_zkey(key)), testing::EndsWith("of contribution 0, want 4278190085"));
 }
 
@@ -374,7 +376,7 @@ TEST(Zkey, SurvivesDamage) {
   });
   std::size_t flips = 0;
   formats::for_each_flip(file, [&](base::ByteView changed) {
-    if (++flips % 16 != 0) return;  // each parse computes pairings
+    if (++flips % 16 != 0) return;  // Each parse computes pairings, which is slow.
     if (const auto key = read_zkey(changed, formats::PointChecks::curve)) {
       EXPECT_EQ(write_zkey(*key).size(), changed.size());
     }

@@ -11,9 +11,9 @@
 
 namespace zkp::prover::groth16 {
 
-// Verifies proofs by one key. Proofs that arrive while others are being verified wait, and are then
-// verified as one batch, which takes a tenth of the time for each. Without options.batches, each
-// caller verifies its own proof. Any thread.
+// Verifies proofs for one key, and is thread-safe. Proofs that arrive while others are being
+// verified wait, and are then verified as one batch, which takes a tenth of the time for each.
+// Without options.batches, each caller verifies its own proof.
 class BatchVerifier {
  public:
   BatchVerifier(PreparedVerifyingKey key, const VerifierOptions& options)
@@ -36,7 +36,7 @@ class BatchVerifier {
   std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<Waiting*> waiting_;
-  bool busy_ = false;  // a caller is verifying a batch
+  bool busy_ = false;  // A caller is verifying a batch.
 };
 
 }  // namespace zkp::prover::groth16

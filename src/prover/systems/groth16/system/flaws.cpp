@@ -34,7 +34,8 @@ void find_unbound_signals(std::span<const G1Affine> ic, Findings& findings) {
   }
 }
 
-// Whoever can merge two pairings of e(A, B) = e(alpha, beta) e(IC, gamma) e(C, delta) can solve it for any IC.
+// An attacker who can merge two pairings of e(A, B) = e(alpha, beta) e(IC, gamma) e(C, delta) can
+// solve the equation for any IC.
 void guess_secrets(const VerifyingKey& key, Findings& findings) {
   findings.guess_secret(Phase::powers_of_tau, "alpha", key.alpha1);
   findings.guess_secret(Phase::powers_of_tau, "beta", key.beta2);
@@ -60,7 +61,7 @@ base::Status inspect_verification_key(const VerifyingKey& key, base::ByteView co
     return {};
   }
   ZKP_TRY(const auto record, safety::read_phase_2_record(contributions));
-  // Commands accept the first key of a ceremony, so this one must not pass for it.
+  // Commands accept the first key of a ceremony, so this key must not be mistaken for a first key.
   if (record.listed_count > 0 && key.delta2.x == curve::g2_generator().x) {
     findings.add_cancelled_contributions();
   }
@@ -77,7 +78,7 @@ base::Status inspect_key(const safety::Evidence& evidence, Findings& findings) {
   ZKP_TRY(const auto layout, ZkeyLayout::parse(evidence.zkey));
   ZKP_TRY(const auto header, layout.read_header(formats::PointChecks::curve));
   ZKP_CHECK(inspect_verification_key(header.verifying, layout.contributions, findings));
-  // H has Lagrange polynomials at tau, which are zero at the other points of their domain.
+  // H holds Lagrange polynomials at tau. They are zero if tau is another point of their domain.
   const auto h = base::UnalignedSpan<G1Affine>::of_bytes(layout.h);
   if (h[0].is_infinity() || h[h.size() - 1].is_infinity()) findings.add_root_of_unity();
   return {};

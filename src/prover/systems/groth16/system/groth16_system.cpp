@@ -122,7 +122,7 @@ class Groth16System final : public ProofSystem {
 }  // namespace
 
 const ProofSystem& proof_system() {
-  static const ProofSystem& only = *new Groth16System;  // other threads may outlive main()
+  static const ProofSystem& only = *new Groth16System;  // Other threads may outlive main().
   return only;
 }
 

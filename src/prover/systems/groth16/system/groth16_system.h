@@ -4,7 +4,7 @@
 
 namespace zkp::prover::groth16 {
 
-// Groth16 over BN254, with the keys and proofs of snarkjs.
+// Returns Groth16, with the keys and proofs of snarkjs.
 const ProofSystem& proof_system();
 
 // Implements ProofSystem::find_flaws().
