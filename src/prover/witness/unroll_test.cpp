@@ -25,7 +25,7 @@ const Inputs& weighed() {
   return inputs;
 }
 
-// The cases of testdata/operators.json: a, b, and the outputs of the circuit.
+// Returns the rows of testdata/operators.json. Each has a, b and the outputs of the circuit.
 std::vector<std::vector<Uint256>> operator_cases() {
   const base::Bytes file = test_file("operators.json");
   std::vector<std::vector<Uint256>> cases;
@@ -41,6 +41,12 @@ Inputs pair_of(const Uint256& a, const Uint256& b) {
   inputs.push_back({"a", base::SecretVector<Uint256>({a})});
   inputs.push_back({"b", base::SecretVector<Uint256>({b})});
   return inputs;
+}
+
+Program unrolled_program(const std::string& file, const Inputs& inputs) {
+  Program program = Program::read(test_file(file)).value();
+  EXPECT_TRUE(program.unroll(signals_of(inputs)).ok());
+  return program;
 }
 
 void expect_outputs(const Program& program, const std::vector<Uint256>& row) {
@@ -59,11 +65,8 @@ TEST(Operators, TheInterpreterCalculatesLikeSnarkjs) {
 }
 
 TEST(Operators, AnUnrolledProgramCalculatesLikeSnarkjs) {
-  const Program program = Program::read(test_file("operators.wasm")).value();
+  const Program program = unrolled_program("operators.wasm", pair_of({}, {}));
   const auto cases = operator_cases();
-  const std::vector<Signal> signals = signals_of(pair_of({}, {}));
-  const base::Status unrolled = program.unroll(signals);
-  ASSERT_TRUE(unrolled.ok()) << unrolled.error().message;
   for (const auto& row : cases) expect_outputs(program, row);
   const auto [steps, trust] = program.unrolled();
   ASSERT_EQ(trust, Trust::confirmed);
@@ -73,8 +76,7 @@ TEST(Operators, AnUnrolledProgramCalculatesLikeSnarkjs) {
 }
 
 TEST(Unroll, TheFirstWitnessIsComparedWithTheInterpreters) {
-  const Program program = Program::read(test_file("weigh.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
+  const Program program = unrolled_program("weigh.wasm", weighed());
   EXPECT_EQ(program.unrolled().trust, Trust::untested);
   ASSERT_TRUE(calculate(program, weighed()).ok());
   EXPECT_EQ(program.unrolled().trust, Trust::confirmed);
@@ -84,8 +86,7 @@ TEST(Unroll, TheFirstWitnessIsComparedWithTheInterpreters) {
 
 // Unrolling assumes that a = 77 is rare.
 TEST(Unroll, AnInputForWhichTheStepsAreNotEnoughIsInterpreted) {
-  const Program program = Program::read(test_file("operators.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(pair_of({}, {}))).ok());
+  const Program program = unrolled_program("operators.wasm", pair_of({}, {}));
   ASSERT_TRUE(calculate(program, pair_of({1}, {2})).ok());
   const auto witness = calculate(program, pair_of({77}, {2}));
   ASSERT_TRUE(witness.ok());
@@ -94,8 +95,7 @@ TEST(Unroll, AnInputForWhichTheStepsAreNotEnoughIsInterpreted) {
 }
 
 TEST(Unroll, OnlyAWitnessConfirmsOrRefutesTheSteps) {
-  const Program program = Program::read(test_file("operators.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(pair_of({}, {}))).ok());
+  const Program program = unrolled_program("operators.wasm", pair_of({}, {}));
   ASSERT_TRUE(calculate(program, pair_of({77}, {2})).ok());
   EXPECT_EQ(program.unrolled().trust, Trust::untested);
   ASSERT_TRUE(calculate(program, pair_of({1}, {2})).ok());
@@ -106,7 +106,7 @@ TEST(Unroll, OnlyAWitnessConfirmsOrRefutesTheSteps) {
 }
 
 // Otherwise, one client could make the circuit slow for all others.
-TEST(Unroll, AnEmptyInputOfAnotherNameChangesNothing) {
+TEST(Unroll, AnEmptyInputWithAnUnknownNameIsIgnored) {
   const Program program = Program::read(test_file("weigh.wasm")).value();
   const Inputs more = parsed(R"({"a": [1, 2, 3, 4, 5, 6], "b": 7, "other": []})");
   ASSERT_TRUE(program.unroll(signals_of(more)).ok());
@@ -115,8 +115,7 @@ TEST(Unroll, AnEmptyInputOfAnotherNameChangesNothing) {
 }
 
 TEST(Unroll, AFailedAssertionHasTheProgramsMessage) {
-  const Program program = Program::read(test_file("weigh.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
+  const Program program = unrolled_program("weigh.wasm", weighed());
   ASSERT_TRUE(calculate(program, weighed()).ok());
   const auto witness = calculate(program, parsed(R"({"a": [1, 2, 3, 4, 5, 6], "b": 4711})"));
   ASSERT_FALSE(witness.ok());
@@ -124,9 +123,8 @@ TEST(Unroll, AFailedAssertionHasTheProgramsMessage) {
             "Assert Failed. Error in template Range_0 line: 7; Error in template Weigh_1 line: 25");
 }
 
-TEST(Unroll, InputsInAnotherOrderAndMissingOnes) {
-  const Program program = Program::read(test_file("weigh.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
+TEST(Unroll, AcceptsInputsInAnyOrderAndReportsMissingOnes) {
+  const Program program = unrolled_program("weigh.wasm", weighed());
   ASSERT_TRUE(calculate(program, weighed()).ok());
   const auto swapped = calculate(program, parsed(R"({"b": 7, "a": [1, 2, 3, 4, 5, 6]})"));
   ASSERT_TRUE(swapped.ok());
@@ -137,7 +135,7 @@ TEST(Unroll, InputsInAnotherOrderAndMissingOnes) {
       "inputs are missing: got 1 values, want 7 (Not all inputs have been set. Only 1 out of 7)");
 }
 
-TEST(Unroll, ARequestToStopEndsIt) {
+TEST(Unroll, CanBeCancelledAndLimited) {
   std::stop_source stop;
   stop.request_stop();
   TestModule module;
@@ -166,8 +164,7 @@ TEST(StepsFile, ReturnsWhatWasSaved) {
 TEST(StepsFile, DamageIsFound) {
   const base::TemporaryFolder folder;
   const base::Sha256Digest digest{};
-  const Program program = Program::read(test_file("weigh.wasm")).value();
-  ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
+  const Program program = unrolled_program("weigh.wasm", weighed());
   ASSERT_TRUE(save_steps(folder.path(), digest, *program.unrolled().steps).ok());
   const auto path = folder.path() / (std::string(64, '0') + ".steps");
   const std::string good = base::read_file(path).value();

@@ -3,6 +3,7 @@
 #include "prover/circuit/catalogue/family.h"
 #include "prover/circuit/catalogue/merkle.h"
 
+// The built-in circuits `merkle_tree`, which compute a root from public and hidden leaves.
 namespace zkp::prover::circuit {
 namespace {
 
@@ -27,8 +28,8 @@ Request read(InputReader& reader) {
                   .values = concatenate({shown.reveal(), hidden.reveal()}),
                   .output = {}};
   if (!has_shape(request.sizes)) {
-    reader.note(hidden.empty() ? "public_leaves" : "hidden_leaves",
-                "want 1 to 1024 leaves in total");
+    reader.add_error(hidden.empty() ? "public_leaves" : "hidden_leaves",
+                     "want 1 to 1024 leaves in total");
   }
   return request;
 }

@@ -5,49 +5,49 @@
 #include <gtest/gtest.h>
 
 #include "prover/witness/machine/element.h"
+#include "prover/witness/machine/integers.h"
 #include "prover/witness/unrolled/paths.h"
 #include "prover/witness/unrolled/steps.h"
 
 namespace zkp::prover::witness {
 namespace {
 
-// Edge cases, so that operators get many equal, small and negative numbers.
-constexpr std::array<Uint256, 14> kValues = {{
+// These edge cases give the operators many equal, small and negative operands.
+const std::array<Uint256, 14> kValues = {{
     {0, 0, 0, 0},
     {1, 0, 0, 0},
     {2, 0, 0, 0},
     {7, 0, 0, 0},
-    {253, 0, 0, 0},
-    {254, 0, 0, 0},
+    {kFieldBits - 1, 0, 0, 0},
+    {kFieldBits, 0, 0, 0},
     {0x7fffffff, 0, 0, 0},
     {0x80000000, 0, 0, 0},
     {0x3fffffffffffffff, 0, 0, 0},
     {0, 1, 0, 0},
     {5, 0, 9, 0},
-    {0xa1f0fac9f8000000, 0x9419f4243cdcb848, 0xdc2822db40c0ac2e,
-     0x183227397098d014},  // (r - 1) / 2
-    {0x43e1f593effffffc, 0x2833e84879b97091, 0xb85045b68181585d, 0x30644e72e131a029},  // r - 5
-    {0x43e1f593f0000000, 0x2833e84879b97091, 0xb85045b68181585d, 0x30644e72e131a029},  // r - 1
+    (-field::Fr::from_u64(2).inverse()).to_standard(),  // (r - 1) / 2
+    (-field::Fr::from_u64(5)).to_standard(),
+    (-field::Fr::one()).to_standard(),
 }};
 
-// Random expressions, as nodes and as values.
+// Builds random expressions, both as nodes of a graph and as the values that they must have.
 class Expressions {
  public:
   explicit Expressions(unsigned seed) : random_(seed) {
     for (std::uint32_t i = 0; i < 3; ++i) {
       inputs_.push_back(kValues[random_() % kValues.size()]);
-      add(unrolled_.graph.input(i), Element::of_standard(inputs_.back()));
+      add(unrolled_.graph.input(i), Element::from_standard(inputs_.back()));
     }
     for (const Uint256& value : kValues)
-      add(unrolled_.graph.constant(value), Element::of_standard(value));
+      add(unrolled_.graph.constant(value), Element::from_standard(value));
   }
 
   void grow() {
-    const std::size_t a = any();
-    const std::size_t b = any();
+    const std::size_t a = random_index();
+    const std::size_t b = random_index();
     Graph& graph = unrolled_.graph;
     if (random_() % 8 == 0) {
-      const std::size_t c = any();
+      const std::size_t c = random_index();
       add(graph.select(graph.truth(nodes_[c]), nodes_[a], nodes_[b]),
           values_[values_[c].is_true() ? a : b]);
       return;
@@ -72,7 +72,7 @@ class Expressions {
   }
 
  private:
-  std::size_t any() { return random_() % nodes_.size(); }
+  std::size_t random_index() { return random_() % nodes_.size(); }
   void add(NodeId node, const Element& value) {
     nodes_.push_back(node);
     values_.push_back(value);
@@ -94,7 +94,7 @@ TEST(Graph, SimplifiedExpressionsHaveTheSameValues) {
   }
 }
 
-TEST(Paths, HalvesMakeAWhole) {
+TEST(Paths, JoiningAllHalvesGivesTheParent) {
   Graph graph;
   Paths paths(graph, {});
   const auto [with, without] = paths.split(Paths::kAlways, graph.input(0));
@@ -120,7 +120,7 @@ TEST(Paths, AConditionIsDecidedOnce) {
   EXPECT_EQ(paths.simplified(with), Paths::kAlways);
 }
 
-// A hostile program can have a variable that it sets in many conditions.
+// A hostile program can set one variable under very many conditions.
 TEST(Paths, ComparingManyPathsCanBeStopped) {
   std::stop_source stop;
   Graph graph;
