@@ -48,7 +48,7 @@ base::Result<prover::ceremony::Seed> seed_for(const prover::ceremony::Parameters
   return prover::ceremony::seed_of(*parameters.beacon, job.stop, job.progress);
 }
 
-void BeaconWords::declare(CLI::App& command) {
+void BeaconOptions::declare(CLI::App& command) {
   using prover::ceremony::Beacon;
   command.add_option("value", value, "Random value (hexadecimal)")->required();
   command.add_option("iterations", iterations_log, "log2 of the number of hashes")
@@ -57,7 +57,7 @@ void BeaconWords::declare(CLI::App& command) {
       ->check(CLI::Range(Beacon::kMinIterationsLog, Beacon::kMaxIterationsLog));
 }
 
-base::Result<prover::ceremony::Beacon> BeaconWords::read() const {
+base::Result<prover::ceremony::Beacon> BeaconOptions::read() const {
   std::string_view digits = value;
   take_hex_prefix(digits);
   auto bytes = base::from_hex(digits);

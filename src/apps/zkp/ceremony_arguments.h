@@ -22,7 +22,7 @@ void declare_entropy(CLI::App& command, std::string& entropy);
 base::Result<prover::ceremony::Seed> seed_for(const prover::ceremony::Parameters& parameters,
                                               std::string_view entropy, const prover::Job& job);
 
-struct BeaconWords {
+struct BeaconOptions {
   std::string value;
   unsigned iterations_log = 0;
 

@@ -160,7 +160,7 @@ base::Status add(const CircuitOptions& options, const Environment& environment) 
   const std::string trial = text_at(answer, "trial_task");
   if (trial.empty()) return {};
 
-  ZKP_TRY(const Json task, wait_visibly(api, trial, options.timeout_s, environment.stop));
+  ZKP_TRY(const Json task, wait_with_progress(api, trial, options.timeout_s, environment.stop));
   if (text_at(task, "status") == "completed") {
     fmt::print(stderr, "{} is available\n", circuit);
     if (!flag_at(answer, "current") && text_at(answer, "setup") != "insecure") {

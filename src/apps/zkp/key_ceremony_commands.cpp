@@ -60,7 +60,7 @@ base::Status contribute_randomness(const ContributeArguments& arguments,
 }
 
 struct BeaconArguments : ContributeArguments {
-  BeaconWords beacon;
+  BeaconOptions beacon;
 };
 
 base::Status contribute_beacon(const BeaconArguments& arguments, const Environment& environment) {
@@ -113,7 +113,7 @@ void report_contributions(const prover::KeyHistory& history) {
 // Returns its argument. If that refuses the key, this prints the line of snarkjs that scripts
 // expect.
 template <class Value>
-base::Result<Value> saying_refusal(base::Result<Value> result) {
+base::Result<Value> announce_refusal(base::Result<Value> result) {
   if (!result.ok() && result.error().code == base::ErrorCode::failed_precondition) {
     say_as_snarkjs(stdout, {"INVALID:  The key must not be used"}, EntryLevel::error);
   }
@@ -126,15 +126,15 @@ base::Status verify_against(const KeyCeremony& phase_2, KeyCeremony::Origin orig
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ProgressLine progress("verify");
-  const auto verified = saying_refusal(
+  const auto verified = announce_refusal(
       phase_2.verify({origin, origin_file, ptau.bytes(), zkey.bytes(), /*accepts_first_key=*/true},
                      watched_job(environment, progress)));
   progress.end();
   if (!verified.ok())
     return about_inputs({{base::Subject::r1cs, arguments.origin}}, verified.error());
   const prover::KeyHistory& history = *verified;
-  ZKP_TRY(const std::string verdict,
-          saying_refusal(accept_if_safe({.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));
+  ZKP_TRY(const std::string verdict, announce_refusal(accept_if_safe(
+                                         {.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));
   if (history.is_before_snarkjs_0_7) {
     warn({arguments.zkey,
           "snarkjs 0.6 or older made this key. That does no harm, but `zkey verify` of later "

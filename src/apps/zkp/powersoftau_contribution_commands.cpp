@@ -14,7 +14,7 @@ namespace ceremony = prover::ceremony;
 
 struct PowersContributionArguments {
   std::string in, out, name, entropy;
-  BeaconWords beacon;
+  BeaconOptions beacon;
 };
 
 void say_response_hash(std::FILE* stream, const ceremony::PowersRecord& made) {
@@ -121,8 +121,8 @@ base::Status import_powers(const ImportResponseArguments& arguments, const Power
   });
   run.progress.end();
   if (!saved.ok()) {
-    const bool is_of_response = saved.error().subject == base::Subject::response;
-    return about_input(is_of_response ? arguments.response : arguments.in, saved.error());
+    const bool is_about_response = saved.error().subject == base::Subject::response;
+    return about_input(is_about_response ? arguments.response : arguments.in, saved.error());
   }
   say_response_hash(out.messages(), made);
   if (import.with_points) {

@@ -32,9 +32,9 @@ MemoryPlan PowersLimits::plan() const {
 }
 
 base::Error about_input(const std::string& path, const base::Error& error) {
-  const bool is_of_content = error.code == base::ErrorCode::invalid_argument ||
-                             error.code == base::ErrorCode::failed_precondition;
-  return is_of_content ? about_file(path, error) : error;
+  const bool is_about_content = error.code == base::ErrorCode::invalid_argument ||
+                                error.code == base::ErrorCode::failed_precondition;
+  return is_about_content ? about_file(path, error) : error;
 }
 
 base::Result<PtauOutput> PtauOutput::open(const std::string& path,

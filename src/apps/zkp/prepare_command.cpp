@@ -81,9 +81,9 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   progress.end();
   if (!cache.ok()) {
     const base::ErrorCode code = cache.error().code;
-    const bool is_of_r1cs =
+    const bool is_about_r1cs =
         code == base::ErrorCode::conflict || code == base::ErrorCode::invalid_argument;
-    return is_of_r1cs ? about_file(arguments.r1cs, cache.error()) : cache.error();
+    return is_about_r1cs ? about_file(arguments.r1cs, cache.error()) : cache.error();
   }
   ZKP_CHECK(out.save({cache->bytes}));
   say_as_zkp(out.messages(),

@@ -11,7 +11,7 @@ base::Result<R1csFile> R1csFile::open(const std::string& path, Purpose purpose) 
   ZKP_TRY_FILE(const auto info, path,
                tools.read_r1cs_info(file.bytes(), purpose == Purpose::proofs));
   if (info.labels != Labels::usual) {
-    warn({path, info.labels == Labels::of_4_bytes
+    warn({path, info.labels == Labels::four_bytes_each
                     ? "its labels have 4 bytes, as circom 2.0.0 wrote them. They are ignored, and "
                       "proofs do not need them"
                     : "it has no labels (section 3), like files of the compiler noname. Proofs do "

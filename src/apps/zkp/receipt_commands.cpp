@@ -34,28 +34,28 @@ void print(const Receipt& receipt) {
 }
 
 // A function that returns the same text for all notations of a value.
-using Respell = std::function<base::Result<std::string>(std::string_view text)>;
+using Normalize = std::function<base::Result<std::string>(std::string_view text)>;
 
 // A proof's calldata has all its numbers.
-Respell respell_proofs_of(const Receipt& receipt) {
+Normalize proof_normalizer(const Receipt& receipt) {
   const auto& system = prover::engine::system_of_json(receipt.result.value("proof", json()).dump());
   return [&system](std::string_view text) {
     return system.solidity_calldata({std::string(text), "[]"});
   };
 }
 
-Respell respell_signals_of(const Receipt& receipt) {
+Normalize signals_normalizer(const Receipt& receipt) {
   const auto& curve = prover::engine::curve_of_json(receipt.result.value("proof", json()).dump());
   return [&curve](std::string_view text) { return curve.normalize_public_signals(text); };
 }
 
 // Checks that the file has the same value as this member of the receipt, in any notation.
 base::Status compare(const Receipt& receipt, const char* member, const std::string& path,
-                     const Respell& respell) {
+                     const Normalize& normalize) {
   if (path.empty()) return {};
   ZKP_TRY(const auto source, UserFile::open(path, Kind::json));
-  const auto value = respell(source.text());
-  const auto stated = respell(receipt.result.value(member, json()).dump());
+  const auto value = normalize(source.text());
+  const auto stated = normalize(receipt.result.value(member, json()).dump());
   if (value.ok() && stated.ok() && *stated == *value) {
     fmt::print("OK: {} is what the worker signed\n", path);
     return {};
@@ -93,9 +93,9 @@ base::Status check_receipt(const ReceiptArguments& arguments, const Environment&
   ZKP_TRY_FILE(const Receipt receipt, arguments.receipt,
                services::verify_receipt(text, std::string(ca.text())));
   print(receipt);
-  ZKP_CHECK(compare(receipt, "proof", arguments.proof, respell_proofs_of(receipt)));
+  ZKP_CHECK(compare(receipt, "proof", arguments.proof, proof_normalizer(receipt)));
   ZKP_CHECK(
-      compare(receipt, "public_signals", arguments.public_signals, respell_signals_of(receipt)));
+      compare(receipt, "public_signals", arguments.public_signals, signals_normalizer(receipt)));
   return arguments.share.empty() ? base::Status() : check_answer(receipt, arguments, environment);
 }
 

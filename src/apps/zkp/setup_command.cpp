@@ -32,7 +32,7 @@ struct SetupArguments {
 
 // Returns whether the last of two arguments is a development key to write, and not the powers of
 // tau. A path that is named like a .ptau is never written, even if it is missing or another file.
-bool names_new_key(const std::string& path) {
+bool is_path_of_new_key(const std::string& path) {
   const Kind named = kind_by_name(path);
   if (named == Kind::ptau || path == "-") return false;
   if (named == Kind::zkey || path == "/dev/stdout") return true;
@@ -115,7 +115,7 @@ Entries universal_setup_entries(const std::string& system, const prover::SetupRe
 }
 
 base::Status set_up(const SetupArguments& arguments, const Environment& environment) {
-  if (arguments.has_ceremony && arguments.zkey.empty() && names_new_key(arguments.ptau)) {
+  if (arguments.has_ceremony && arguments.zkey.empty() && is_path_of_new_key(arguments.ptau)) {
     return set_up_for_development(arguments, arguments.ptau, environment);
   }
   const std::string zkey = arguments.zkey.empty() ? "circuit_0000.zkey" : arguments.zkey;

@@ -37,8 +37,8 @@ void declare_result(CLI::App& command, ResultOptions& options) {
   add_api_answer_format(command, options.format);
 }
 
-base::Result<Json> wait_visibly(const ApiClient& api, const std::string& task_id, int timeout_s,
-                                const std::stop_token& stop) {
+base::Result<Json> wait_with_progress(const ApiClient& api, const std::string& task_id,
+                                      int timeout_s, const std::stop_token& stop) {
   if (!ProgressLine::has_terminal()) return api.wait_for_task(task_id, timeout_s, stop);
   ProgressLine line("task " + task_id);
   line.show(0, "submitted");
@@ -59,7 +59,7 @@ base::Error why_failed(const Json& task) {
 
 base::Status take_result(const ApiClient& api, const std::string& task_id,
                          const ResultOptions& options, const Environment& environment) {
-  ZKP_TRY(const Json task, wait_visibly(api, task_id, options.timeout_s, environment.stop));
+  ZKP_TRY(const Json task, wait_with_progress(api, task_id, options.timeout_s, environment.stop));
   const bool completed = text_at(task, "status") == "completed";
   // A task with a share has no proof, but an answer for its client.
   const Json& result = member_at(task, "result");

@@ -20,8 +20,8 @@ struct ResultOptions {
 void declare_result(CLI::App& command, ResultOptions& options);
 
 // Waits until a task has ended, and shows its progress on a terminal.
-base::Result<Json> wait_visibly(const ApiClient& api, const std::string& task_id, int timeout_s,
-                                const std::stop_token& stop);
+base::Result<Json> wait_with_progress(const ApiClient& api, const std::string& task_id,
+                                      int timeout_s, const std::stop_token& stop);
 
 // Returns an error that says why a finished task has no result, and gives advice.
 base::Error why_failed(const Json& task);

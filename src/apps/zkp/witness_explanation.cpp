@@ -9,7 +9,7 @@
 
 namespace zkp::apps {
 
-std::string sym_beside(const std::string& wasm) {
+std::string find_sym_file(const std::string& wasm) {
   const std::filesystem::path beside = with_extension(wasm, "sym");
   const auto above = (beside.parent_path() / ".." / beside.filename()).lexically_normal();
   return (!base::File::open(beside).ok() && base::File::open(above).ok() ? above : beside).string();

@@ -11,7 +11,7 @@ namespace zkp::apps {
 
 // Returns the path of the .sym file of a witness program. It is beside the program, or beside the
 // folder NAME_js where circom writes it. If there is none, the result is the first of these.
-std::string sym_beside(const std::string& wasm);
+std::string find_sym_file(const std::string& wasm);
 
 void declare_sources(CLI::App& command, SourceArguments& arguments);
 // Fails if the user has named a file that cannot be read, and warns of a missing folder.

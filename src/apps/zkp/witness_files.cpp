@@ -26,7 +26,7 @@ base::Status refuse_missing_inputs(const prover::WitnessProgram& program,
   if (checked.ok()) return {};
 
   std::optional<UserFile> found;
-  if (const std::string path = sym_beside(files.wasm);
+  if (const std::string path = find_sym_file(files.wasm);
       sym == nullptr && base::File::open(path).ok()) {
     if (auto file = UserFile::open(path, Kind::sym)) sym = &found.emplace(*std::move(file));
   }

@@ -111,7 +111,7 @@ class Debugger {
 // Unlike in snarkjs, this needs no further checks, because calculate() makes them all. Programs of
 // circom 2 cannot report their steps, so --get, --set and --trigger have no effect.
 base::Status debug_witness(DebugArguments arguments, const Environment& environment) {
-  if (arguments.sym.empty()) arguments.sym = sym_beside(arguments.files.wasm);
+  if (arguments.sym.empty()) arguments.sym = find_sym_file(arguments.files.wasm);
   std::vector<Output> outputs;
   if (!arguments.is_dry_run)
     outputs.push_back({arguments.witness, Kind::wtns, base::kPrivateFileMode});

@@ -90,7 +90,7 @@ void audit_exported_warnings(const File& contract, Report& report) {
   for (auto at = text.find(kMark); at != std::string_view::npos; at = text.find(kMark)) {
     text.remove_prefix(at + kMark.size());
     const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
-    if (safety::tells_of_flaw(line)) {
+    if (safety::mentions_flaw(line)) {
       report.error("exported_warning", contract, fmt::format("it says: {}", line));
     }
     text.remove_prefix(line.size());

@@ -8,7 +8,7 @@ namespace {
 
 using curve::Fq;
 
-ChaCha of_counting_bytes() {
+ChaCha seeded_with_counting_bytes() {
   std::array<std::uint8_t, ChaCha::kSeedBytes> seed{};
   for (std::size_t i = 0; i < seed.size(); ++i) seed[i] = static_cast<std::uint8_t>(i);
   return ChaCha(seed);
@@ -18,7 +18,7 @@ Fq fq(const char* decimal) { return Fq::from_decimal(decimal).value(); }
 
 // The expected values come from ffjavascript 0.2.63, seeded with 0x00010203, 0x04050607 and so on.
 TEST(ChaCha, ReturnsTheWordsOfFfjavascript) {
-  ChaCha generator = of_counting_bytes();
+  ChaCha generator = seeded_with_counting_bytes();
   std::vector<std::uint32_t> words(20);
   for (std::uint32_t& word : words) word = generator.next_u32();
   EXPECT_THAT(words,
@@ -29,7 +29,7 @@ TEST(ChaCha, ReturnsTheWordsOfFfjavascript) {
 }
 
 TEST(ChaCha, DrawsTheElementsAndPointsOfFfjavascript) {
-  ChaCha generator = of_counting_bytes();
+  ChaCha generator = seeded_with_counting_bytes();
   EXPECT_EQ(generator.draw_scalar().to_decimal(),
             "4636623908613268458230351899306533327531125513431735265008719731024662760066");
   const curve::G1Affine g1 = {

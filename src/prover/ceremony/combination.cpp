@@ -16,10 +16,10 @@ std::vector<field::Uint256> random_weights(std::size_t count, base::Random& rand
 }
 
 base::Result<std::vector<field::Uint256>> evaluate_on_domain(std::vector<field::Fr> coefficients,
-                                                             const Job& options) {
+                                                             const Job& job) {
   const poly::Domain domain(static_cast<std::size_t>(std::countr_zero(coefficients.size())),
-                            options.kernels);
-  ZKP_CHECK(domain.forward(coefficients, options.stop));
+                            job.kernels);
+  ZKP_CHECK(domain.forward(coefficients, job.stop));
   std::vector<field::Uint256> values;
   values.reserve(coefficients.size());
   for (const field::Fr& value : coefficients) values.push_back(value.to_standard());

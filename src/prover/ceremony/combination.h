@@ -16,15 +16,15 @@ std::vector<field::Uint256> random_weights(std::size_t count, base::Random& rand
 template <class Params>
 base::Result<curve::AffinePoint<Params>> affine_msm(
     std::span<const curve::AffinePoint<Params>> points, std::span<const field::Uint256> weights,
-    const Job& options) {
+    const Job& job) {
   ZKP_TRY(const curve::JacobianPoint<Params> sum,
-          curve::msm(points, weights, options.kernels, {.stop = options.stop}));
+          curve::msm(points, weights, job.kernels, {.stop = job.stop}));
   return sum.to_affine();
 }
 
 // Evaluates a polynomial at all n-th roots of unity, where n is the number of coefficients. Returns
 // the values in standard form. REQUIRES: n is a power of two.
 base::Result<std::vector<field::Uint256>> evaluate_on_domain(std::vector<field::Fr> coefficients,
-                                                             const Job& options);
+                                                             const Job& job);
 
 }  // namespace zkp::prover::ceremony

@@ -39,9 +39,8 @@ base::Status check_g2(const Multiplication<G2Affine>& g2, const KnowledgeProof& 
 }
 
 base::Status check_beacon(const PowersContribution& contribution, const TranscriptHash& challenge,
-                          const std::string& who, const Job& options) {
-  ZKP_TRY(ChaCha generator,
-          generator_of(*contribution.parameters.beacon, options.stop, options.progress));
+                          const std::string& who, const Job& job) {
+  ZKP_TRY(ChaCha generator, generator_of(*contribution.parameters.beacon, job.stop, job.progress));
   if (uncompressed_proofs(draw_key(generator, challenge).proofs) !=
       uncompressed_proofs(contribution.proofs)) {
     return invalid_powers(who + ": its proofs do not match its beacon");
@@ -58,10 +57,10 @@ Error invalid_powers(std::string_view message) {
 
 base::Status verify_powers_contribution(const PowersContribution& now,
                                         const PowersContribution& before, const std::string& who,
-                                        const Job& options) {
+                                        const Job& job) {
   const TranscriptHash& challenge = before.next_challenge;
   const auto& [tau, alpha, beta] = now.proofs;
-  if (now.parameters.beacon) ZKP_CHECK(check_beacon(now, challenge, who, options));
+  if (now.parameters.beacon) ZKP_CHECK(check_beacon(now, challenge, who, job));
   ZKP_CHECK(check_secret({"tau", kTau, tau, before.tau_g1, now.tau_g1}, challenge, who));
   ZKP_CHECK(check_secret({"alpha", kAlpha, alpha, before.alpha_g1, now.alpha_g1}, challenge, who));
   ZKP_CHECK(check_secret({"beta", kBeta, beta, before.beta_g1, now.beta_g1}, challenge, who));
@@ -70,7 +69,7 @@ base::Status verify_powers_contribution(const PowersContribution& now,
 }
 
 base::Status verify_powers_chain(std::span<const PowersContribution> contributions,
-                                 std::uint32_t ceremony_power, const Job& options) {
+                                 std::uint32_t ceremony_power, const Job& job) {
   if (contributions.empty()) {
     return invalid_powers(
         "there is no contribution, so everybody knows the secret of these powers");
@@ -78,10 +77,10 @@ base::Status verify_powers_chain(std::span<const PowersContribution> contributio
   const PowersContribution start = ceremony_start(ceremony_power);
   const PowersContribution* before = &start;
   for (std::size_t i = 0; i < contributions.size(); ++i) {
-    if (options.stop.stop_requested())
+    if (job.stop.stop_requested())
       return Error{ErrorCode::cancelled, "the verification was cancelled"};
     ZKP_CHECK(verify_powers_contribution(contributions[i], *before,
-                                         fmt::format("contribution {}", i + 1), options));
+                                         fmt::format("contribution {}", i + 1), job));
     before = &contributions[i];
   }
   return {};

@@ -15,10 +15,10 @@ base::Error invalid_powers(std::string_view message);
 // points. Fails with failed_precondition and a message that begins with `who`.
 base::Status verify_powers_contribution(const PowersContribution& now,
                                         const PowersContribution& before, const std::string& who,
-                                        const Job& options);
+                                        const Job& job);
 
 // Does the same for all contributions of a ceremony, and also fails if there are none.
 base::Status verify_powers_chain(std::span<const PowersContribution> contributions,
-                                 std::uint32_t ceremony_power, const Job& options);
+                                 std::uint32_t ceremony_power, const Job& job);
 
 }  // namespace zkp::prover::ceremony

@@ -51,13 +51,13 @@ std::vector<Fr> values_on_coset(const Fr& rho, std::uint64_t d, const Coset& cos
 class Verifier {
  public:
   Verifier(const PtauLayout& layout, const PieceReader& reader, const PowersContribution& last,
-           const Job& options)
+           const Job& job)
       : layout_(layout),
         reader_(reader),
         last_(last),
-        options_(options),
-        rho_(Fr::random(options.random)),
-        meter_(options.progress,
+        job_(job),
+        rho_(Fr::random(job.random)),
+        meter_(job.progress,
                static_cast<double>(powers_bytes(layout.power)) * (layout.has_bases() ? 3 : 1)) {}
 
   // Returns the hash of the last response and the powers: the challenge for the next contributor.
@@ -138,7 +138,7 @@ class Verifier {
     std::vector<Uint256> scalars(factors.size());
     std::ranges::transform(factors, scalars.begin(), &Fr::to_standard);
     ZKP_TRY(const JacobianPoint<Params> more,
-            curve::msm(points, scalars, options_.kernels, {.stop = options_.stop}));
+            curve::msm(points, scalars, job_.kernels, {.stop = job_.stop}));
     sum = sum + more;
     meter_.add(static_cast<double>(points.size_bytes()), stage);
     return {};
@@ -199,7 +199,7 @@ class Verifier {
   const PtauLayout& layout_;
   const PieceReader& reader_;
   const PowersContribution& last_;
-  const Job& options_;
+  const Job& job_;
   const Fr rho_;
   ProgressMeter meter_;
   Transcript next_challenge_;
@@ -207,7 +207,7 @@ class Verifier {
 
 }  // namespace
 
-base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options,
+base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,
                                          const Pieces& pieces) {
   ZKP_TRY(const PtauLayout layout, PtauLayout::parse_whole(ptau));
   PowersReport report{.power = layout.power,
@@ -215,11 +215,11 @@ base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options
                       .has_bases = layout.has_bases(),
                       .first_challenge = first_challenge(layout.ceremony_power)};
   ZKP_TRY(const auto contributions, read_powers_contributions(layout));
-  ZKP_CHECK(verify_powers_chain(contributions, layout.ceremony_power, options));
+  ZKP_CHECK(verify_powers_chain(contributions, layout.ceremony_power, job));
   report.contributions.assign(contributions.begin(), contributions.end());
   const PowersContribution& last = contributions.back();
-  const PieceReader reader(ptau, pieces, options);
-  ZKP_TRY(report.next_challenge, Verifier(layout, reader, last, options).run());
+  const PieceReader reader(ptau, pieces, job);
+  ZKP_TRY(report.next_challenge, Verifier(layout, reader, last, job).run());
   if (layout.power == layout.ceremony_power && report.next_challenge != last.next_challenge) {
     return invalid_powers("the next challenge of the last contribution does not match the points");
   }

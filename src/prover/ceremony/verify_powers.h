@@ -13,10 +13,10 @@ namespace zkp::prover::ceremony {
 //   - The points are powers of the last contribution's tau, alpha and beta, and their Lagrange
 //     bases. This uses random linear combinations, which miss a wrong point with a probability
 //     below 2^-128. The largest basis of section 12 is checked only up to one direction: as in
-//     snarkjs, adding w^i G to each point i is not noticed. No quotient of a proof uses that direction.
+//     snarkjs, adding w^i G to each point i is not noticed. No proof uses that direction.
 // Errors: invalid_argument for a damaged file, failed_precondition for a ceremony that must not be
 // used, cancelled. Uses the threads of the calling TBB arena.
-base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options,
+base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,
                                          const Pieces& pieces = {});
 
 }  // namespace zkp::prover::ceremony

@@ -41,10 +41,10 @@ TEST(VerifyPowers, AcceptsCeremoniesOfSnarkjs) {
   for (const backend::KernelsChoice& choice : backend::all_kernels()) {
     if (!choice.runs) continue;
     base::SystemRandom random;
-    const auto prepared = verify_powers(test_file("product.ptau"), {*choice.kernels, random});
-    ASSERT_TRUE(prepared.ok()) << prepared.error().message;
-    EXPECT_TRUE(prepared->has_bases);
-    EXPECT_EQ(prepared->contributions.size(), 1U);
+    const auto ready = verify_powers(test_file("product.ptau"), {*choice.kernels, random});
+    ASSERT_TRUE(ready.ok()) << ready.error().message;
+    EXPECT_TRUE(ready->has_bases);
+    EXPECT_EQ(ready->contributions.size(), 1U);
     const auto closed = verify_powers(with_beacon(), {*choice.kernels, random});
     ASSERT_TRUE(closed.ok()) << closed.error().message;
     EXPECT_FALSE(closed->has_bases);

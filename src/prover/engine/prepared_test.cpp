@@ -38,12 +38,12 @@ class PreparedKeys : public testing::Test {
   static CircomProgram program() {
     return CircomProgram::read(test_file("product.wasm"), {}).value();
   }
-  base::Result<statement::Proof> prove_with(const CircomProgram& its_program) {
-    return full_prove(*key_, its_program, *witness::read_inputs_json(R"({"x": 6, "y": 7})"),
+  base::Result<statement::Proof> prove_with(const CircomProgram& given_program) {
+    return full_prove(*key_, given_program, *witness::read_inputs_json(R"({"x": 6, "y": 7})"),
                       options_);
   }
-  void expect_right_proof(const CircomProgram& its_program) {
-    const auto proof = prove_with(its_program);
+  void expect_right_proof(const CircomProgram& given_program) {
+    const auto proof = prove_with(given_program);
     ASSERT_TRUE(proof.ok()) << proof.error().message;
     EXPECT_EQ(proof->public_signals_json, right_signals_);
   }

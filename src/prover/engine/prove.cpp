@@ -43,7 +43,7 @@ std::string words_for_length(const LoadedKey& key, std::size_t values) {
 }
 
 // Attributes an error about the witness to the inputs, because those are what the caller gave.
-Result<statement::Proof> blaming_inputs(Result<statement::Proof> proof) {
+Result<statement::Proof> attribute_to_inputs(Result<statement::Proof> proof) {
   if (proof.ok() || proof.error().subject != base::Subject::wtns) return proof;
   return proof.error().with(proof.error().reason, base::Subject::inputs);
 }
@@ -114,7 +114,7 @@ Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProg
   ZKP_TRY(const circuit::Witness witness, calculate(program, inputs, options, true));
   ZKP_TRY(const LoadedKey* key, await_key());
   ZKP_CHECK(check_one_circuit(*key, program));
-  auto proof = blaming_inputs(prove(*key, witness, options));
+  auto proof = attribute_to_inputs(prove(*key, witness, options));
   if (proof.ok() || proof.error().code != ErrorCode::failed_precondition || !was_unrolled) {
     return proof;
   }
@@ -125,7 +125,7 @@ Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProg
   again.log = nullptr;
   ZKP_TRY(const circuit::Witness interpreted, calculate_witness(program, inputs, again));
   if (std::ranges::equal(interpreted.reveal(), witness.reveal())) return proof;
-  return blaming_inputs(prove(*key, interpreted, again));
+  return attribute_to_inputs(prove(*key, interpreted, again));
 }
 
 Result<base::SecretBytes> prove_share(const LoadedKey& key, base::ByteView share,

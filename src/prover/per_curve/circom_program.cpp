@@ -19,7 +19,7 @@ witness::UnrollLimits limits_for(std::uint64_t memory_bytes, const std::stop_tok
   return limits;
 }
 
-base::Error with_blame(const base::Error& error) {
+base::Error with_reason_and_subject(const base::Error& error) {
   switch (error.code) {
     case base::ErrorCode::invalid_argument:
       return error.with(base::Reason::wrong_input, base::Subject::inputs);
@@ -35,8 +35,8 @@ base::Error with_blame(const base::Error& error) {
 }  // namespace
 
 struct CircomProgram::State {
-  State(witness::Program its_code, const Digest& its_digest, Options its_options)
-      : code(std::move(its_code)), digest(its_digest), options(std::move(its_options)) {}
+  State(witness::Program new_code, const Digest& new_digest, Options new_options)
+      : code(std::move(new_code)), digest(new_digest), options(std::move(new_options)) {}
 
   const witness::Program code;
   const Digest digest;
@@ -64,7 +64,7 @@ WitnessProgram::Mode CircomProgram::mode() const {
 base::Result<circuit::Witness> CircomProgram::calculate(
     const witness::Inputs& inputs, const witness::CalculateOptions& options) const {
   auto values = witness::calculate(code(), inputs, options);
-  if (!values.ok()) return with_blame(values.error());
+  if (!values.ok()) return with_reason_and_subject(values.error());
   const bool is_served =
       options.is_verified && code().unrolled().trust == witness::Program::Trust::foreign;
   if (!is_served && ++state_->witness_count == state_->options.unroll_after) unroll_later(inputs);

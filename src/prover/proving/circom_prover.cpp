@@ -76,8 +76,8 @@ Error as_fault_of_files(Error error) {
 }  // namespace
 
 struct CircomProver::Key final : LoadedFile {
-  Key(base::MappedFile zkey, std::unique_ptr<const LoadedKey> its_key)
-      : file(std::move(zkey)), key(std::move(its_key)) {}
+  Key(base::MappedFile zkey, std::unique_ptr<const LoadedKey> new_key)
+      : file(std::move(zkey)), key(std::move(new_key)) {}
 
   [[nodiscard]] std::uint64_t memory_bytes() const override { return key->memory_bytes(); }
   [[nodiscard]] bool can_have_cache() const override {
@@ -92,8 +92,8 @@ struct CircomProver::Key final : LoadedFile {
 };
 
 struct CircomProver::Program final : LoadedFile {
-  Program(CircomProgram its_program, const base::Sha256Digest& its_digest)
-      : program(std::move(its_program)), digest(its_digest) {}
+  Program(CircomProgram given_program, const base::Sha256Digest& new_digest)
+      : program(std::move(given_program)), digest(new_digest) {}
 
   [[nodiscard]] std::uint64_t memory_bytes() const override {
     return program.code().memory_bytes();
@@ -252,12 +252,12 @@ Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
                                                    const ProveOptions& options) const {
   engine::Preparation preparation{.constraints = task.constraints,
                                   .memory_bytes = task.memory_bytes};
-  base::Bytes of_catalogue;
+  base::Bytes built_in_r1cs;
   if (task.built_in) {
     ZKP_TRY(const auto system, circuit::build(*task.built_in));
-    of_catalogue = formats::write_r1cs(system);
-    preparation.constraints = of_catalogue;
-    preparation.memory_bytes -= std::min<std::uint64_t>(task.memory_bytes, of_catalogue.size());
+    built_in_r1cs = formats::write_r1cs(system);
+    preparation.constraints = built_in_r1cs;
+    preparation.memory_bytes -= std::min<std::uint64_t>(task.memory_bytes, built_in_r1cs.size());
   }
   const parallel::Aside aside;
   return engine::prepare(*dynamic_cast<const Key&>(task.key).key, preparation, for_engine(options));

@@ -28,7 +28,7 @@ const char* name_of(Kind kind) {
   ZKP_ASSERT(false);
 }
 
-bool tells_of_flaw(std::string_view text) {
+bool mentions_flaw(std::string_view text) {
   // By text: users have exported contracts with these words, so they never change.
   return text.find(" can forge proofs") != std::string_view::npos ||
          text.find(" so proofs do not hide ") != std::string_view::npos;
@@ -56,11 +56,11 @@ Flaw development_flaw() {
 }
 
 Flaws after_contribution(Flaws before, Phase phase, bool is_beacon) {
-  const auto is_of_phase = [phase](const Flaw& flaw) { return flaw.repaired_in == phase; };
-  Flaws of_phase;
-  std::ranges::copy_if(before, std::back_inserter(of_phase), is_of_phase);
-  if (is_beacon && public_flaws(of_phase).empty()) return before;
-  std::erase_if(before, is_of_phase);
+  const auto belongs_to_phase = [phase](const Flaw& flaw) { return flaw.repaired_in == phase; };
+  Flaws phase_flaws;
+  std::ranges::copy_if(before, std::back_inserter(phase_flaws), belongs_to_phase);
+  if (is_beacon && public_flaws(phase_flaws).empty()) return before;
+  std::erase_if(before, belongs_to_phase);
   if (!is_beacon) return before;
   before.push_back(only_beacons_flaw(phase));
   return before;

@@ -54,9 +54,9 @@ struct Evidence {
 
 // Returns whether a text has the words that all flaws have. Only these words mark a flaw in the
 // comments of a contract, and in the warnings that the JavaScript client reads from the program.
-bool tells_of_flaw(std::string_view text);
+bool mentions_flaw(std::string_view text);
 
-// Returns the flaw that the secrets of a phase are known. `cause` is a sentence without a full stop.
+// Returns the flaw that the secrets of a phase are known. `cause` is a sentence without its period.
 Flaw known_secret_flaw(Phase phase, Flaw::Kind kind, std::string_view cause);
 Flaw only_beacons_flaw(Phase phase);
 // Returns the flaw of a key that has no record of a ceremony.

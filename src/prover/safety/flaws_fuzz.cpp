@@ -14,7 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto flaws = zkp::prover::engine::find_flaws(evidence);
     if (!flaws.ok()) continue;
     for (const safety::Flaw& flaw : *flaws) {
-      ZKP_ASSERT(!zkp::base::has_control_characters(flaw.text) && safety::tells_of_flaw(flaw.text));
+      ZKP_ASSERT(!zkp::base::has_control_characters(flaw.text) && safety::mentions_flaw(flaw.text));
     }
   }
   if (const auto record = safety::read_phase_2_record(file)) {

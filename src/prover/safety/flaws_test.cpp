@@ -42,7 +42,7 @@ curve::AffinePoint<Params> times(const curve::AffinePoint<Params>& point, const 
 std::string kinds_of(const Flaws& flaws) {
   std::string kinds;
   for (const Flaw& flaw : flaws) {
-    EXPECT_TRUE(tells_of_flaw(flaw.text)) << flaw.text;
+    EXPECT_TRUE(mentions_flaw(flaw.text)) << flaw.text;
     kinds += (kinds.empty() ? "" : " ") + std::string(name_of(flaw.kind));
   }
   return kinds;
@@ -70,7 +70,7 @@ circuit::ConstraintSystem product() {
   return formats::read_r1cs(test_file("product.r1cs")).value();
 }
 
-TEST(JudgeKey, FindsNoFlawInKeysOfACeremony) {
+TEST(FindFlaws, FindsNoFlawInKeysOfACeremony) {
   for (const std::string system : {"plonk", "fflonk"}) {
     EXPECT_EQ(verdict({.zkey = test_file("product_" + system + ".zkey"),
                        .ptau = test_file("powers6.ptau")}),
@@ -80,7 +80,7 @@ TEST(JudgeKey, FindsNoFlawInKeysOfACeremony) {
   EXPECT_EQ(verdict({.zkey = test_file("product.zkey"), .ptau = test_file("product.ptau")}), "");
 }
 
-TEST(JudgeKey, FindsSecretsThatAreKnownOrRelated) {
+TEST(FindFlaws, FindsSecretsThatAreKnownOrRelated) {
   const curve::G1Affine& g1 = curve::g1_generator();
   const curve::G2Affine& g2 = curve::g2_generator();
   const Fr seven = Fr::from_u64(7);
@@ -104,13 +104,13 @@ TEST(JudgeKey, FindsSecretsThatAreKnownOrRelated) {
   for (const auto& change : guessable) EXPECT_EQ(verdict_after(change), "guessed_secret");
 }
 
-TEST(JudgeKey, FindsSignalsThatAreNotBound) {
+TEST(FindFlaws, FindsSignalsThatAreNotBound) {
   EXPECT_EQ(verdict_after([](VerifyingKey& k) { k.gamma2 = {}; }), "unbound_signal");
   EXPECT_EQ(verdict_after([](VerifyingKey& k) { k.ic[1] = {}; }), "unbound_signal");
   EXPECT_EQ(verdict_after([](VerifyingKey& k) { k.ic.push_back(-k.ic[0]); }), "unbound_signal");
 }
 
-TEST(JudgeKey, GuessesMoreOnRequest) {
+TEST(FindFlaws, GuessesMoreOnRequest) {
   const auto change = [](VerifyingKey& k) {
     k.delta2 = times(curve::g2_generator(), Fr::from_u64(16'000'000));
   };
@@ -118,7 +118,7 @@ TEST(JudgeKey, GuessesMoreOnRequest) {
   EXPECT_EQ(verdict_after(change, true), "guessed_secret");
 }
 
-TEST(JudgeKey, TriesRootsOfUnityForEachSecretOnRequest) {
+TEST(FindFlaws, TriesRootsOfUnityForEachSecretOnRequest) {
   for (const unsigned log : {2U, 12U}) {
     const Fr root = poly::root_of_order(log);
     const std::vector<std::function<void(VerifyingKey&)>> changes = {
@@ -130,7 +130,7 @@ TEST(JudgeKey, TriesRootsOfUnityForEachSecretOnRequest) {
   EXPECT_EQ(verdict_after([](VerifyingKey&) {}, true), "");
 }
 
-TEST(JudgeKey, FindsThatBeaconsAreNoContributions) {
+TEST(FindFlaws, FindsThatBeaconsAreNoContributions) {
   const auto with_beacon = [](const Bytes& zkey) {
     const ceremony::Parameters parameters{"", ceremony::Beacon{{4, 7}, 10}};
     ceremony::ChaCha generator = generator_of(*parameters.beacon, {}).value();
@@ -145,14 +145,14 @@ TEST(JudgeKey, FindsThatBeaconsAreNoContributions) {
   EXPECT_EQ(verdict({.ptau = ceremony::powers::with_beacon(ceremony::powers::new_ptau(2)).value()}),
             "only_beacons");
 
-  const Flaws of_first = find_flaws({.zkey = first}).value();
-  EXPECT_EQ(kinds_of(after_contribution(of_first, Phase::key, true)), "only_beacons");
-  EXPECT_EQ(kinds_of(after_contribution(of_first, Phase::key, false)), "");
-  EXPECT_EQ(kinds_of(after_contribution(of_first, Phase::powers_of_tau, false)), "no_phase_2");
+  const Flaws first_flaws = find_flaws({.zkey = first}).value();
+  EXPECT_EQ(kinds_of(after_contribution(first_flaws, Phase::key, true)), "only_beacons");
+  EXPECT_EQ(kinds_of(after_contribution(first_flaws, Phase::key, false)), "");
+  EXPECT_EQ(kinds_of(after_contribution(first_flaws, Phase::powers_of_tau, false)), "no_phase_2");
   EXPECT_EQ(kinds_of(after_contribution({}, Phase::key, true)), "");
 }
 
-TEST(JudgeKey, KnowsTheBeaconsOfTutorialsAndTools) {
+TEST(FindFlaws, KnowsTheBeaconsOfTutorialsAndTools) {
   const std::string counting = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
   for (const std::string& value : {counting, counting + "20", std::string(64, '0')}) {
     auto generator =
@@ -168,7 +168,7 @@ TEST(JudgeKey, KnowsTheBeaconsOfTutorialsAndTools) {
   }
 }
 
-TEST(JudgeKey, FindsATauThatIsARootOfUnity) {
+TEST(FindFlaws, FindsATauThatIsARootOfUnity) {
   const Bytes first =
       ceremony::initial_key(product(), powers_of(poly::root_of_order(3), 3), fast_job()).value();
   EXPECT_EQ(verdict({.zkey = contributed(first)}), "guessed_secret");
@@ -189,14 +189,14 @@ TEST(JudgeKey, FindsATauThatIsARootOfUnity) {
   }
 }
 
-TEST(JudgeKey, CallsFilesWithoutARecordThoseOfDevelopment) {
+TEST(FindFlaws, CallsFilesWithoutARecordThoseOfDevelopment) {
   const Bytes zkey = groth16::write_zkey(groth16::setup(product(), fast_job()).value());
   EXPECT_EQ(verdict({.zkey = zkey}), "development");
   EXPECT_EQ(kinds_of(public_flaws(find_flaws({.zkey = zkey}).value())), "");
   EXPECT_EQ(verdict({.ptau = powers_of(Fr::random(fast_job().random), 2)}), "development");
 }
 
-TEST(JudgeKey, RefusesDamagedFiles) {
+TEST(FindFlaws, RefusesDamagedFiles) {
   EXPECT_FALSE(find_flaws({}).ok());
   const std::string key = test_text("verification_key.json");
   const Bytes section = [] {

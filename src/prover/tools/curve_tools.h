@@ -12,7 +12,7 @@
 namespace zkp::prover {
 
 struct R1csInfo : formats::R1csHeader {
-  enum class Labels : std::uint8_t { usual, missing, of_4_bytes };
+  enum class Labels : std::uint8_t { usual, missing, four_bytes_each };
   Labels labels;
 };
 

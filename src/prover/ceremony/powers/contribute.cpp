@@ -169,9 +169,9 @@ base::Result<PowersContribution> import_response(const Import& import, base::New
   ProgressMeter meter(job.progress, static_cast<double>(response.points.size()));
   const auto add = [&]<class Params>(const PowersSection<Params>& section, base::ByteView piece,
                                      std::size_t first) -> base::Status {
-    const std::size_t of_start = first < 2 ? 2 * encoded_bytes<Params>(Form::compressed) : 0;
+    const std::size_t start_bytes = first < 2 ? 2 * encoded_bytes<Params>(Form::compressed) : 0;
     const base::ByteView needed =
-        import.with_points ? piece : piece.first(std::min(piece.size(), of_start));
+        import.with_points ? piece : piece.first(std::min(piece.size(), start_bytes));
     const Origin origin{base::Subject::response, section.name, first};
     ZKP_TRY(const auto points, decode<Params>(needed, Form::compressed, origin, job));
     meter.add(static_cast<double>(piece.size()), section.name);

@@ -34,7 +34,7 @@ TEST(Powers, AreTheBytesOfSnarkjs) {
   EXPECT_EQ(base::to_hex(base::sha256(ptau)),
             "c0fdbfb073a80a5f24c94932db4857211bffcfbc90cd91219c4e581887ff9e11");
   Bytes json;
-  ASSERT_TRUE(export_json(Workplace().prepare(ptau).value(), append_to(json), fast_job()).ok());
+  ASSERT_TRUE(export_json(Workplace().add_bases(ptau).value(), append_to(json), fast_job()).ok());
   EXPECT_EQ(base::to_hex(base::sha256(json)),
             "19db8405a9d9da375ac92160fda423e35470962fa61f6d008b40f18b94f5af2e");
 }

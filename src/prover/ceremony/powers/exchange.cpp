@@ -43,10 +43,11 @@ const char* decode_point(const std::uint8_t* bytes, Form form, AffinePoint<Param
 }
 
 // Returns the index of the first point of the curve that is not in its subgroup.
-std::optional<std::size_t> find_outsider(std::span<const G1Affine> /*points*/, const Job& /*job*/) {
+std::optional<std::size_t> find_outside_subgroup(std::span<const G1Affine> /*points*/,
+                                                 const Job& /*job*/) {
   return std::nullopt;
 }
-std::optional<std::size_t> find_outsider(std::span<const G2Affine> points, const Job& job) {
+std::optional<std::size_t> find_outside_subgroup(std::span<const G2Affine> points, const Job& job) {
   constexpr std::size_t kMany = 64;
   if (points.size() >= kMany && curve::all_in_subgroup(points, job.random, job.kernels).value()) {
     return std::nullopt;
@@ -118,7 +119,8 @@ base::Result<std::vector<AffinePoint<Params>>> decode(base::ByteView bytes, Form
   for (std::size_t i = 0; i < faults.size(); ++i) {
     if (faults[i] != nullptr) return error(i, faults[i]);
   }
-  if (const auto index = find_outsider(points, job)) return error(*index, "is not in its subgroup");
+  if (const auto index = find_outside_subgroup(points, job))
+    return error(*index, "is not in its subgroup");
   return points;
 }
 

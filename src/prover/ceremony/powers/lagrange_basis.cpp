@@ -132,21 +132,21 @@ class BasisMaker::Transform {
          true},
         seals + width * sizeof(Seal),
         butterflies_per_point(width)};
-    ZKP_TRY(const std::vector<Lines> of_second, find_missing(second));
-    if (of_second.empty()) {
+    ZKP_TRY(const std::vector<Lines> missing_second, find_missing(second));
+    if (missing_second.empty()) {
       count_as_found(first, width);
       return {};
     }
-    ZKP_TRY(const std::vector<Lines> of_first, find_missing(first));
+    ZKP_TRY(const std::vector<Lines> missing_first, find_missing(first));
     maker_.meter_.add(std::exchange(maker_.unreported_work_, 0), basis_.name);
-    for (const Lines some : of_first) {
+    for (const Lines some : missing_first) {
       ZKP_TRY(std::vector<Point> points, read_coefficients(some));
       ZKP_CHECK(transform_lines(points, height));
       ZKP_CHECK(twiddle(some, points));
       ZKP_CHECK(write_sealed(first, some, points));
     }
     const Matrix<Point> between = {files.notes, files.scratch_offset, height, width, true};
-    for (const Lines some : of_second) {
+    for (const Lines some : missing_second) {
       ZKP_TRY(std::vector<Point> points, between.read(some));
       ZKP_CHECK(transform_lines(points, width));
       ZKP_CHECK(write_sealed(second, some, points));

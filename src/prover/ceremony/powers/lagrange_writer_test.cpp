@@ -4,38 +4,38 @@
 #include "prover/curve/msm.h"
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::ceremony::powers::preparation_test {
+namespace zkp::prover::ceremony::powers::lagrange_writer_test {
 namespace {
 
 using field::Fr;
 
 TEST(LagrangeWriter, MakesTheFileOfSnarkjs) {
-  const Bytes prepared = test_file("product.ptau");
-  EXPECT_EQ(Workplace().prepare(prepared).value(), prepared);
-  EXPECT_EQ(Workplace().prepare(prepared, kTinyPieces).value(), prepared);
+  const Bytes ready = test_file("product.ptau");
+  EXPECT_EQ(Workplace().add_bases(ready).value(), ready);
+  EXPECT_EQ(Workplace().add_bases(ready, kTinyPieces).value(), ready);
 }
 
 TEST(LagrangeWriter, IsValidAlsoWhenTruncated) {
-  const Bytes prepared = Workplace().prepare(with_beacon(new_ptau(4)).value()).value();
-  EXPECT_EQ(verdict_on(prepared, {.max_bytes = 1000}), "valid");
-  const auto layout = formats::PtauLayout::parse_with_bases(prepared).value();
+  const Bytes ready = Workplace().add_bases(with_beacon(new_ptau(4)).value()).value();
+  EXPECT_EQ(verdict_on(ready, {.max_bytes = 1000}), "valid");
+  const auto layout = formats::PtauLayout::parse_with_bases(ready).value();
   Bytes smaller;
-  ASSERT_TRUE(truncate(prepared, layout, 2, append_to(smaller), fast_job(), kTinyPieces).ok());
+  ASSERT_TRUE(truncate(ready, layout, 2, append_to(smaller), fast_job(), kTinyPieces).ok());
   EXPECT_EQ(verdict_on(smaller), "valid");
   EXPECT_EQ(with_beacon(smaller).error().message,
             "ptau: it was truncated from 2^4 to 2^2 powers, so nobody can contribute to it");
 }
 
 TEST(LagrangeWriter, ConvertsAnOldFile) {
-  const Bytes prepared = test_file("product.ptau");
-  const std::size_t begin = offset_of(prepared, 12), end = offset_of(prepared, 13) - 12;
+  const Bytes ready = test_file("product.ptau");
+  const std::size_t begin = offset_of(ready, 12), end = offset_of(ready, 13) - 12;
   const std::size_t old_size = (end - begin - sizeof(G1Affine)) / 2;
-  Bytes old = prepared;
+  Bytes old = ready;
   old.erase(old.begin() + std::ptrdiff_t(begin + old_size), old.begin() + std::ptrdiff_t(end));
   put(old, begin - 8, std::uint64_t{old_size});
   EXPECT_TRUE(verdict_on(old).ends_with("run `zkp powersoftau convert`")) << verdict_on(old);
-  EXPECT_EQ(Workplace().prepare(old, {}, fast_job(), LagrangeWriter::Bases::largest).value(),
-            prepared);
+  EXPECT_EQ(Workplace().add_bases(old, {}, fast_job(), LagrangeWriter::Bases::largest).value(),
+            ready);
 }
 
 // Each run is stopped a little further than the one before it.
@@ -50,9 +50,9 @@ TEST(LagrangeWriter, ContinuesAfterEachInterruption) {
       if (!stage.ends_with("of the input") && fraction > tenths / 10.0) source.request_stop();
     };
     const Pieces pieces = tenths % 2 == 0 ? Pieces() : kTinyPieces;
-    ASSERT_EQ(place.prepare(ptau, pieces, job).error().code, base::ErrorCode::cancelled);
+    ASSERT_EQ(place.add_bases(ptau, pieces, job).error().code, base::ErrorCode::cancelled);
   }
-  EXPECT_EQ(place.prepare(ptau, kTinyPieces).value(), Workplace().prepare(ptau).value());
+  EXPECT_EQ(place.add_bases(ptau, kTinyPieces).value(), Workplace().add_bases(ptau).value());
   EXPECT_GT(place.found, 0.85);
   EXPECT_LT(place.found, 1);
 }
@@ -60,9 +60,9 @@ TEST(LagrangeWriter, ContinuesAfterEachInterruption) {
 TEST(LagrangeWriter, TrustsNoDamagedPiece) {
   const Bytes ptau = with_beacon(new_ptau(2)).value();
   Workplace place;
-  const Bytes want = place.prepare(ptau).value();
+  const Bytes want = place.add_bases(ptau).value();
   EXPECT_EQ(place.found, 0);
-  EXPECT_EQ(place.prepare(ptau).value(), want);
+  EXPECT_EQ(place.add_bases(ptau).value(), want);
   EXPECT_DOUBLE_EQ(place.found, 1);
   base::SeededRandom random(1);
   for (int round = 0; round < 20; ++round) {
@@ -70,7 +70,7 @@ TEST(LagrangeWriter, TrustsNoDamagedPiece) {
     ASSERT_TRUE(place.out.write(want.size() - 1 - random.next_u64() % 3000, damage).ok());
     ASSERT_TRUE(place.notes.write(random.next_u64() % 1200, damage).ok());
     if (round == 10) ASSERT_TRUE(place.out.resize(want.size() / 2).ok());
-    ASSERT_EQ(place.prepare(ptau).value(), want) << round;
+    ASSERT_EQ(place.add_bases(ptau).value(), want) << round;
   }
 }
 
@@ -80,7 +80,7 @@ TEST(LagrangeWriter, TakesNoPieceOfAnotherInput) {
   put(second, offset_of(second, 5) + 3 * sizeof(G1Affine), curve::g1_generator());
   Workplace place;
   for (const Bytes& ptau : {first, second, new_ptau(3), new_ptau(1)}) {
-    EXPECT_EQ(place.prepare(ptau).value(), Workplace().prepare(ptau).value());
+    EXPECT_EQ(place.add_bases(ptau).value(), Workplace().add_bases(ptau).value());
     EXPECT_EQ(place.found, 0);
   }
 }
@@ -89,7 +89,7 @@ TEST(LagrangeWriter, ReportsAFullDisk) {
   Workplace place;
   const Bytes ptau = new_ptau(1);
   const base::InjectedFault full(base::file_faults()[0]);
-  EXPECT_EQ(place.prepare(ptau).error().code, base::ErrorCode::resource_exhausted);
+  EXPECT_EQ(place.add_bases(ptau).error().code, base::ErrorCode::resource_exhausted);
 }
 
 // The largest domain of the power 28 has this form.
@@ -132,4 +132,4 @@ TEST(WorkFile, HasOneUser) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::ceremony::powers::preparation_test
+}  // namespace zkp::prover::ceremony::powers::lagrange_writer_test

@@ -58,9 +58,9 @@ struct Workplace {
   WorkFile notes = WorkFile::open_unnamed(std::filesystem::temp_directory_path()).value();
   double found = 0;  // The last run found this fraction finished.
 
-  base::Result<Bytes> prepare(const Bytes& ptau, const Pieces& pieces = {},
-                              const Job& job = fast_job(),
-                              LagrangeWriter::Bases bases = LagrangeWriter::Bases::all) {
+  base::Result<Bytes> add_bases(const Bytes& ptau, const Pieces& pieces = {},
+                                const Job& job = fast_job(),
+                                LagrangeWriter::Bases bases = LagrangeWriter::Bases::all) {
     ZKP_TRY(const LagrangeWriter writer, LagrangeWriter::plan(ptau, bases, job, pieces));
     ZKP_TRY(found, writer.run(out, notes));
     Bytes file(writer.size_bytes());

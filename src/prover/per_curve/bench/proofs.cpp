@@ -61,17 +61,17 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
   }
   ZKP_TRY(const auto signals, groth16::public_signals_of(proving_key, witness));
   groth16::ProveTimings timings;
-  const auto prove = [&](groth16::ProveTimings* its_timings) {
+  const auto prove = [&](groth16::ProveTimings* phase_timings) {
     return groth16::prove(proving_key, witness,
                           {.kernels = job.kernels,
                            .random = job.random,
                            .stop = job.stop,
                            .prepared = prepared ? &*prepared : nullptr},
-                          its_timings);
+                          phase_timings);
   };
   const auto thread_count = static_cast<unsigned>(options.threads);
-  const auto prove_in_parallel = [&](groth16::ProveTimings* its_timings) {
-    return parallel::run_on(thread_count, [&] { return prove(its_timings); });
+  const auto prove_in_parallel = [&](groth16::ProveTimings* phase_timings) {
+    return parallel::run_on(thread_count, [&] { return prove(phase_timings); });
   };
   std::vector<base::Result<groth16::Proof>> proofs;
   reset_peak_memory();

@@ -34,7 +34,7 @@ class ThisCurveTools final : public CurveTools {
             is_for_proofs ? R1csLayout::parse(r1cs) : R1csLayout::parse_with_custom_gates(r1cs));
     if (!layout.labels.empty()) return R1csInfo{layout, Labels::usual};
     const bool has_section = layout.file.has(formats::r1cs_section::kLabels);
-    return R1csInfo{layout, has_section ? Labels::of_4_bytes : Labels::missing};
+    return R1csInfo{layout, has_section ? Labels::four_bytes_each : Labels::missing};
   }
   base::Result<bool> check_r1cs(base::ByteView r1cs) const override {
     ZKP_TRY(const auto layout, R1csLayout::parse_with_custom_gates(r1cs));

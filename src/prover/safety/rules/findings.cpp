@@ -60,7 +60,7 @@ void Findings::guess_secret(Phase phase, std::string_view name, const G1Affine& 
 
 void Findings::guess_secret(Phase phase, std::string_view name, const G2Affine& point) {
   guess_factor(phase, name, point, curve::g2_generator());
-  if (is_of_known_beacon(point)) {
+  if (comes_from_known_beacon(point)) {
     add_known_secret(only_beacons_flaw(phase));
   }
 }

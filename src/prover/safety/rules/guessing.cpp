@@ -116,7 +116,7 @@ bool is_twelfth_root_of_unity(const curve::G1Affine& point) {
 }
 
 // A beacon's first secret is tau or delta, and its third one beta. Each was hashed 2^10 times.
-bool is_of_known_beacon(const G2Affine& tau_beta_or_delta) {
+bool comes_from_known_beacon(const G2Affine& tau_beta_or_delta) {
   constexpr std::array<std::uint64_t, 6> kFingerprints = {
       0xe6678922eff2fc43, 0xdfaf6ed8db6a2840,  // 0102...1f, in snarkjs' tutorial
       0x07911a7d01d7383d, 0xb81284261365f20f,  // 0102...1f20

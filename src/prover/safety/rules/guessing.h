@@ -26,6 +26,6 @@ bool is_twelfth_root_of_unity(const curve::G1Affine& point);
 
 // Returns whether the point results from a single beacon whose value appears in tutorials and
 // tools. This recognises such keys in files that do not list their contributions.
-bool is_of_known_beacon(const curve::G2Affine& tau_beta_or_delta);
+bool comes_from_known_beacon(const curve::G2Affine& tau_beta_or_delta);
 
 }  // namespace zkp::prover::safety

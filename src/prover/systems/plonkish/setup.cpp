@@ -121,10 +121,10 @@ base::Bytes header_of(const Gates& gates, const VerifyingKey& key, const Dialect
 }
 
 // Returns a job whose progress is mapped to the part of `job` that begins at `from`.
-Job part_of(const Job& job, double from, double share) {
+Job part_of(const Job& job, double from, double length) {
   Job part = job;
-  part.progress = [&job, from, share](double fraction, const char* stage) {
-    if (job.progress) job.progress(from + share * fraction, stage);
+  part.progress = [&job, from, length](double fraction, const char* stage) {
+    if (job.progress) job.progress(from + length * fraction, stage);
   };
   return part;
 }

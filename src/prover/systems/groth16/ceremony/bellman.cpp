@@ -150,7 +150,7 @@ class BellmanWriter {
   const base::Append& out_;
 };
 
-base::Error not_of_this_key(std::string_view text) {
+base::Error mismatch_with_key(std::string_view text) {
   return invalid_key(text).with(base::Reason::mismatch);
 }
 
@@ -160,12 +160,12 @@ base::Result<std::vector<KeyContribution>> new_contributions(const ZkeyLayout& k
   ZKP_TRY(const KeyContributions old, read_key_contributions(key));
   const std::vector<KeyContribution>& all = parameters.contributions.list;
   if (parameters.contributions.circuit_hash != old.circuit_hash) {
-    return not_of_this_key(
+    return mismatch_with_key(
         "the parameters have another circuit hash: they are of another ceremony");
   }
   for (std::size_t i = 0; i < old.list.size(); ++i) {
     if (i < all.size() && hash_of(all[i]) == hash_of(old.list[i])) continue;
-    return not_of_this_key(
+    return mismatch_with_key(
         fmt::format("contribution {} is {} in the parameters: they were exported from another key",
                     i + 1, i < all.size() ? "different" : "missing"));
   }
@@ -183,7 +183,7 @@ base::Status check_list_sizes(const ZkeyLayout& key, const BellmanLayout& parame
         Counts{"B1", parameters.b1.size() / kG1, key.wire_count},
         Counts{"B2", parameters.b2.size() / kG2, key.wire_count}}) {
     if (count == want) continue;
-    return not_of_this_key(
+    return mismatch_with_key(
         fmt::format("the parameters have {} points in {}, want {}", count, name, want));
   }
   return {};

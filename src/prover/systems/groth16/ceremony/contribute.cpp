@@ -17,8 +17,8 @@ constexpr std::size_t kPointsPerChunk = std::size_t{1} << 16;
 
 // Writes the sections C and H, with their points multiplied by `factor`.
 base::Status write_scaled(const groth16::ZkeyLayout& layout, const curve::Fr& factor,
-                          formats::ContainerStream& file, const Job& options) {
-  ProgressMeter meter(options.progress, static_cast<double>(layout.c.size() + layout.h.size()));
+                          formats::ContainerStream& file, const Job& job) {
+  ProgressMeter meter(job.progress, static_cast<double>(layout.c.size() + layout.h.size()));
   const auto write = [&](std::uint32_t id, ByteView points, const char* name) -> base::Status {
     ZKP_CHECK(file.begin_section(id, points.size()));
     while (!points.empty()) {
@@ -27,7 +27,7 @@ base::Status write_scaled(const groth16::ZkeyLayout& layout, const curve::Fr& fa
       ZKP_TRY(
           std::vector<G1Affine> chunk,
           formats::read_points<G1Affine>(layout.file, bytes, formats::PointChecks::curve, name));
-      ZKP_CHECK(curve::scale(chunk, factor, options.kernels, options.stop));
+      ZKP_CHECK(curve::scale(chunk, factor, job.kernels, job.stop));
       ZKP_CHECK(file.write(formats::bytes_of(std::span<const G1Affine>(chunk))));
       points = points.subspan(bytes.size());
       meter.add(static_cast<double>(bytes.size()), name);
@@ -42,7 +42,7 @@ base::Status write_scaled(const groth16::ZkeyLayout& layout, const curve::Fr& fa
 
 base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
                                             const Parameters& parameters, const base::Append& out,
-                                            const Job& options) {
+                                            const Job& job) {
   ZKP_CHECK(check_parameters(parameters));
   ZKP_TRY(const groth16::ZkeyLayout layout, groth16::ZkeyLayout::parse(zkey));
   ZKP_TRY(const KeyContributions past, read_key_contributions(layout));
@@ -57,7 +57,7 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
   ZKP_CHECK(
       file.copy_sections(layout.file, {zkey_section::kIc, zkey_section::kCoefficients,
                                        zkey_section::kA, zkey_section::kB1, zkey_section::kB2}));
-  ZKP_CHECK(write_scaled(layout, change.inverse.reveal(), file, options));
+  ZKP_CHECK(write_scaled(layout, change.inverse.reveal(), file, job));
   ZKP_CHECK(file.write_section(zkey_section::kContributions,
                                contributions_with(layout, {&change.contribution, 1})));
   return ContributionHashes{past.circuit_hash, hash_of(change.contribution)};
@@ -65,10 +65,10 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
 
 base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
                                             const Parameters& parameters,
-                                            const std::filesystem::path& out, const Job& options) {
+                                            const std::filesystem::path& out, const Job& job) {
   ZKP_TRY(base::NewFile file, base::NewFile::create(out));
   const base::Append append = [&](ByteView bytes) { return file.append(bytes); };
-  ZKP_TRY(ContributionHashes made, contribute(zkey, generator, parameters, append, options));
+  ZKP_TRY(ContributionHashes made, contribute(zkey, generator, parameters, append, job));
   ZKP_CHECK(file.save());
   return made;
 }

@@ -17,10 +17,10 @@ namespace zkp::prover::ceremony {
 // arena.
 base::Result<ContributionHashes> contribute(base::ByteView zkey, ChaCha& generator,
                                             const Parameters& parameters, const base::Append& out,
-                                            const Job& options);
+                                            const Job& job);
 // Writes the same into a file, which is replaced only when the key is complete.
 base::Result<ContributionHashes> contribute(base::ByteView zkey, ChaCha& generator,
                                             const Parameters& parameters,
-                                            const std::filesystem::path& out, const Job& options);
+                                            const std::filesystem::path& out, const Job& job);
 
 }  // namespace zkp::prover::ceremony

@@ -111,7 +111,7 @@ class FirstKeyWriter {
 
  private:
   // These are rough fractions of the total time.
-  static constexpr double kCheckShare = 0.1, kHShare = 0.05, kListsShare = 0.85;
+  static constexpr double kCheckFraction = 0.1, kHFraction = 0.05, kListsFraction = 0.85;
   static constexpr double kG2Work = 3;  // This is the cost relative to G1.
 
   [[nodiscard]] base::Status check_stop() const {
@@ -193,7 +193,7 @@ class FirstKeyWriter {
           ptau_.file, basis.subspan(first * sizeof(Point), count * sizeof(Point)),
           formats::PointChecks::subgroup, fmt::format("section {}", id), job_.kernels, first));
       trail.reach((first + count) * sizeof(Point));
-      meter_.add(kCheckShare / 4 * share(count, row_count()), "powers of tau");
+      meter_.add(kCheckFraction / 4 * share(count, row_count()), "powers of tau");
       ZKP_CHECK(check_stop());
     }
     return basis;
@@ -256,7 +256,7 @@ class FirstKeyWriter {
       const std::size_t count = std::min(kListPiece, total - first);
       add_monomial_h(hash_, powers, first, count);
       for (Trail* trail : {&lower, &upper}) trail->reach((first + count) * sizeof(G1Affine));
-      meter_.add(kHShare * share(count, total), "points of H");
+      meter_.add(kHFraction * share(count, total), "points of H");
       ZKP_CHECK(check_stop());
     }
     return {};
@@ -299,7 +299,7 @@ class FirstKeyWriter {
       constexpr double kMaxReports = 200;
       for (Trail& trail : trails) trail.reach(row * sizeof(Point));
       if (unreported * kMaxReports < lists_work_ && row + 1 < row_count()) return;
-      meter_.add(kListsShare * std::exchange(unreported, 0) / lists_work_, list.name);
+      meter_.add(kListsFraction * std::exchange(unreported, 0) / lists_work_, list.name);
     };
     ZKP_CHECK(for_each_term(add, end_row));
     std::vector<Point> points = sums.finish();

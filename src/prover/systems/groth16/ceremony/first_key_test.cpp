@@ -166,7 +166,7 @@ TEST(FirstKey, RefusesAPowerThatDoesNotMatchTheSections) {
   EXPECT_EQ(error_of(file), "ptau: a ceremony of 2^29, want at most 2^28");
 }
 
-TEST(FirstKey, RefusesACeremonyThatIsNotPrepared) {
+TEST(FirstKey, RefusesPowersWithoutLagrangeBases) {
   const Bytes file = test_file("product.ptau");
   // Finds the header of section 12 by its size of 15 points, and changes the id to 99.
   Bytes changed = file;

@@ -23,7 +23,7 @@ using field::Uint256;
 using formats::PointChecks;
 using groth16::ZkeyLayout;
 
-constexpr double kInitialKeyShare = 0.8;  // The first key takes this fraction of the total time.
+constexpr double kInitialKeyFraction = 0.8;  // The first key takes this fraction of the total time.
 
 // Compares two lists of entries. The error names the first entry that differs.
 base::Status check_same(ByteView bytes, ByteView want, std::size_t entry_bytes,
@@ -84,23 +84,23 @@ base::Status check_circuit_hash(const ZkeyLayout& initial, ByteView ptau,
 }
 
 // Returns whether delta * in_key == initial.
-bool is_divided(const G1Affine& of_key, const G1Affine& initial, const G2Affine& delta2) {
-  if (of_key.is_infinity() && initial.is_infinity()) return true;
-  return same_ratio({of_key, initial}, {curve::g2_generator(), delta2});
+bool is_divided(const G1Affine& in_key, const G1Affine& initial, const G2Affine& delta2) {
+  if (in_key.is_infinity() && initial.is_infinity()) return true;
+  return same_ratio({in_key, initial}, {curve::g2_generator(), delta2});
 }
 
 base::Status check_c(const ZkeyLayout& key, const ZkeyLayout& initial, const G2Affine& delta2,
-                     const Job& options) {
+                     const Job& job) {
   const auto msm_of = [&](const ZkeyLayout& layout,
                           std::span<const Uint256> weights) -> base::Result<G1Affine> {
     ZKP_TRY(const auto points,
             formats::read_points<G1Affine>(layout.file, layout.c, PointChecks::curve, "C"));
-    return affine_msm<curve::G1Params>(points, weights, options);
+    return affine_msm<curve::G1Params>(points, weights, job);
   };
-  const auto weights = random_weights(key.c.size() / sizeof(G1Affine), options.random);
-  ZKP_TRY(const G1Affine of_key, msm_of(key, weights));
-  ZKP_TRY(const G1Affine of_initial, msm_of(initial, weights));
-  if (!is_divided(of_key, of_initial, delta2)) {
+  const auto weights = random_weights(key.c.size() / sizeof(G1Affine), job.random);
+  ZKP_TRY(const G1Affine in_key, msm_of(key, weights));
+  ZKP_TRY(const G1Affine in_initial, msm_of(initial, weights));
+  if (!is_divided(in_key, in_initial, delta2)) {
     return invalid_key(
         "a point of C does not match the circuit and the powers of tau, divided by delta");
   }
@@ -109,7 +109,7 @@ base::Status check_c(const ZkeyLayout& key, const ZkeyLayout& initial, const G2A
 
 // Returns the sum of w_i (tau^(n + i) - tau^i) G1 for i < n - 1, which is w(x) (x^n - 1) at tau.
 base::Result<G1Affine> msm_of_powers(const formats::PtauLayout& ptau,
-                                     std::span<const Uint256> weights, const Job& options) {
+                                     std::span<const Uint256> weights, const Job& job) {
   const std::size_t n = weights.size() + 1;
   ZKP_TRY(const auto powers, formats::read_points<G1Affine>(
                                  ptau.file, ptau.tau_g1.first((2 * n - 1) * sizeof(G1Affine)),
@@ -119,14 +119,14 @@ base::Result<G1Affine> msm_of_powers(const formats::PtauLayout& ptau,
     scalars[i] = (-Fr::from_standard(weights[i])).to_standard();
     scalars[n + i] = weights[i];
   }
-  return affine_msm<curve::G1Params>(powers, scalars, options);
+  return affine_msm<curve::G1Params>(powers, scalars, job);
 }
 
 // Returns the values of w(x) (x^n - 1) at s, s^3, s^5, ..., where s is a root of unity of order 2n
 // and therefore x^n = -1. At the even powers of s the polynomial is 0, so these values are its
 // coordinates in the basis of H.
 base::Result<std::vector<Uint256>> coset_values(std::span<const Uint256> weights, std::size_t log,
-                                                const Job& options) {
+                                                const Job& job) {
   const Fr root = poly::root_of_order(log + 1);
   std::vector<Fr> coefficients(weights.size() + 1);
   Fr factor = -Fr::from_u64(2);
@@ -134,21 +134,21 @@ base::Result<std::vector<Uint256>> coset_values(std::span<const Uint256> weights
     coefficients[i] = Fr::from_standard(weights[i]) * factor;
     factor *= root;
   }
-  return evaluate_on_domain(std::move(coefficients), options);
+  return evaluate_on_domain(std::move(coefficients), job);
 }
 
 // Compares H with the powers of tau, like snarkjs. The weights ignore the part of H that depends on
 // tau^(2n - 1), because the quotient of a proof has at most n - 1 coefficients.
 base::Status check_h(const ZkeyLayout& key, const formats::PtauLayout& ptau, const G2Affine& delta2,
-                     const Job& options) {
+                     const Job& job) {
   const std::size_t n = key.h.size() / sizeof(G1Affine);
-  const std::vector<Uint256> weights = random_weights(n - 1, options.random);
-  ZKP_TRY(const G1Affine initial, msm_of_powers(ptau, weights, options));
-  ZKP_TRY(const std::vector<Uint256> values, coset_values(weights, key.domain_log, options));
+  const std::vector<Uint256> weights = random_weights(n - 1, job.random);
+  ZKP_TRY(const G1Affine initial, msm_of_powers(ptau, weights, job));
+  ZKP_TRY(const std::vector<Uint256> values, coset_values(weights, key.domain_log, job));
   ZKP_TRY(const auto points,
           formats::read_points<G1Affine>(key.file, key.h, PointChecks::curve, "H"));
-  ZKP_TRY(const G1Affine of_key, affine_msm<curve::G1Params>(points, values, options));
-  if (!is_divided(of_key, initial, delta2)) {
+  ZKP_TRY(const G1Affine in_key, affine_msm<curve::G1Params>(points, values, job));
+  if (!is_divided(in_key, initial, delta2)) {
     return invalid_key("a point of H does not match the powers of tau, divided by delta");
   }
   return {};
@@ -160,9 +160,9 @@ base::Result<bool> has_first_delta(const ZkeyLayout& key) {
 }
 
 base::Result<KeyContributions> check_chain(const ZkeyLayout& key, ByteView zkey, FirstKey first_key,
-                                           const Job& options) {
+                                           const Job& job) {
   if (key.contribution_count() > 0 || first_key == FirstKey::refuse) {
-    return verify_contributions(zkey, options.stop, options.progress);
+    return verify_contributions(zkey, job.stop, job.progress);
   }
   ZKP_TRY(const bool is_first, has_first_delta(key));
   if (is_first) return read_key_contributions(key);
@@ -172,7 +172,7 @@ base::Result<KeyContributions> check_chain(const ZkeyLayout& key, ByteView zkey,
 }
 
 base::Status check_points(const ZkeyLayout& key, const ZkeyLayout& initial, ByteView ptau,
-                          KeyContributions& contributions, const Job& options) {
+                          KeyContributions& contributions, const Job& job) {
   ZKP_CHECK(check_unchanged(key, initial));
   ZKP_TRY(const formats::PtauLayout powers, formats::PtauLayout::parse_powers(ptau));
   if (powers.power < key.domain_log) {
@@ -182,20 +182,20 @@ base::Status check_points(const ZkeyLayout& key, const ZkeyLayout& initial, Byte
   }
   ZKP_CHECK(check_circuit_hash(initial, ptau, contributions));
   ZKP_TRY(const Delta delta, read_delta(key));
-  ZKP_CHECK(check_c(key, initial, delta.g2, options));
-  if (options.progress) options.progress(kInitialKeyShare + (1 - kInitialKeyShare) / 2, "C");
-  return check_h(key, powers, delta.g2, options);
+  ZKP_CHECK(check_c(key, initial, delta.g2, job));
+  if (job.progress) job.progress(kInitialKeyFraction + (1 - kInitialKeyFraction) / 2, "C");
+  return check_h(key, powers, delta.g2, job);
 }
 
 }  // namespace
 
 base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, ByteView ptau,
-                                      const Job& options) {
+                                      const Job& job) {
   ZKP_TRY(const groth16::KeySizes sizes, groth16::key_sizes_of(system));
-  Job setup = options;
-  if (options.progress) {
-    setup.progress = [&options](double fraction, const char* stage) {
-      options.progress(kInitialKeyShare * fraction, stage);
+  Job setup = job;
+  if (job.progress) {
+    setup.progress = [&job](double fraction, const char* stage) {
+      job.progress(kInitialKeyFraction * fraction, stage);
     };
   }
   base::Bytes key;
@@ -211,25 +211,25 @@ base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, B
 }
 
 base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& system, ByteView ptau,
-                                          ByteView zkey, const Job& options, FirstKey first_key) {
+                                          ByteView zkey, const Job& job, FirstKey first_key) {
   ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
-  ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, options));
-  ZKP_TRY(const base::Bytes initial_bytes, initial_key(system, ptau, options));
+  ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, job));
+  ZKP_TRY(const base::Bytes initial_bytes, initial_key(system, ptau, job));
   ZKP_TRY(const ZkeyLayout initial, ZkeyLayout::parse(initial_bytes));
-  ZKP_CHECK(check_points(key, initial, ptau, contributions, options));
+  ZKP_CHECK(check_points(key, initial, ptau, contributions, job));
   return contributions;
 }
 
 base::Result<KeyContributions> verify_key(const ZkeyLayout& initial, ByteView ptau, ByteView zkey,
-                                          const Job& options, FirstKey first_key) {
+                                          const Job& job, FirstKey first_key) {
   ZKP_TRY(const bool is_first, has_first_delta(initial));
   if (!is_first || initial.contribution_count() > 0) {
     return invalid_key(
         "the key to compare with is not the first of a ceremony: use the one from `groth16 setup`");
   }
   ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
-  ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, options));
-  ZKP_CHECK(check_points(key, initial, ptau, contributions, options));
+  ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, job));
+  ZKP_CHECK(check_points(key, initial, ptau, contributions, job));
   return contributions;
 }
 

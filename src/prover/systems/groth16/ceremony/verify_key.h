@@ -21,14 +21,13 @@ enum class FirstKey { refuse, accept };
 // (engine::find_flaws()). The circuit hash may be that of any version of snarkjs. Returns the
 // contributions. tools/key_setup.h describes threads and errors.
 base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& system,
-                                          base::ByteView ptau, base::ByteView zkey,
-                                          const Job& options,
+                                          base::ByteView ptau, base::ByteView zkey, const Job& job,
                                           FirstKey first_key = FirstKey::refuse);
 
 // Does the same against the first key of the ceremony, which is trusted to belong to the circuit.
 // This needs only the powers for H, so the file need not be ready for phase 2.
 base::Result<KeyContributions> verify_key(const groth16::ZkeyLayout& initial, base::ByteView ptau,
-                                          base::ByteView zkey, const Job& options,
+                                          base::ByteView zkey, const Job& job,
                                           FirstKey first_key = FirstKey::refuse);
 
 // Checks what needs neither the circuit nor the powers: the chain of contributions, and delta.
@@ -41,6 +40,6 @@ base::Status verify_chain(const KeyContributions& contributions, std::size_t fir
 
 // Returns the bytes of the first key of a ceremony. Fails like groth16::write_first_key().
 base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, base::ByteView ptau,
-                                      const Job& options);
+                                      const Job& job);
 
 }  // namespace zkp::prover::ceremony

@@ -236,11 +236,11 @@ TEST(VerifyKey, RefusesAnyChangeOfTheContributions) {
   const Bytes file = test_file("product.zkey");
   Bytes changed = file;
   for (std::size_t i = at::kContributions; i < file.size(); i += 7) {
-    const std::size_t of_first = i - at::kFirst, of_second = of_first - at::kFirstBytes;
+    const std::size_t in_first = i - at::kFirst, in_second = in_first - at::kFirstBytes;
     const auto is_name = [](std::size_t place, std::size_t size) {
       return place >= at::kName && place < at::kName + size;
     };
-    if (is_name(of_first, 3) || is_name(of_second, 4)) continue;
+    if (is_name(in_first, 3) || is_name(in_second, 4)) continue;
     changed[i] = file[i] ^ 1;
     EXPECT_FALSE(verify_contributions(changed, {}).ok()) << i;
     changed[i] = file[i];

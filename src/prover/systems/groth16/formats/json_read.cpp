@@ -34,9 +34,10 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text) {
   ZKP_CHECK(formats::check_curve(document, kSubject));
   JsonReader reader;
   VerifyingKey key;
-  const bool is_of_snarkjs_0_1 = document.contains("vk_alfa_1") && !document.contains("vk_alpha_1");
+  const bool is_from_snarkjs_0_1 =
+      document.contains("vk_alfa_1") && !document.contains("vk_alpha_1");
   key.alpha1 =
-      reader.at<G1Affine>(document, is_of_snarkjs_0_1 ? "/vk_alfa_1" : "/vk_alpha_1", kCheck);
+      reader.at<G1Affine>(document, is_from_snarkjs_0_1 ? "/vk_alfa_1" : "/vk_alpha_1", kCheck);
   key.beta2 = reader.at<G2Affine>(document, "/vk_beta_2", kCheck);
   key.gamma2 = reader.at<G2Affine>(document, "/vk_gamma_2", kCheck);
   key.delta2 = reader.at<G2Affine>(document, "/vk_delta_2", kCheck);

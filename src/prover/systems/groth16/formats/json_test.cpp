@@ -44,9 +44,9 @@ TEST(Json, WritesTheSameBytesAsSnarkjs) {
 
 TEST(Json, TheVerificationKeyEqualsThatOfTheZkey) {
   const auto key = read_verification_key_json(formats::test_text("verification_key.json"));
-  const auto of_zkey = read_zkey_verifying_key(formats::test_file("product.zkey"));
-  ASSERT_TRUE(key.ok() && of_zkey.ok());
-  EXPECT_EQ(*key, *of_zkey);
+  const auto from_zkey = read_zkey_verifying_key(formats::test_file("product.zkey"));
+  ASSERT_TRUE(key.ok() && from_zkey.ok());
+  EXPECT_EQ(*key, *from_zkey);
 }
 
 TEST(Json, TheProofOfSnarkjsIsValid) {

@@ -281,7 +281,7 @@ TEST(Zkey, AlwaysRefusesHeaderPointsThatDifferBetweenTheGroups) {
 TEST(Zkey, ChecksTheCurveOfEveryPoint) {
   const G1Affine off1 = {Fq::one(), Fq::one()};
   const G2Affine off2 = {Fq2::one(), Fq2::one()};
-  const std::vector<std::pair<std::string, std::function<void(ProvingKey&)>>> of_header = {
+  const std::vector<std::pair<std::string, std::function<void(ProvingKey&)>>> header_changes = {
       {"alpha1", [&](ProvingKey& key) { key.verifying.alpha1 = off1; }},
       {"beta1", [&](ProvingKey& key) { key.beta1 = off1; }},
       {"beta2", [&](ProvingKey& key) { key.verifying.beta2 = off2; }},
@@ -289,7 +289,7 @@ TEST(Zkey, ChecksTheCurveOfEveryPoint) {
       {"delta1", [&](ProvingKey& key) { key.delta1 = off1; }},
       {"delta2", [&](ProvingKey& key) { key.verifying.delta2 = off2; }},
       {"IC[1]", [&](ProvingKey& key) { key.verifying.ic[1] = off1; }}};
-  for (const auto& [name, change] : of_header) {
+  for (const auto& [name, change] : header_changes) {
     ProvingKey key = product_key();
     change(key);
     const Bytes file = write_zkey(key);
