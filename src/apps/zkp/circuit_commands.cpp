@@ -145,9 +145,10 @@ base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& 
 base::Status add(const CircuitOptions& options, const Environment& environment) {
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
   ZKP_TRY(const Uploads uploads, open_uploads(options));
-  if (!options.input.empty())
-    ZKP_CHECK(read_input_file(prover::engine::curve_of_file(uploads.at("zkey").bytes()),
-                              uploads.at("input"), options.input));
+  if (!options.input.empty()) {
+    const prover::Curve& curve = prover::engine::curve_of_file(uploads.at("zkey").bytes());
+    ZKP_CHECK(read_input_file(curve, uploads.at("input"), options.input));
+  }
   ZKP_TRY(const bool has_unsafe_powers, options.ptau.empty()
                                             ? base::Result<bool>(false)
                                             : check_ceremony(options, uploads, environment));

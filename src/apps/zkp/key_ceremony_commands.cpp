@@ -130,8 +130,9 @@ base::Status verify_against(const KeyCeremony& phase_2, KeyCeremony::Origin orig
       phase_2.verify({origin, origin_file, ptau.bytes(), zkey.bytes(), /*accepts_first_key=*/true},
                      watched_job(environment, progress)));
   progress.end();
-  if (!verified.ok())
+  if (!verified.ok()) {
     return about_inputs({{base::Subject::r1cs, arguments.origin}}, verified.error());
+  }
   const prover::KeyHistory& history = *verified;
   ZKP_TRY(const std::string verdict, announce_refusal(accept_if_safe(
                                          {.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));

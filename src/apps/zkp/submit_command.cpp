@@ -59,8 +59,9 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
   ZKP_CHECK(private_proving_of(prover::engine::system_of_json(key.text()), key_path));
   warn_if_unsafe(key_path, {.verification_key_json = key.text()});
   const WitnessFiles files{.wasm = operators.circuit.wasm, .input = options.inputs_file};
-  ZKP_TRY(const auto read, read_witness_files(files));
+  ZKP_TRY(auto read, read_witness_files(files));
   ZKP_TRY(const auto w, calculate_witness(read, files, environment));
+  read = {};
   ZKP_TRY(const PrivateProof made, prove_privately(operators, w,
                                                    {.random = environment.random,
                                                     .timeout_s = options.result.timeout_s,

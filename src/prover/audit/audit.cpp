@@ -21,7 +21,7 @@ using safety::Flaw;
 base::Status check_readable(const File& r1cs) {
   const auto layout = formats::R1csLayout::parse(r1cs.bytes);
   const auto rows = layout.ok() ? formats::check_rows(*layout) : layout.error();
-  return rows.ok() ? base::Status() : r1cs.name_in(rows.error());
+  return rows.ok() ? base::Status() : r1cs.add_name(rows.error());
 }
 
 // Adds the flaws to the report, and returns them.
@@ -29,7 +29,7 @@ base::Result<safety::Flaws> audit_flaws(const File& file, safety::Evidence evide
                                         Report& report) {
   evidence.is_thorough = true;
   auto flaws = engine::find_flaws(evidence);
-  if (!flaws.ok()) return file.name_in(std::move(flaws).error());
+  if (!flaws.ok()) return file.add_name(std::move(flaws).error());
   for (const Flaw& flaw : *flaws) report.error(name_of(flaw.kind), file, flaw.text);
   if (flaws->empty()) {
     report.checked.push_back(
@@ -52,9 +52,9 @@ void audit_record(const File& file, const safety::CeremonyRecord& record, Report
 
 base::Status audit_powers(const File& ptau, Options options, const Job& job, Report& report) {
   const auto layout = formats::PtauLayout::parse_powers(ptau.bytes);
-  if (!layout.ok()) return ptau.name_in(layout.error());
+  if (!layout.ok()) return ptau.add_name(layout.error());
   const auto record = safety::read_phase_1_record(layout->contributions);
-  if (!record.ok()) return ptau.name_in(record.error());
+  if (!record.ok()) return ptau.add_name(record.error());
   if (record->secret_count == 0) return {};  // The report has this flaw already.
   audit_record(ptau, *record, report);
   if (options.trusts_powers) {
@@ -77,7 +77,7 @@ base::Status audit_powers(const File& ptau, Options options, const Job& job, Rep
 base::Result<const File*> powers_of(const Key& key, const Files& files, Report& report) {
   if (!files.ptau) return nullptr;
   const auto fits = key.setup.has_secrets_of(key.json, files.ptau->bytes);
-  if (!fits.ok()) return files.ptau->name_in(fits.error());
+  if (!fits.ok()) return files.ptau->add_name(fits.error());
   if (!*fits) {
     report.error("mismatch", key.file,
                  "it was made from other powers of tau than " + files.ptau->name);

@@ -57,7 +57,7 @@ base::Result<std::vector<Key>> read_keys(const Files& files) {
                                    std::pair(&files.contracts, Key::Form::contract)}) {
     for (const File& file : *list) {
       auto key = read_key(file, form);
-      if (!key.ok()) return file.name_in(std::move(key).error());
+      if (!key.ok()) return file.add_name(std::move(key).error());
       keys.push_back(*std::move(key));
     }
   }

@@ -46,7 +46,7 @@ base::Result<std::uint64_t> check_whole(const Key& key, std::optional<base::Byte
 base::Status audit_program(const File& wasm, std::uint64_t wire_count, const File& other,
                            Report& report) {
   const auto program = CircomProgram::read(wasm.bytes, {});
-  if (!program.ok()) return wasm.name_in(program.error());
+  if (!program.ok()) return wasm.add_name(program.error());
   const std::uint64_t size = program->wire_count();
   if (size == wire_count) {
     report.checked.push_back(fmt::format("{} has as many wires as {}.", wasm.name, other.name));
@@ -94,7 +94,7 @@ base::Status audit_without_setup(const Key& key, const Files& files, bool has_ch
   }
   if (!files.r1cs || key.form == Key::Form::zkey) return {};
   const auto layout = formats::R1csLayout::parse(files.r1cs->bytes);
-  if (!layout.ok()) return files.r1cs->name_in(layout.error());
+  if (!layout.ok()) return files.r1cs->add_name(layout.error());
   if (layout->public_count() != key.public_count()) {
     report.error("mismatch", key.file,
                  fmt::format("it has {} public signals, but {} has {}", key.public_count(),

@@ -46,11 +46,11 @@ base::Status audit_public_signals(const Files& files, const Key* zkey, Report& r
   }
   const File& file = files.r1cs ? *files.r1cs : zkey->file;
   const auto uses = files.r1cs ? uses_in_r1cs(file.bytes) : zkey->setup.wire_uses(file.bytes);
-  if (!uses.ok()) return file.name_in(uses.error());
+  if (!uses.ok()) return file.add_name(uses.error());
   std::vector<std::string> names;
   if (files.sym) {
     auto read = formats::read_wire_names(base::as_text(files.sym->bytes), uses->wire_count);
-    if (!read.ok()) return files.sym->name_in(std::move(read).error());
+    if (!read.ok()) return files.sym->add_name(std::move(read).error());
     names = *std::move(read);
   }
   const std::string outputs = list_unused(*uses, 1, uses->output_count, names);

@@ -16,7 +16,7 @@ struct File {
   base::ByteView bytes;
 
   // Puts the file's name before the message of an error that its content has caused.
-  [[nodiscard]] base::Error name_in(base::Error error) const {
+  [[nodiscard]] base::Error add_name(base::Error error) const {
     if (error.code != base::ErrorCode::cancelled) error.message = name + ": " + error.message;
     return error;
   }

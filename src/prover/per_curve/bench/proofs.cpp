@@ -1,5 +1,4 @@
 // The benchmark of whole Groth16 proofs.
-#include <filesystem>
 #include <future>
 #include <optional>
 

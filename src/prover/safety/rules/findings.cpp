@@ -60,9 +60,7 @@ void Findings::guess_secret(Phase phase, std::string_view name, const G1Affine& 
 
 void Findings::guess_secret(Phase phase, std::string_view name, const G2Affine& point) {
   guess_factor(phase, name, point, curve::g2_generator());
-  if (comes_from_known_beacon(point)) {
-    add_known_secret(only_beacons_flaw(phase));
-  }
+  if (comes_from_known_beacon(point)) add_known_secret(only_beacons_flaw(phase));
 }
 
 void Findings::guess_ratio(Phase phase, std::string_view names, const G2Affine& first,

@@ -26,8 +26,9 @@ base::Result<safety::Flaws> System::find_flaws(const safety::Evidence& evidence)
   findings.guess_secret(safety::Phase::powers_of_tau, "tau", key.tau);
   findings.check_powers(powers);
   const std::size_t rows = key.table.size();
-  if (rows < powers.size() && safety::is_twelfth_root_of_unity(powers[rows]))
+  if (rows < powers.size() && safety::is_twelfth_root_of_unity(powers[rows])) {
     findings.add_root_of_unity();
+  }
   if (findings.is_thorough() &&
       safety::is_root_of_unity(key.tau, curve::g2_generator(), key.table.domain_log + 2)) {
     findings.add_root_of_unity();
