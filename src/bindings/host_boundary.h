@@ -8,7 +8,7 @@
 #include "bindings/key_cache.h"
 #include "files/held_file.h"
 #include "prover/engine/prove.h"
-#include "prover/judge/judge_key.h"
+#include "prover/safety/flaws.h"
 
 // The boundary between a host program and the engine, which all bindings share. No exception may
 // cross it, and nothing can rely on setup in a main() of ours. The functions are thread-safe.
@@ -47,7 +47,7 @@ struct HeldKey {
   files::HeldFile file;
   std::unique_ptr<const prover::LoadedKey> key;
   std::unique_ptr<KeyCache> cache;
-  prover::judge::Flaws flaws;
+  prover::safety::Flaws flaws;
 };
 
 // Returns the error's message and its details, one on each line.

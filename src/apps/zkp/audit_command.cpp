@@ -1,4 +1,4 @@
-// zkp audit
+// The command `zkp audit`.
 #include <filesystem>
 #include <set>
 
@@ -6,9 +6,9 @@
 #include <nlohmann/json.hpp>
 
 #include "apps/zkp/commands.h"
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/streamed_output.h"
 #include "cli/output/table.h"
-#include "prover/audit/audit.h"
 
 namespace zkp::apps {
 namespace {
@@ -16,7 +16,7 @@ namespace {
 namespace audit = prover::audit;
 using audit::Severity;
 
-constexpr int kFoundFaults = 1, kCannotAudit = 2;  // exit statuses
+constexpr int kFoundFaults = 1, kCannotAudit = 2;  // These are exit statuses.
 
 struct AuditArguments {
   std::vector<std::string> paths;
@@ -28,7 +28,7 @@ base::Error wrong_file(const std::string& path, std::string message) {
                               base::Reason::wrong_file));
 }
 
-// A contract's pragma can come after a long comment, where no kind is looked for.
+// Unknown text is read as a contract, because a long comment can hide a contract's pragma.
 base::Result<Kind> kind_to_audit(const std::string& path) {
   if (std::error_code none; path == "-" || std::filesystem::is_other(path, none)) {
     return wrong_file(path, "want a regular file, got a pipe or a device");
@@ -92,6 +92,17 @@ void print_text(const audit::Report& report) {
   }
 }
 
+// The first key decides, and the readers refuse the files of other curves.
+const prover::Curve& curve_to_audit(const audit::Files& files) {
+  namespace engine = prover::engine;
+  if (!files.zkeys.empty()) return engine::curve_of_file(files.zkeys.front().bytes);
+  if (!files.verification_keys.empty()) {
+    return engine::curve_of_json(base::as_text(files.verification_keys.front().bytes));
+  }
+  const std::optional<audit::File>& other = files.r1cs ? files.r1cs : files.ptau;
+  return other ? engine::curve_of_file(other->bytes) : engine::default_curve();
+}
+
 base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
                                         const Environment& environment) {
   std::vector<UserFile> opened;
@@ -105,12 +116,12 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
     opened.push_back(std::move(file));
   }
   ProgressLine progress("audit");
-  return audit::audit(files,
-                      {.trusts_powers = arguments.trust_powers, .is_strict = arguments.strict},
-                      watched_job(environment, progress));
+  return tools_of(curve_to_audit(files))
+      .audit(files, {.trusts_powers = arguments.trust_powers, .is_strict = arguments.strict},
+             watched_job(environment, progress));
 }
 
-// Only faults of the files are failed_precondition.
+// Fails with failed_precondition only if the audit has found faults in the files.
 base::Status audit_files(const AuditArguments& arguments, const Environment& environment) {
   const auto report = audit_paths(arguments, environment);
   if (!report.ok()) {

@@ -1,25 +1,23 @@
-// zkp powersoftau contribute | beacon | challenge contribute | import response
-// Arguments are in the order of snarkjs.
+// The commands `zkp powersoftau contribute`, `beacon`, `challenge contribute` and `import
+// response`. Their arguments are in the order of snarkjs.
 #include <fmt/format.h>
 
 #include "apps/zkp/ceremony_arguments.h"
 #include "apps/zkp/ceremony_report.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
-#include "prover/ceremony/powers/contribute.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace ceremony = prover::ceremony;
-namespace powers = prover::ceremony::powers;
 
 struct PowersContributionArguments {
   std::string in, out, name, entropy;
-  BeaconWords beacon;
+  BeaconOptions beacon;
 };
 
-void say_response_hash(std::FILE* stream, const ceremony::PowersContribution& made) {
+void say_response_hash(std::FILE* stream, const ceremony::PowersRecord& made) {
   report_hash("response", made.response);
   report_hash("next_challenge", made.next_challenge);
   say_as_zkp(stream, {hash_text("Contribution Response Hash: ", made.response)});
@@ -31,29 +29,27 @@ base::Status contribute_to_powers(const PowersContributionArguments& arguments,
                                   const PowersRun& run) {
   const ceremony::Parameters parameters{.name = arguments.name, .beacon = beacon};
   ZKP_CHECK(ceremony::check_parameters(parameters));
-  // The new file may replace the old one: it has all its contributions.
+  // The new file may replace the old file, because it keeps all its contributions.
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
-  // Before a beacon is hashed, which can take hours.
-  ZKP_TRY_FILE(const auto layout, arguments.in,
-               prover::formats::PtauLayout::parse_powers(ptau.bytes()));
-  ZKP_TRY(ceremony::ChaCha generator,
-          beacon ? ceremony::generator_of(*beacon, run.job.stop, run.job.progress)
-                 : ceremony::generator_of(run.job.random, arguments.entropy));
-  ceremony::PowersContribution made;
+  // The file is checked before a beacon is hashed, which can take hours.
+  const ceremony::PowersOfTau& powers = powers_of(ptau.bytes());
+  ZKP_TRY_FILE(const auto header, arguments.in,
+               powers.read_header(ptau.bytes(), /*needs_bases=*/false));
+  ZKP_TRY(const ceremony::Seed seed, seed_for(parameters, arguments.entropy, run.job));
+  ceremony::PowersRecord made;
   const base::Status saved = out.save([&](base::NewFile& file) -> base::Status {
-    ZKP_TRY(made,
-            powers::contribute(ptau.bytes(), generator, parameters, file, run.job, run.pieces));
+    ZKP_TRY(made, powers.contribute(ptau.bytes(), seed, parameters, file, run.job, run.pieces));
     return {};
   });
   run.progress.end();
   if (!saved.ok()) return about_input(arguments.in, saved.error());
-  if (layout.file.has(12)) {
+  if (header.has_bases) {
     warn({arguments.out, "unlike its input, it is not prepared for phase 2"});
   }
   warn_of(arguments.out,
           after_contribution(flaws_of(arguments.in, {.ptau = ptau.bytes()}),
-                             prover::judge::Phase::powers_of_tau, beacon.has_value()));
+                             prover::safety::Phase::powers_of_tau, beacon.has_value()));
   say_response_hash(out.messages(), made);
   say(out.messages(), {hash_text("Next Challenge Hash: ", made.next_challenge)});
   return {};
@@ -74,19 +70,20 @@ struct RespondArguments {
   std::string curve, challenge, response, entropy;
 };
 
-// Challenges and responses are no UserFile: they begin with a hash, which can look like any kind of
-// file.
+// Challenges and responses begin with a hash that can look like any kind of file, so they are not
+// opened as a UserFile.
 base::Status respond_to_challenge(const RespondArguments& arguments, const PowersRun& run) {
-  ZKP_CHECK(check_curve_name(arguments.curve));
+  ZKP_TRY(const auto* tools, tools_of_curve_named(arguments.curve));
   std::string path = arguments.response;
   if (path.empty()) path = std::filesystem::path(arguments.challenge).replace_extension("response");
   ZKP_TRY(auto out, OutputFiles::open({{path}}, {arguments.challenge}, run.job.stop));
   ZKP_TRY(const auto challenge,
           about(base::Subject::challenge, base::MappedFile::open(arguments.challenge)));
-  ceremony::ChaCha generator = ceremony::generator_of(run.job.random, arguments.entropy);
-  powers::ResponseHashes hashes{};
+  const ceremony::Seed seed = ceremony::seed_of(run.job.random, arguments.entropy);
+  ceremony::ResponseHashes hashes{};
   const auto saved = out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
-    ZKP_TRY(hashes, powers::respond(challenge.bytes(), generator, append, run.job, run.pieces));
+    ZKP_TRY(hashes,
+            tools->powers_of_tau().respond(challenge.bytes(), seed, append, run.job, run.pieces));
     return {};
   });
   run.progress.end();
@@ -112,20 +109,20 @@ base::Status import_powers(const ImportResponseArguments& arguments, const Power
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
   ZKP_TRY(const auto response,
           about(base::Subject::response, base::MappedFile::open(arguments.response)));
-  const powers::Import import = {.ptau = ptau.bytes(),
-                                 .response = response.bytes(),
-                                 .name = arguments.name,
-                                 .with_points = !arguments.no_points,
-                                 .with_checks = !arguments.no_check};
-  ceremony::PowersContribution made;
+  const ceremony::Import import = {.ptau = ptau.bytes(),
+                                   .response = response.bytes(),
+                                   .name = arguments.name,
+                                   .with_points = !arguments.no_points,
+                                   .with_checks = !arguments.no_check};
+  ceremony::PowersRecord made;
   const base::Status saved = out.save([&](base::NewFile& file) -> base::Status {
-    ZKP_TRY(made, powers::import_response(import, file, run.job, run.pieces));
+    ZKP_TRY(made, powers_of(import.ptau).import_response(import, file, run.job, run.pieces));
     return {};
   });
   run.progress.end();
   if (!saved.ok()) {
-    const bool is_of_response = saved.error().subject == base::Subject::response;
-    return about_input(is_of_response ? arguments.response : arguments.in, saved.error());
+    const bool is_about_response = saved.error().subject == base::Subject::response;
+    return about_input(is_about_response ? arguments.response : arguments.in, saved.error());
   }
   say_response_hash(out.messages(), made);
   if (import.with_points) {
@@ -136,13 +133,6 @@ base::Status import_powers(const ImportResponseArguments& arguments, const Power
 
 void declare_contributor_name(CLI::App& command, std::string& name) {
   command.add_option("-n,--name", name, "Name of the contributor; published in the file");
-}
-
-void declare_powers_entropy(CLI::App& command, std::string& entropy) {
-  command
-      .add_option("-e,--entropy", entropy,
-                  "Any text; hashed together with random bytes of the operating system")
-      ->envname("ZKP_ENTROPY");
 }
 
 void declare_powers_contribution(CLI::App& command, PowersContributionArguments& arguments) {
@@ -159,7 +149,7 @@ void add_powers_contribution_commands(CLI::App& powersoftau, Chosen& chosen) {
       "Add a contribution with a random secret, which is then deleted",
       [](CLI::App& command, PowersContributionArguments& arguments) {
         declare_powers_contribution(command, arguments);
-        declare_powers_entropy(command, arguments.entropy);
+        declare_entropy(command, arguments.entropy);
       },
       contribute_random_powers);
   add_powers_command<PowersContributionArguments>(
@@ -178,7 +168,7 @@ void add_powers_contribution_commands(CLI::App& powersoftau, Chosen& chosen) {
         command.add_option("challenge", arguments.challenge, "From `export challenge`")->required();
         command.add_option("response", arguments.response,
                            "Response to write (default: CHALLENGE.response)");
-        declare_powers_entropy(command, arguments.entropy);
+        declare_entropy(command, arguments.entropy);
       },
       respond_to_challenge);
   add_powers_command<ImportResponseArguments>(

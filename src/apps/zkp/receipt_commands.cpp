@@ -1,4 +1,4 @@
-// zkp receipt verify: checks what a worker has signed, without the network.
+// The command `zkp receipt verify`, which checks what a worker has signed, without the network.
 #include <algorithm>
 #include <functional>
 
@@ -9,13 +9,11 @@
 #include "base/crypto/base64.h"
 #include "cli/private_proving/canary.h"
 #include "prover/engine/systems.h"
-#include "prover/systems/groth16/formats/json.h"
 #include "services/receipts/receipt.h"
 
 namespace zkp::apps {
 namespace {
 
-namespace groth16 = prover::groth16;
 using base::Error;
 using base::ErrorCode;
 using nlohmann::json;
@@ -23,8 +21,8 @@ using services::Receipt;
 
 struct ReceiptArguments {
   std::string receipt, ca;
-  std::string proof, public_signals;  // optional
-  std::string share, zkey;            // optional
+  std::string proof, public_signals;
+  std::string share, zkey;
 };
 
 void print(const Receipt& receipt) {
@@ -35,29 +33,29 @@ void print(const Receipt& receipt) {
       base::to_rfc3339(receipt.started_at), base::to_rfc3339(receipt.finished_at));
 }
 
-// Gives the same text for all spellings of a value.
-using Respell = std::function<base::Result<std::string>(std::string_view text)>;
+// A function that returns the same text for all notations of a value.
+using Normalize = std::function<base::Result<std::string>(std::string_view text)>;
 
 // A proof's calldata has all its numbers.
-Respell respell_proofs_of(const Receipt& receipt) {
+Normalize proof_normalizer(const Receipt& receipt) {
   const auto& system = prover::engine::system_of_json(receipt.result.value("proof", json()).dump());
   return [&system](std::string_view text) {
     return system.solidity_calldata({std::string(text), "[]"});
   };
 }
 
-base::Result<std::string> respell_signals(std::string_view text) {
-  ZKP_TRY(const auto signals, groth16::read_public_json(text));
-  return groth16::write_public_json(signals);
+Normalize signals_normalizer(const Receipt& receipt) {
+  const auto& curve = prover::engine::curve_of_json(receipt.result.value("proof", json()).dump());
+  return [&curve](std::string_view text) { return curve.normalize_public_signals(text); };
 }
 
-// Whether the file has the same value as this member of the receipt, in any spelling.
+// Checks that the file has the same value as this member of the receipt, in any notation.
 base::Status compare(const Receipt& receipt, const char* member, const std::string& path,
-                     const Respell& respell) {
+                     const Normalize& normalize) {
   if (path.empty()) return {};
   ZKP_TRY(const auto source, UserFile::open(path, Kind::json));
-  const auto value = respell(source.text());
-  const auto stated = respell(receipt.result.value(member, json()).dump());
+  const auto value = normalize(source.text());
+  const auto stated = normalize(receipt.result.value(member, json()).dump());
   if (value.ok() && stated.ok() && *stated == *value) {
     fmt::print("OK: {} is what the worker signed\n", path);
     return {};
@@ -90,13 +88,14 @@ base::Status check_answer(const Receipt& receipt, const ReceiptArguments& argume
 
 base::Status check_receipt(const ReceiptArguments& arguments, const Environment& environment) {
   ZKP_TRY(const auto ca, UserFile::open(arguments.ca, Kind::pem));
-  ZKP_TRY(const auto file, UserFile::open(arguments.receipt, Kind::json));  // signed JSON
+  ZKP_TRY(const auto file, UserFile::open(arguments.receipt, Kind::json));
   const std::string text = CLI::detail::trim_copy(std::string(file.text()));
   ZKP_TRY_FILE(const Receipt receipt, arguments.receipt,
                services::verify_receipt(text, std::string(ca.text())));
   print(receipt);
-  ZKP_CHECK(compare(receipt, "proof", arguments.proof, respell_proofs_of(receipt)));
-  ZKP_CHECK(compare(receipt, "public_signals", arguments.public_signals, respell_signals));
+  ZKP_CHECK(compare(receipt, "proof", arguments.proof, proof_normalizer(receipt)));
+  ZKP_CHECK(
+      compare(receipt, "public_signals", arguments.public_signals, signals_normalizer(receipt)));
   return arguments.share.empty() ? base::Status() : check_answer(receipt, arguments, environment);
 }
 

@@ -1,4 +1,4 @@
-// zkp proof submit
+// The command `zkp proof submit`.
 #include <fmt/format.h>
 
 #include "apps/zkp/calldata.h"
@@ -37,7 +37,7 @@ base::Result<std::string> request_body(const SubmitOptions& options, const ApiCl
   request.is_registered = [&]() -> base::Result<bool> {
     const auto circuit = api.call({.target = circuit_path(options.circuit), .stop = stop});
     if (circuit.ok()) return circuit->contains("program_digest");
-    // Sizes of a built-in circuit are unknown before their first task.
+    // The network does not know a size of a built-in circuit before the first task with that size.
     if (circuit.error().code == base::ErrorCode::not_found) return false;
     return circuit.error();
   };
@@ -50,17 +50,18 @@ base::Result<std::string> request_body(const SubmitOptions& options, const ApiCl
   return about_file(options.inputs_file, body.error());
 }
 
-// The private way: three operators prove together (docs/PRIVATE_PROVING.md).
+// Lets three operators prove together, so that none learns the inputs (docs/PRIVATE_PROVING.md).
 base::Status submit_privately(const SubmitOptions& options, const Environment& environment) {
   const std::string& folder = options.result.folder;
   ZKP_TRY(const Operators operators, read_operators(options.operators_file, options.circuit));
   const std::string& key_path = operators.circuit.verification_key;
   ZKP_TRY(const auto key, UserFile::open(key_path, Kind::json));
-  ZKP_CHECK(check_has_shares(prover::engine::system_of_json(key.text()).name(), key_path));
+  ZKP_CHECK(private_proving_of(prover::engine::system_of_json(key.text()), key_path));
   warn_if_unsafe(key_path, {.verification_key_json = key.text()});
-  ZKP_TRY(const auto w,
-          calculate_witness({.wasm = operators.circuit.wasm, .input = options.inputs_file},
-                            environment));
+  const WitnessFiles files{.wasm = operators.circuit.wasm, .input = options.inputs_file};
+  ZKP_TRY(auto read, read_witness_files(files));
+  ZKP_TRY(const auto w, calculate_witness(read, files, environment));
+  read = {};
   ZKP_TRY(const PrivateProof made, prove_privately(operators, w,
                                                    {.random = environment.random,
                                                     .timeout_s = options.result.timeout_s,
@@ -71,7 +72,7 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
   for (std::size_t i = 0; i < made.receipts.size(); ++i) {
     const std::string& name = operators.operators[i].name;
     const base::Result<std::string>& receipt = made.receipts[i];
-    if (!receipt.ok()) {  // the proof is valid all the same
+    if (!receipt.ok()) {  // The proof is valid even without a receipt.
       fmt::print(stderr, "zkp: there is no receipt of operator {}: {}\n", name,
                  receipt.error().message);
     } else {
@@ -84,7 +85,7 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
     fmt::print("{}\n", calldata);
     return {};
   }
-  print_answer({.json = true}, result, nullptr);  // there is no task with an id
+  print_answer({.json = true}, result, nullptr);  // There is no task to describe.
   return {};
 }
 

@@ -1,4 +1,4 @@
-// zkp zkey export ...: files for verifying proofs.
+// The commands of `zkp zkey export` that write the files for verifying proofs.
 #include <fmt/format.h>
 
 #include "apps/zkp/calldata.h"
@@ -7,9 +7,7 @@
 #include "apps/zkp/key_warnings.h"
 #include "cli/output/voice.h"
 #include "prover/engine/systems.h"
-#include "prover/formats/json_values.h"
 #include "prover/solidity/contract.h"
-#include "prover/systems/plonkish/system.h"
 
 namespace zkp::apps {
 namespace {
@@ -26,10 +24,10 @@ base::Status export_key(const std::string& zkey, const Output& output,
   ZKP_TRY(const auto file, UserFile::open(zkey, Kind::zkey));
   const prover::ProofSystem& system = engine::system_of_key(file.bytes());
   ZKP_TRY_FILE(std::string text, zkey, system.verification_key_json(file.bytes()));
-  const prover::judge::Flaws flaws = flaws_of(zkey, {.zkey = file.bytes()});
+  const prover::safety::Flaws flaws = flaws_of(zkey, {.zkey = file.bytes()});
   warn_of(zkey, flaws);
   const bool is_contract = output.kind == Kind::solidity;
-  if (is_contract) text = prover::solidity::contract_for(text, prover::judge::texts_of(flaws));
+  if (is_contract) text = prover::solidity::contract_for(text, prover::safety::texts_of(flaws));
   ZKP_CHECK(out.save({base::as_bytes(text)}));
   say_as_snarkjs(out.messages(), {"EXPORT VERIFICATION KEY STARTED",
                                   fmt::format("> Detected protocol: {}", system.name()),
@@ -57,22 +55,25 @@ struct CalldataArguments {
   std::string first = "public.json", proof = "proof.json";
 };
 
-// snarkjs has a file for the public signals and one for the proof. Answers of the network have both.
+// snarkjs has a file for the public signals and one for the proof. Answers of the network have
+// both.
 base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
   ZKP_TRY(const auto first, UserFile::open_json(arguments.first, base::Subject::public_signals));
   const Json answer = Json::parse(first.text(), nullptr, false);
   if (answer.contains("task_id") || answer.contains("result") || answer.contains("proof")) {
     return calldata_of(answer);
   }
-  if (const auto signals = prover::formats::read_public_json(first.text()); !signals.ok()) {
+  const auto second = UserFile::open_json(arguments.proof, base::Subject::proof);
+  const prover::Curve& curve = engine::curve_of_json(second.ok() ? second->text() : "");
+  if (const auto signals = curve.normalize_public_signals(first.text()); !signals.ok()) {
     return about_file(arguments.first, signals.error());
   }
-  ZKP_TRY(const auto second, UserFile::open_json(arguments.proof, base::Subject::proof));
-  const statement::Proof proof{.proof_json = std::string(second.text()),
+  if (!second.ok()) return second.error();
+  const statement::Proof proof{.proof_json = std::string(second->text()),
                                .public_signals_json = std::string(first.text())};
   auto calldata = engine::system_of_json(proof.proof_json).solidity_calldata(proof);
   if (calldata.ok() && Json::parse(proof.proof_json, nullptr, false).contains("eval_r")) {
-    warn({arguments.proof, prover::plonkish::kProofBeforeSnarkjs07});
+    warn({arguments.proof, prover::kProofBeforeSnarkjs07});
   }
   return calldata.ok() ? calldata : about_file(arguments.proof, calldata.error());
 }

@@ -30,7 +30,7 @@ Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
   auto background = std::make_unique<base::BackgroundThread>();
   // Translation starts with the second witness, because a host that needs only one gains nothing.
   ZKP_TRY(auto program,
-          prover::engine::Program::read(
+          prover::engine::read_program(
               file.bytes(), {.limits = job == nullptr ? prover::witness::Limits{} : job->limits,
                              .background = background.get(),
                              .unroll_after = 2}));
@@ -43,23 +43,23 @@ Loaded<zkp_verifier> load_verifier(HeldFile file, const zkp_job* job) {
   ZKP_TRY(auto verifier,
           prover::engine::system_of_json(file.text())
               .verifier(file.text(), {.kernels = options.kernels, .random = options.random}));
-  ZKP_TRY(auto flaws, prover::judge::judge_key({.verification_key_json = file.text()}));
+  ZKP_TRY(auto flaws, prover::engine::find_flaws({.verification_key_json = file.text()}));
   return std::make_unique<zkp_verifier>(zkp_verifier{std::move(verifier), std::move(flaws)});
 }
 
 // Returns the flaws as an error, or null if there are none. `flaws` is null if the caller has
 // passed null for the handle, whose parameter is called `name`.
-zkp_error* flaws_to_error(const prover::judge::Flaws* flaws, const char* name,
+zkp_error* flaws_to_error(const prover::safety::Flaws* flaws, const char* name,
                           base::Subject subject) {
-  namespace judge = prover::judge;
-  const auto is_development = [](const judge::Flaw& flaw) {
-    return flaw.kind == judge::Flaw::Kind::development;
+  namespace safety = prover::safety;
+  const auto is_development = [](const safety::Flaw& flaw) {
+    return flaw.kind == safety::Flaw::Kind::development;
   };
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(require(flaws, name));
     if (flaws->empty()) return {};
     return base::Error{base::ErrorCode::failed_precondition,
-                       fmt::format("{}", fmt::join(judge::texts_of(*flaws), "\n"))}
+                       fmt::format("{}", fmt::join(safety::texts_of(*flaws), "\n"))}
         .with(base::Reason::unsafe_key, subject);
   };
   const bool is_unsafe = flaws != nullptr && !std::ranges::all_of(*flaws, is_development);
@@ -161,7 +161,7 @@ zkp_error* zkp_program_from_memory(const void* wasm, size_t size, const zkp_job*
 }
 
 uint64_t zkp_program_memory_bytes(const zkp_program* program) {
-  return program == nullptr ? 0 : program->program.code().memory_bytes();
+  return program == nullptr ? 0 : program->program->memory_bytes();
 }
 
 void zkp_program_free(zkp_program* program) { delete program; }

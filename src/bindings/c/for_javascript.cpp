@@ -3,19 +3,15 @@
 #include <algorithm>
 
 #include "bindings/c/handles.h"
-#include "prover/engine/systems.h"
-#include "prover/formats/r1cs.h"
-#include "prover/formats/wtns.h"
-#include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/private_proving/client.h"
-#include "prover/systems/groth16/verify.h"
 
 namespace zkp::bindings {
 namespace {
 
 namespace engine = prover::engine;
-namespace groth16 = prover::groth16;
-namespace private_proving = prover::private_proving;
+
+const prover::ProofSystem& groth16_over(const prover::Curve& curve) {
+  return engine::system_named(curve, statement::kGroth16);
+}
 
 base::ByteView byte_view(const void* data, std::size_t size_bytes) {
   return {static_cast<const std::uint8_t*>(data), size_bytes};
@@ -30,28 +26,24 @@ base::Status output_text(std::string_view text, zkp_buffer** output) {
   return {};
 }
 
-// The constraints and the witness are freed before the shares are copied.
-base::Result<private_proving::Attempt> split_files(base::ByteView r1cs, base::ByteView wtns) {
+// The witness is freed before the shares are copied.
+base::Result<prover::PrivateProving::Shares> split_files(base::ByteView r1cs, base::ByteView wtns) {
   ZKP_TRY(const auto options, default_options());
-  ZKP_TRY(const auto system, prover::formats::read_r1cs(r1cs));
-  ZKP_TRY(const auto witness, prover::formats::read_wtns(wtns));
-  return private_proving::split(system, witness, options.random);
+  const prover::Curve& curve = engine::curve_of_file(r1cs);
+  ZKP_TRY(const auto witness, curve.read_witness(wtns, nullptr));
+  return groth16_over(curve).private_proving()->split(r1cs, witness, options.random);
 }
 
-std::unique_ptr<zkp_buffer> serialize_shares(const private_proving::Attempt& attempt) {
-  const std::size_t share_bytes = attempt.shares[0].reveal().size_bytes();
+std::unique_ptr<zkp_buffer> serialize_shares(const prover::PrivateProving::Shares& attempt) {
   auto buffer = std::make_unique<zkp_buffer>(
-      zkp_buffer{base::SecretBytes(attempt.shares.size() * share_bytes + 1)});
+      zkp_buffer{base::SecretBytes(attempt.shares.size() * attempt.shares[0].size() + 1)});
   auto next = buffer->bytes.reveal_mutable().begin();
-  for (const private_proving::Share& share : attempt.shares) {
-    const base::SecretBytes bytes = private_proving::write_share(share);
-    next = std::ranges::copy(bytes.reveal(), next).out;
-  }
+  for (const auto& share : attempt.shares) next = std::ranges::copy(share.reveal(), next).out;
   return buffer;
 }
 
-base::Status list_flaws(const prover::judge::Evidence& evidence, zkp_buffer** lines) {
-  ZKP_TRY(const auto flaws, prover::judge::judge_key(evidence));
+base::Status list_flaws(const prover::safety::Evidence& evidence, zkp_buffer** lines) {
+  ZKP_TRY(const auto flaws, engine::find_flaws(evidence));
   std::string text;
   for (const auto& flaw : flaws) text += std::string(name_of(flaw.kind)) + ' ' + flaw.text + '\n';
   return output_text(text, lines);
@@ -85,12 +77,10 @@ zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void
 zkp_error* zkp_js_check_proof(const void* proof_json, size_t proof_size, const void* public_json,
                               size_t public_size, zkp_buffer** empty) {
   const auto work = [&]() -> zkp::base::Status {
-    ZKP_CHECK(zkp::prover::formats::read_public_json(text_view(public_json, public_size)));
-    ZKP_TRY(const auto proof, groth16::read_proof_json(text_view(proof_json, proof_size)));
-    if (!groth16::has_valid_points(proof)) {
-      return fault_in(zkp::base::Subject::proof, zkp::base::Reason::malformed,
-                      "a point is not in its group");
-    }
+    const std::string_view proof = text_view(proof_json, proof_size);
+    const auto& curve = engine::curve_of_json(proof);
+    ZKP_CHECK(curve.normalize_public_signals(text_view(public_json, public_size)));
+    ZKP_CHECK(groth16_over(curve).check_proof_points(proof));
     return output_text("", empty);
   };
   return call(ZKP_INVALID_ARGUMENT, work, empty);
@@ -133,15 +123,14 @@ zkp_error* zkp_js_combine(const void* key_json, size_t key_size, const void* pub
                           zkp_buffer** proof_json) {
   const auto work = [&]() -> zkp::base::Status {
     ZKP_TRY(const auto options, default_options());
-    ZKP_TRY(const auto key, groth16::read_verification_key_json(text_view(key_json, key_size)));
-    ZKP_TRY(const auto signals,
-            zkp::prover::formats::read_public_json(text_view(public_json, public_size)));
+    const std::string_view key = text_view(key_json, key_size);
+    const auto& client = *groth16_over(engine::curve_of_json(key)).private_proving();
     ZKP_TRY(const auto proof,
-            private_proving::combine(key, signals,
-                                     {byte_view(answer_1, size_1), byte_view(answer_2, size_2),
-                                      byte_view(answer_3, size_3)},
-                                     options.random));
-    return output_text(groth16::write_proof_json(proof), proof_json);
+            client.combine(key, text_view(public_json, public_size),
+                           {byte_view(answer_1, size_1), byte_view(answer_2, size_2),
+                            byte_view(answer_3, size_3)},
+                           options.random));
+    return output_text(proof, proof_json);
   };
   return call(ZKP_INVALID_ARGUMENT, work, proof_json);
 }

@@ -36,12 +36,12 @@ struct zkp_key {
 
 struct zkp_program {
   std::unique_ptr<zkp::base::BackgroundThread> background;
-  zkp::prover::engine::Program program;
+  std::unique_ptr<const zkp::prover::WitnessProgram> program;
 };
 
 struct zkp_verifier {
   std::shared_ptr<const zkp::prover::Verifier> verifier;
-  zkp::prover::judge::Flaws flaws;
+  zkp::prover::safety::Flaws flaws;
 };
 
 namespace zkp::bindings {

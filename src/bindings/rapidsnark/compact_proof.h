@@ -5,6 +5,9 @@
 // Makes proofs in rapidsnark's format, for its library interface and for the program `prover`.
 namespace zkp::bindings {
 
+// Returns Groth16 over the curve of this key. Its readers refuse the keys of other proof systems.
+const prover::ProofSystem& groth16_for(base::ByteView zkey);
+
 // Returns invalid_argument unless the key is for Groth16, the only proof system of rapidsnark.
 base::Status require_groth16(const prover::LoadedKey& key);
 

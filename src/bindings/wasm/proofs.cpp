@@ -5,7 +5,6 @@
 
 #include "bindings/c/handles.h"
 #include "bindings/wasm/exports.h"
-#include "prover/formats/wtns.h"
 #include "prover/msm/dispatcher.h"
 #include "prover/msm/executor.h"
 #include "prover/systems/stepwise.h"
@@ -19,7 +18,7 @@ class ProofDriver {
   base::Status begin(const prover::LoadedKey& key, base::ByteView wtns, std::size_t executors) {
     end();
     ZKP_TRY(const auto options, default_options());
-    ZKP_TRY(witness_, prover::formats::read_wtns(wtns));
+    ZKP_TRY(witness_, prover::engine::read_witness(key, wtns));
     ZKP_CHECK(prover::engine::check_size(key, witness_));
     if (executors > 0 && (!dispatcher_ || dispatcher_->executor_count() != executors)) {
       dispatcher_.emplace(executors, [](std::size_t executor, base::ByteView request) {

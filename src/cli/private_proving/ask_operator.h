@@ -28,6 +28,7 @@ std::string receipt_file_of(const std::string& operator_name);
 // time link it to the other operators' shares. The task does not outlive the call, unless the call
 // is interrupted before the network has answered. Errors come from the network or the task.
 base::Result<OperatorAnswer> ask_operator(const Operator& op, const base::Sha256Digest& zkey,
-                                          base::ByteView share, const AskOptions& options);
+                                          base::ByteView share, std::size_t answer_bytes,
+                                          const AskOptions& options);
 
 }  // namespace zkp::apps

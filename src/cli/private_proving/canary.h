@@ -3,7 +3,6 @@
 #include "cli/private_proving/ask_operator.h"
 #include "files/user_file.h"
 #include "prover/backend/kernels.h"
-#include "prover/systems/groth16/keys.h"
 
 // Detects operators that answer wrongly. A canary is a random vector, which an operator cannot tell
 // from a real share. As it hides no secret, its sender may publish it with the signed answer.
@@ -14,7 +13,8 @@ struct KnownKey {
   static base::Result<KnownKey> open(const std::string& path, const std::string& digest);
 
   files::UserFile file;
-  prover::groth16::ProvingKeyView key;
+  std::unique_ptr<const prover::LoadedKey> key;
+  const prover::PrivateProving& client;
 };
 
 // Computes an honest operator's answer. Fails with invalid_argument if the share does not fit

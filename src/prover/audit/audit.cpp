@@ -6,29 +6,30 @@
 #include "prover/audit/origin.h"
 #include "prover/audit/unused_signals.h"
 #include "prover/ceremony/verify_powers.h"
+#include "prover/engine/systems.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs_layout.h"
-#include "prover/judge/ceremony_record.h"
-#include "prover/judge/judge_key.h"
+#include "prover/safety/rules/ceremony_record.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
 namespace zkp::prover::audit {
 namespace {
 
-using judge::Flaw;
+using safety::Flaw;
 
-// Otherwise, a damaged circuit would look like that of another key.
+// Without this check, a damaged circuit would look like the circuit of another key.
 base::Status check_readable(const File& r1cs) {
   const auto layout = formats::R1csLayout::parse(r1cs.bytes);
   const auto rows = layout.ok() ? formats::check_rows(*layout) : layout.error();
-  return rows.ok() ? base::Status() : r1cs.blame(rows.error());
+  return rows.ok() ? base::Status() : r1cs.add_name(rows.error());
 }
 
-// Returns the flaws, which the report has got.
-base::Result<judge::Flaws> audit_flaws(const File& file, judge::Evidence evidence, Report& report) {
+// Adds the flaws to the report, and returns them.
+base::Result<safety::Flaws> audit_flaws(const File& file, safety::Evidence evidence,
+                                        Report& report) {
   evidence.is_thorough = true;
-  auto flaws = judge::judge_key(evidence);
-  if (!flaws.ok()) return file.blame(std::move(flaws).error());
+  auto flaws = engine::find_flaws(evidence);
+  if (!flaws.ok()) return file.add_name(std::move(flaws).error());
   for (const Flaw& flaw : *flaws) report.error(name_of(flaw.kind), file, flaw.text);
   if (flaws->empty()) {
     report.checked.push_back(
@@ -37,7 +38,7 @@ base::Result<judge::Flaws> audit_flaws(const File& file, judge::Evidence evidenc
   return flaws;
 }
 
-void audit_record(const File& file, const judge::CeremonyRecord& record, Report& report) {
+void audit_record(const File& file, const safety::CeremonyRecord& record, Report& report) {
   if (record.secret_count == 1) {
     report.warning(
         "single_contributor", file,
@@ -51,10 +52,10 @@ void audit_record(const File& file, const judge::CeremonyRecord& record, Report&
 
 base::Status audit_powers(const File& ptau, Options options, const Job& job, Report& report) {
   const auto layout = formats::PtauLayout::parse_powers(ptau.bytes);
-  if (!layout.ok()) return ptau.blame(layout.error());
-  const auto record = judge::read_phase_1_record(layout->contributions);
-  if (!record.ok()) return ptau.blame(record.error());
-  if (record->secret_count == 0) return {};  // a flaw, which the report has
+  if (!layout.ok()) return ptau.add_name(layout.error());
+  const auto record = safety::read_phase_1_record(layout->contributions);
+  if (!record.ok()) return ptau.add_name(record.error());
+  if (record->secret_count == 0) return {};  // The report has this flaw already.
   audit_record(ptau, *record, report);
   if (options.trusts_powers) {
     report.not_checked.push_back(
@@ -72,11 +73,12 @@ base::Status audit_powers(const File& ptau, Options options, const Job& job, Rep
   return {};
 }
 
-// Returns the powers if they are those of the key, and null otherwise.
+// Returns the .ptau if the key was made from it, and null otherwise.
 base::Result<const File*> powers_of(const Key& key, const Files& files, Report& report) {
   if (!files.ptau) return nullptr;
-  ZKP_TRY(const bool fits, has_secrets_of(key, *files.ptau));
-  if (!fits) {
+  const auto fits = key.setup.has_secrets_of(key.json, files.ptau->bytes);
+  if (!fits.ok()) return files.ptau->add_name(fits.error());
+  if (!*fits) {
     report.error("mismatch", key.file,
                  "it was made from other powers of tau than " + files.ptau->name);
     return nullptr;
@@ -88,9 +90,9 @@ base::Result<const File*> powers_of(const Key& key, const Files& files, Report& 
 
 // Returns whether this is an intact .zkey.
 base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job, Report& report) {
-  const bool is_zkey = key.form == Key::Form::zkey, is_groth16 = key.universal_system() == nullptr;
+  const bool is_zkey = key.form == Key::Form::zkey, is_groth16 = key.is_groth16();
   ZKP_TRY(const File* ptau, powers_of(key, files, report));
-  ZKP_TRY(const judge::Flaws flaws,
+  ZKP_TRY(const safety::Flaws flaws,
           audit_flaws(key.file,
                       {.zkey = is_zkey ? key.file.bytes : base::ByteView(),
                        .verification_key_json = key.json,
@@ -98,7 +100,7 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
                       report));
   if (is_groth16 && is_zkey) {
     const auto layout = groth16::ZkeyLayout::parse(key.file.bytes).value();
-    audit_record(key.file, judge::read_phase_2_record(layout.contributions).value(), report);
+    audit_record(key.file, safety::read_phase_2_record(layout.contributions).value(), report);
   } else if (is_groth16) {
     report.needs_file(fmt::format(
         "Whether {} has a contribution with a secret, and not only a beacon: give the .zkey.",

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/judge/judge_key.h"
+#include "prover/safety/flaws.h"
 #include "prover/solidity/contract.h"
 #include "prover/solidity/tokens.h"
 
@@ -20,7 +20,7 @@ bool omits_range_check(const Key& key, const Tokens& code) {
   if (code.has("mstore(add(input, 64), signal)")) {
     return !code.has("lt(signal, r)") && !code.has("lt(signal, R)");
   }
-  // Releases 1 and 2 used this one.
+  // Releases 1 and 2 used this loop.
   if (code.has("calldataload(add(signals, i))")) {
     return !code.has("lt(calldataload(add(signals, i)), R)");
   }
@@ -82,14 +82,15 @@ void audit_plonkish_code(const Key& key, const Tokens& code, Report& report) {
   }
 }
 
-// The export has seen the .zkey, which shows more flaws than the numbers in the contract.
+// Repeats the contract's own warnings. Its export saw the .zkey, which shows more flaws than the
+// numbers in the contract.
 void audit_exported_warnings(const File& contract, Report& report) {
   constexpr std::string_view kMark = "// WARNING: ";
   std::string_view text = base::as_text(contract.bytes);
   for (auto at = text.find(kMark); at != std::string_view::npos; at = text.find(kMark)) {
     text.remove_prefix(at + kMark.size());
     const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
-    if (judge::tells_of_flaw(line)) {
+    if (safety::mentions_flaw(line)) {
       report.error("exported_warning", contract, fmt::format("it says: {}", line));
     }
     text.remove_prefix(line.size());
@@ -113,7 +114,7 @@ void audit_contract_code(const Key& contract, bool is_strict, Report& report) {
                                "other proofs. {}, or review it",
                                kExportAgain));
   }
-  if (contract.universal_system() == nullptr) {
+  if (contract.is_groth16()) {
     audit_range_of_groth16_signals(contract, code, report);
   } else {
     audit_plonkish_code(contract, code, report);

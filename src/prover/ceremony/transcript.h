@@ -6,10 +6,9 @@
 #include "base/bytes.h"
 #include "base/crypto/blake2b.h"
 #include "prover/curve/point.h"
+#include "prover/tools/contribution.h"
 
 namespace zkp::prover::ceremony {
-
-using TranscriptHash = base::Blake2bDigest;
 
 // Incremental BLAKE2b-512 hash with the encoding of snarkjs:
 //   - Points are uncompressed, in standard form and big-endian. The u part of an Fq2 comes first.
@@ -31,7 +30,7 @@ class Transcript {
     add_u32(static_cast<std::uint32_t>(points.size()));
     add_points(std::span(points));
   }
-  // Returns the hash. Must be the last call.
+  // Returns the hash. This must be the last call.
   TranscriptHash finish() { return hash_.finish(); }
 
  private:
@@ -42,7 +41,7 @@ class Transcript {
 template <class Params>
 void append_uncompressed(base::Bytes& out, const curve::AffinePoint<Params>& point);
 
-// Reads a coordinate of an uncompressed point. False if a number is not below the prime.
+// Reads a coordinate of an uncompressed point. Returns false if a number is not below the prime.
 bool read_coordinate(const std::uint8_t* bytes, curve::Fq& value);
 bool read_coordinate(const std::uint8_t* bytes, curve::Fq2& value);
 

@@ -14,9 +14,9 @@
 #include "prover/parallel/loops.h"
 #include "prover/poly/roots.h"
 
-// All checks of points use the polynomials p_d(X) = 1 + rho X + ... + (rho X)^(d - 1) for one random
-// rho. Their coefficients and their values have closed forms, so each piece can be checked alone.
-// Wrong points pass only if rho is a root of a polynomial of a degree below 2^29.
+// All checks of points use the polynomials p_d(X) = 1 + rho X + ... + (rho X)^(d - 1) for one
+// random rho. Their coefficients and their values have closed forms, so each piece can be checked
+// alone. Wrong points pass only if rho is a root of a polynomial of a degree below 2^29.
 namespace zkp::prover::ceremony {
 namespace {
 
@@ -26,15 +26,15 @@ using curve::JacobianPoint;
 using field::Uint256;
 using formats::PtauLayout;
 
-// first, first * ratio, first * ratio^2 ...
+// Returns first, first * ratio, first * ratio^2, and so on.
 std::vector<Fr> progression(Fr first, const Fr& ratio, std::size_t count) {
   std::vector<Fr> terms(count);
   for (Fr& term : terms) term = std::exchange(first, first * ratio);
   return terms;
 }
 
-// The values of p_d at `count` points of a coset, from its point `first` on.
-// p_d(x) = ((rho x)^d - 1) / (rho x - 1).
+// Returns the values of p_d(x) = ((rho x)^d - 1) / (rho x - 1) at `count` points of a coset, from
+// its point `first` on.
 std::vector<Fr> values_on_coset(const Fr& rho, std::uint64_t d, const Coset& coset,
                                 std::size_t first, std::size_t count) {
   const Fr root = poly::root_of_order(coset.log);
@@ -51,14 +51,14 @@ std::vector<Fr> values_on_coset(const Fr& rho, std::uint64_t d, const Coset& cos
 class Verifier {
  public:
   Verifier(const PtauLayout& layout, const PieceReader& reader, const PowersContribution& last,
-           const Job& options)
+           const Job& job)
       : layout_(layout),
         reader_(reader),
         last_(last),
-        options_(options),
-        rho_(Fr::random(options.random)),
-        meter_(options.progress,
-               static_cast<double>(powers_bytes(layout.power)) * (layout.is_prepared() ? 3 : 1)) {}
+        job_(job),
+        rho_(Fr::random(job.random)),
+        meter_(job.progress,
+               static_cast<double>(powers_bytes(layout.power)) * (layout.has_bases() ? 3 : 1)) {}
 
   // Returns the hash of the last response and the powers: the challenge for the next contributor.
   base::Result<TranscriptHash> run() {
@@ -74,7 +74,7 @@ class Verifier {
     ZKP_CHECK(check_start(section));
     if (!section.has_bases()) return {};
     ZKP_CHECK(check_ratio(section, at_tau.back()));
-    for (std::size_t log = 0; layout_.is_prepared() && log < at_tau.size(); ++log) {
+    for (std::size_t log = 0; layout_.has_bases() && log < at_tau.size(); ++log) {
       ZKP_TRY(const auto by_basis, evaluate_with_basis(section, log));
       if (by_basis != at_tau[log]) {
         return invalid_powers(fmt::format("section {} is not the Lagrange bases of section {}",
@@ -84,8 +84,8 @@ class Verifier {
     return {};
   }
 
-  // p_d(tau) times the section's first point, for each domain. d is the size of the domain, but one
-  // less for the largest of section 12, which has one point more than there are powers.
+  // Returns p_d(tau) times the section's first point for each domain. d is the size of the domain,
+  // but one less for the largest of section 12, which has one point more than there are powers.
   template <class Params>
   base::Result<std::vector<JacobianPoint<Params>>> evaluate_with_powers(
       const PowersSection<Params>& section) {
@@ -111,7 +111,7 @@ class Verifier {
     return sums;
   }
 
-  // The same for one domain, from the values of p_d and the Lagrange basis.
+  // Computes the same for one domain, from the values of p_d and the Lagrange basis.
   template <class Params>
   base::Result<JacobianPoint<Params>> evaluate_with_basis(const PowersSection<Params>& section,
                                                           std::size_t log) {
@@ -138,7 +138,7 @@ class Verifier {
     std::vector<Uint256> scalars(factors.size());
     std::ranges::transform(factors, scalars.begin(), &Fr::to_standard);
     ZKP_TRY(const JacobianPoint<Params> more,
-            curve::msm(points, scalars, options_.kernels, {.stop = options_.stop}));
+            curve::msm(points, scalars, job_.kernels, {.stop = job_.stop}));
     sum = sum + more;
     meter_.add(static_cast<double>(points.size_bytes()), stage);
     return {};
@@ -199,7 +199,7 @@ class Verifier {
   const PtauLayout& layout_;
   const PieceReader& reader_;
   const PowersContribution& last_;
-  const Job& options_;
+  const Job& job_;
   const Fr rho_;
   ProgressMeter meter_;
   Transcript next_challenge_;
@@ -207,18 +207,19 @@ class Verifier {
 
 }  // namespace
 
-base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options,
+base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,
                                          const Pieces& pieces) {
   ZKP_TRY(const PtauLayout layout, PtauLayout::parse_whole(ptau));
   PowersReport report{.power = layout.power,
                       .ceremony_power = layout.ceremony_power,
-                      .is_prepared = layout.is_prepared(),
+                      .has_bases = layout.has_bases(),
                       .first_challenge = first_challenge(layout.ceremony_power)};
-  ZKP_TRY(report.contributions, read_powers_contributions(layout));
-  ZKP_CHECK(verify_powers_chain(report.contributions, layout.ceremony_power, options));
-  const PowersContribution& last = report.contributions.back();
-  const PieceReader reader(ptau, pieces, options);
-  ZKP_TRY(report.next_challenge, Verifier(layout, reader, last, options).run());
+  ZKP_TRY(const auto contributions, read_powers_contributions(layout));
+  ZKP_CHECK(verify_powers_chain(contributions, layout.ceremony_power, job));
+  report.contributions.assign(contributions.begin(), contributions.end());
+  const PowersContribution& last = contributions.back();
+  const PieceReader reader(ptau, pieces, job);
+  ZKP_TRY(report.next_challenge, Verifier(layout, reader, last, job).run());
   if (layout.power == layout.ceremony_power && report.next_challenge != last.next_challenge) {
     return invalid_powers("the next challenge of the last contribution does not match the points");
   }

@@ -9,7 +9,6 @@
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/formats/wtns_beginning.h"
-#include "prover/judge/judge_key.h"
 #include "prover/solidity/contract.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/witness/circom/input_names.h"
@@ -21,10 +20,10 @@ using statement::ExpectedSignals;
 
 namespace {
 
-constexpr const char* kNoProof = "null";  // see ExpectedSignals
+constexpr const char* kNoProof = "null";  // ExpectedSignals explains this value.
 
-// The number of public signals of a registered circuit. Does not read the points of the key, which
-// would take most of the time of a submission.
+// Returns the number of public signals of a registered circuit. It does not read the key's points,
+// which would take most of the time of a submission.
 Result<std::size_t> public_count_of(std::string_view verification_key_json) {
   const auto key = nlohmann::json::parse(verification_key_json, nullptr, false);
   const auto count = key.is_object() ? key.value("nPublic", nlohmann::json()) : nlohmann::json();
@@ -158,20 +157,21 @@ Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(
                       .verifier(verification_key_json, {.kernels = options_.kernels,
                                                         .random = options_.random,
                                                         .batches = &counters_});
-  if (verifier.ok()) return verifier;
+  if (verifier.ok()) return {*std::move(verifier)};
   return base::Error{base::ErrorCode::data_loss, verifier.error().message};
 }
 
 Result<std::vector<std::string>> CircomChecker::key_warnings(base::ByteView zkey) const {
-  ZKP_TRY(const judge::Flaws flaws, judge::judge_key({.zkey = zkey}));
-  return judge::texts_of(flaws);
+  ZKP_TRY(const safety::Flaws flaws, engine::find_flaws({.zkey = zkey}));
+  return safety::texts_of(flaws);
 }
 
 Result<std::vector<std::string>> CircomChecker::key_warnings(std::string_view verification_key_json,
                                                              statement::SetupKind label) const {
-  const auto flaws = judge::judge_key({.verification_key_json = verification_key_json});
+  const auto flaws = engine::find_flaws({.verification_key_json = verification_key_json});
   if (!flaws.ok()) return base::Error{base::ErrorCode::data_loss, flaws.error().message};
-  if (!flaws->empty() || label >= statement::SetupKind::contributed) return judge::texts_of(*flaws);
+  if (!flaws->empty() || label >= statement::SetupKind::contributed)
+    return safety::texts_of(*flaws);
   if (label == statement::SetupKind::development) {
     return std::vector<std::string>{
         "this is a development key, so whoever made it can forge proofs. If it has only a beacon, "

@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "base/result.h"
-#include "base/secret.h"
 #include "prover/field/field.h"
+#include "prover/values/witness.h"
 
-// Rank-1 constraint systems and their witnesses. A wire is a variable of a constraint system.
+// Rank-1 constraint systems. A wire is a variable of a constraint system.
 namespace zkp::prover::circuit {
 
 using field::Fr;
@@ -55,9 +55,6 @@ struct ConstraintSystem {
     return public_output_count + public_input_count;
   }
 };
-
-// The values of all wires, as integers below r in standard form, like a .wtns file. The first is 1.
-using Witness = base::SecretVector<field::Uint256>;
 
 // Checks every constraint. Fails with failed_precondition and the number of the first violated one,
 // but no values. Fails with invalid_argument if the system or the witness is malformed.

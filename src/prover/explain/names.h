@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "prover/explain/explanation.h"
-#include "prover/formats/sym.h"
+#include "prover/formats/generic/sym.h"
 
 // Functions for the signal names of a .sym file, such as "main.step[2].out[0]". An instance is one
 // use of a template, such as "main.step[2]", and its components are the instances directly in it.

@@ -10,8 +10,9 @@ namespace zkp::prover::formats {
 namespace {
 
 constexpr std::uint32_t kHeader = 1, kLagrangeTauG1 = 12;
-constexpr std::size_t kHeaderBytes = kPrimeBytes + 8;  // power and ceremony_power, u32 each
-constexpr std::uint32_t kMaxPower = 28;                // Fr has roots of unity up to order 2^28
+// The power and the ceremony's power follow the prime, as u32.
+constexpr std::size_t kHeaderBytes = kPrimeBytes + 8;
+constexpr std::uint32_t kMaxPower = 28;  // Fr has roots of unity up to order 2^28.
 
 }  // namespace
 
@@ -52,7 +53,7 @@ base::Result<PtauLayout> PtauLayout::parse_powers(base::ByteView bytes) {
   return layout;
 }
 
-base::Result<PtauLayout> PtauLayout::parse_prepared(base::ByteView bytes) {
+base::Result<PtauLayout> PtauLayout::parse_with_bases(base::ByteView bytes) {
   ZKP_TRY(PtauLayout layout, parse_powers(bytes));
   ZKP_CHECK(layout.find_lagrange_bases());
   return layout;
@@ -103,7 +104,7 @@ base::Status PtauLayout::find_lagrange_bases() {
   const std::uint64_t n = std::uint64_t{1} << power;
   if (!file.has(kLagrangeTauG1)) {
     return file.error("section 12 is missing: the ceremony is not prepared for phase 2",
-                      base::Reason::unprepared_powers);
+                      base::Reason::powers_without_bases);
   }
   ZKP_TRY(lagrange_tau_g1, file.section(kLagrangeTauG1));
   if ((lagrange_tau_g1.size() + kG1) % (2 * n * kG1) != 0) {

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -11,26 +10,28 @@
 #include "base/bytes.h"
 #include "base/result.h"
 #include "base/secret.h"
-#include "prover/circuit/constraint_system.h"
 #include "prover/job/job.h"
-#include "prover/verifier.h"
+#include "prover/safety/flaws.h"
+#include "prover/systems/private_proving.h"
+#include "prover/systems/proof_verifier.h"
+#include "prover/values/witness.h"
 #include "statement/statement.h"
 
 // What a proof system provides: keys, proofs and their verification. It gets witnesses, and knows
-// nothing of inputs, programs, files on disk or threads. Each one has a folder beside this file,
-// and a line in engine/systems.cpp.
+// nothing of inputs, programs, files on disk or threads. Each system has a folder beside this file,
+// and is listed in per_curve/this_curve.cpp.
 namespace zkp::prover {
 
 enum class CacheState : std::uint8_t {
   none,
   in_use,
-  // The cache gave an invalid proof, and the key alone a valid one, which the caller got. The key has
-  // dropped the cache. Whoever stores it should remove it.
+  // A proof with the cache was invalid, and the caller got a valid one that was made without it.
+  // The key has dropped the cache, and the caller should delete the stored copy.
   refuted,
 };
 
-// A proving key that was checked, and is ready for proofs. Any thread. Proofs run on the threads
-// of the calling tbb arena.
+// A proving key that was checked, and is ready for proofs. It is thread-safe. Proofs run on the
+// threads of the calling oneTBB arena.
 class LoadedKey {
  public:
   virtual ~LoadedKey() = default;
@@ -38,31 +39,31 @@ class LoadedKey {
   [[nodiscard]] virtual std::uint32_t wire_count() const = 0;
   [[nodiscard]] virtual std::uint32_t public_count() const = 0;
   [[nodiscard]] virtual base::ByteView file() const = 0;
-  // Including the file, and a cache that is in use.
+  // The result includes the file, and a cache that is in use.
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
   [[nodiscard]] virtual std::string verification_key_json() const = 0;
 
-  // Returns only a proof that it has verified. REQUIRES: the witness has wire_count() values.
-  //   invalid_argument     this is no witness
+  // Returns only a proof that it has verified. REQUIRES: The witness has wire_count() values.
+  //   invalid_argument     the values are not a witness
   //   failed_precondition  the witness does not satisfy the circuit
   //   data_loss            the bytes of the key have changed
-  //   cancelled
+  //   cancelled            job.stop was requested
   virtual base::Result<statement::Proof> prove(const circuit::Witness& witness,
                                                const Job& job) const = 0;
 
-  // See Prover::prove_share().
+  // Works like Prover::prove_share().
   virtual base::Result<base::SecretBytes> prove_share(base::ByteView /*share*/,
                                                       const Job& /*job*/) const {
     return base::Error{base::ErrorCode::invalid_argument, "this proof system has no shares"};
   }
 
-  // The key's part of a cache. Arguments and errors: see engine/prepared.h. failed_precondition: this
-  // proof system has no caches.
+  // Writes the key's part of a cache, with the arguments and errors of engine::prepare(). Fails
+  // with failed_precondition if this proof system has no caches.
   virtual base::Status prepare(std::optional<base::ByteView> constraints,
                                std::uint64_t memory_bytes, const Job& job,
                                base::ArrayWriter& out) const = 0;
-  // Reads that part, which is the rest of `cache`, for the proofs that begin from now on. Whatever
-  // it contains, they stay valid and zero-knowledge. Error: data_loss.
+  // Makes later proofs use that part, which is the rest of `cache`. They stay valid and
+  // zero-knowledge whatever it contains. Fails with data_loss if the part is malformed.
   virtual base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const = 0;
   [[nodiscard]] virtual CacheState cache_state() const = 0;
 };
@@ -71,55 +72,59 @@ class LoadedKey {
 struct KeyFacts {
   std::string verification_key_json;
   std::uint64_t wire_count = 0, public_count = 0, constraint_count = 0;
-  std::uint64_t proof_memory_bytes = 0;  // estimated peak of a worker that makes one proof
+  // The estimated peak memory of a worker that makes one proof.
+  std::uint64_t proof_memory_bytes = 0;
 };
 
 struct KeyFiles {
-  std::optional<base::ByteView> constraints;  // .r1cs
-  base::ByteView key;                         // .zkey
-  // Gets each part of a file after it was read, so that its memory can be released; may be empty.
+  std::optional<base::ByteView> constraints;  // This is the .r1cs.
+  base::ByteView key;                         // This is the .zkey.
+  // An optional callback for each part of a file that has been read, to release its memory.
   std::function<void(base::ByteView part)> forget = {};
 };
 
-// Of the verifiers that share it. `waiting` proofs have no verdict yet.
-struct BatchCounters {
-  std::atomic<std::size_t> waiting = 0, verified = 0, batches = 0;
-};
-
-// REQUIRES: what this refers to outlives the verifier.
-struct VerifierOptions {
-  const backend::Kernels& kernels;
-  base::Random& random;
-  // If set, proofs that arrive together may be verified as one batch.
-  BatchCounters* batches = nullptr;
-};
-
-// Has no state. Any thread.
+// A proof system over one curve. Its setup and its ceremony are in tools/key_setup.h, so that libzkp
+// does not link them. It has no state, and is thread-safe. Unless a comment says otherwise, each
+// function fails with invalid_argument for a malformed file or one of another system or curve.
 class ProofSystem {
  public:
   virtual ~ProofSystem() = default;
 
-  // How files name it: "protocol" in JSON, and section 1 of a .zkey.
+  // These return the name in the member "protocol" of JSON, and the number in section 1 of a .zkey.
   [[nodiscard]] virtual std::string_view name() const = 0;
   [[nodiscard]] virtual std::uint32_t zkey_protocol() const = 0;
 
-  // Refuses a key whose proofs would not hide the witness: invalid_argument.
+  // Also refuses a key whose proofs would not hide the witness.
   // REQUIRES: `zkey` outlives the result.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
-  // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint system.
-  // Errors: invalid_argument, whose subject is the r1cs or the zkey; cancelled.
+  // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint
+  // system. The subject of an error is the r1cs or the zkey. The check can be cancelled.
   virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;
-  // From the beginning of a key, without the checks of the rest. invalid_argument.
+  // These two check the header of a key and the sizes of its sections, but not their contents.
+  virtual base::Result<std::uint32_t> public_count(base::ByteView zkey) const = 0;
   virtual base::Result<std::string> verification_key_json(base::ByteView zkey) const = 0;
   // Reads the verification key from a .zkey that lacks all sections which it does not need. The
   // JavaScript client passes such an excerpt, because a key may not fit into its memory.
   virtual base::Result<std::string> verification_key_json_from_excerpt(base::ByteView) const = 0;
+  // Finds the flaws that make a key unsafe. It reads only a few pages of each file.
+  virtual base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence) const = 0;
 
-  // invalid_argument: this is not a verification key.
-  virtual base::Result<std::shared_ptr<const Verifier>> verifier(
+  // Reads a verification key in any notation, and returns it as snarkjs exports it.
+  virtual base::Result<std::string> normalize_verification_key(std::string_view json) const = 0;
+  virtual base::Result<std::shared_ptr<const ProofVerifier>> verifier(
       std::string_view verification_key_json, const VerifierOptions& options) const = 0;
-  // The arguments for the contract of solidity/contract.h. invalid_argument: this is not a proof.
+  // Checks without a key that a proof is well-formed, and that its points are in their groups.
+  virtual base::Status check_proof_points(std::string_view proof_json) const = 0;
+  // Returns the arguments for the contract of solidity/contract.h.
   virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;
+
+  // Returns null if the system cannot prove with secret shares.
+  [[nodiscard]] virtual const PrivateProving* private_proving() const { return nullptr; }
 };
+
+// The reason why a PLONK proof with the member "eval_r" is refused.
+inline constexpr const char* kProofBeforeSnarkjs07 =
+    "snarkjs 0.6 or older made this proof, with a version of PLONK that only its own verifier and "
+    "contract accept. Prove again with the same key, and export the contract again";
 
 }  // namespace zkp::prover

@@ -20,12 +20,6 @@
 // memory are limited.
 namespace zkp::prover::witness {
 
-struct Limits {
-  std::chrono::milliseconds time{std::chrono::minutes(10)};  // This limits each calculation.
-  std::uint64_t memory_bytes = ModuleLimits{}.memory_bytes;  // This limits the program's memory.
-  std::uint64_t module_bytes = ModuleLimits{}.module_bytes;  // This limits the .wasm.
-};
-
 // A witness program. It is thread-safe, and copies refer to the same state.
 //
 // A program is interpreted at first. unroll() makes it 7 to 50 times faster by compiling it into
@@ -71,22 +65,12 @@ class Program {
 
  private:
   friend base::Result<circuit::Witness> calculate(const Program& program, const Inputs& inputs,
-                                                  const struct CalculateOptions& options);
+                                                  const CalculateOptions& options);
   struct State;
   explicit Program(std::shared_ptr<State> state) : state_(std::move(state)) {}
   void set_trust(const std::shared_ptr<const Steps>& steps, Trust trust) const;
 
   std::shared_ptr<State> state_;
-};
-
-struct CalculateOptions {
-  Limits limits = {};
-  std::stop_token stop = {};
-  // The callback for each line that the circuit logs with log(). Lines may contain private inputs.
-  // If the callback is set, a program that may log is always interpreted.
-  std::function<void(std::string_view line)> log = {};
-  // Whether the caller will verify the witness's proof, and call refute() if the proof is invalid.
-  bool is_verified = false;
 };
 
 // Calculates the witness for these inputs, with the same result as snarkjs. Does not check the

@@ -1,7 +1,7 @@
 #include "prover/systems/fflonk/fflonk.h"
 
 #include "prover/curve/endomorphism.h"
-#include "prover/formats/zkey_protocol.h"
+#include "prover/formats/generic/zkey_protocol.h"
 #include "prover/poly/domain.h"
 #include "prover/poly/roots.h"
 #include "prover/systems/fflonk/protocol.h"

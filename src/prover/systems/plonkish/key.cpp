@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "prover/formats/generic/zkey_protocol.h"
 #include "prover/formats/points.h"
 #include "prover/formats/prime.h"
-#include "prover/formats/zkey_protocol.h"
 
 namespace zkp::prover::plonkish {
 namespace {
@@ -181,7 +181,7 @@ base::Status Key::check_elements(const Dialect& dialect,
   }
   ZKP_CHECK(formats::check_points(file, powers, formats::PointChecks::curve, "powers of tau"));
   // A ceremony without contributions has tau = 1, which reveals only the first row. Tests use such
-  // keys, and judge::judge_key() warns about them.
+  // keys, and engine::find_flaws() warns about them.
   if (cancels_blinding(powers, table(), dialect) && verifying.tau != curve::g2_generator()) {
     return file.error("tau is a root of unity, so proofs would not hide the witness");
   }

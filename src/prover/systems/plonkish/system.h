@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "base/os/new_file.h"
-#include "prover/formats/container_stream.h"
+#include "prover/formats/generic/container_stream.h"
 #include "prover/systems/plonkish/rounds.h"
 #include "prover/systems/proof_system.h"
 
@@ -17,18 +17,19 @@ struct NewKey {
 };
 
 // A proof system for tables of gates, with one reference string for all circuits. PLONK and FFLONK
-// add their rounds. Long functions run on the threads of the calling tbb arena, and can be cancelled.
+// add their rounds. Long functions run on the threads of the calling TBB arena, and can be
+// cancelled.
 class System : public ProofSystem {
  public:
   explicit System(const Dialect& dialect) : dialect_(dialect) {}
   [[nodiscard]] const Dialect& dialect() const { return dialect_; }
 
-  // Writes the same .zkey as snarkjs. The .ptau need not be prepared for phase 2.
-  // invalid_argument, whose message begins with "r1cs" or "ptau"; errors of `out`.
+  // Writes the same .zkey as snarkjs. The .ptau need not be ready for phase 2. Fails with
+  // invalid_argument, whose subject is the r1cs or the ptau, or with an error of `out`.
   base::Result<NewKey> setup(const circuit::ConstraintSystem& constraints, base::ByteView ptau,
                              const Job& job, const base::Append& out) const;
 
-  // failed_precondition with the reason if the proof is invalid.
+  // Fails with failed_precondition and the reason if the proof is invalid.
   [[nodiscard]] base::Status verify(const VerifyingKey& key, std::span<const Fr> public_signals,
                                     const Proof& proof) const;
 
@@ -38,8 +39,12 @@ class System : public ProofSystem {
   base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const final;
   base::Result<std::string> verification_key_json(base::ByteView zkey) const final;
   base::Result<std::string> verification_key_json_from_excerpt(base::ByteView zkey) const final;
-  base::Result<std::shared_ptr<const Verifier>> verifier(
+  base::Result<std::uint32_t> public_count(base::ByteView zkey) const final;
+  base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence) const final;
+  base::Result<std::string> normalize_verification_key(std::string_view json) const final;
+  base::Result<std::shared_ptr<const ProofVerifier>> verifier(
       std::string_view verification_key_json, const VerifierOptions& options) const final;
+  base::Status check_proof_points(std::string_view proof_json) const final;
   base::Result<std::string> solidity_calldata(const statement::Proof& proof) const final;
 
   // REQUIRES: `key` and `job` outlive the result.
@@ -47,7 +52,7 @@ class System : public ProofSystem {
                                          const Job& job) const = 0;
 
  private:
-  // REQUIRES: the number of signals is the key's, and the points are on the curve.
+  // REQUIRES: The number of signals is the key's, and the points are on the curve.
   virtual base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
                                       const Proof& proof) const = 0;
   // Returns the polynomials that a verification key commits to, each as its interleaved parts.
@@ -56,7 +61,7 @@ class System : public ProofSystem {
   base::Result<std::vector<G1Affine>> circuit_commitments(const FixedCoefficients& fixed,
                                                           const ReferenceString& srs,
                                                           const Job& job) const;
-  // Sections of a .zkey after the powers of tau.
+  // Writes the sections of a .zkey that follow the powers of tau.
   virtual base::Status write_own_sections(const FixedCoefficients& /*fixed*/,
                                           formats::ContainerStream& /*file*/) const {
     return {};
@@ -65,12 +70,7 @@ class System : public ProofSystem {
   const Dialect& dialect_;
 };
 
-// The usual reason why a proof is invalid.
+// Returns the usual reason why a proof is invalid.
 base::Error wrong_equation();
-
-// The reason for a proof with Proof::is_before_snarkjs_0_7.
-inline constexpr const char* kProofBeforeSnarkjs07 =
-    "snarkjs 0.6 or older made this proof, with a version of PLONK that only its own verifier and "
-    "contract accept. Prove again with the same key, and export the contract again";
 
 }  // namespace zkp::prover::plonkish

@@ -5,24 +5,11 @@
 #include <vector>
 
 #include "base/result.h"
-#include "base/secret.h"
 #include "prover/field/field.h"
+#include "prover/values/witness.h"
 
 // The inputs of a circom circuit, and the parser of their JSON format.
 namespace zkp::prover::witness {
-
-// The values of one input signal. They are less than r, the modulus of Fr, and in standard (not
-// Montgomery) form. Arrays are in row-major order: the last index changes fastest.
-struct Input {
-  std::string name;
-  base::SecretVector<field::Uint256> values;
-  // The lengths of the nested lists, outermost first: {2, 3} for [[1, 2, 3], [4, 5, 6]], and none
-  // for a single value. Lists of unequal lengths count as one flat list.
-  std::vector<std::uint32_t> dimensions = {};
-};
-
-// The inputs can be in any order. Their values are wiped on destruction.
-using Inputs = std::vector<Input>;
 
 // Parses circom's input.json: an object with the name and value of each signal. A value is an
 // integer (field/integer.h), a boolean, a (nested) list of values, or a bus, which is an object of

@@ -9,15 +9,11 @@
 
 #include "base/bytes.h"
 #include "base/result.h"
+#include "prover/values/witness.h"
 
 // Parses the sections of a circom witness program, a WebAssembly module with certain imports.
 // Source: WebAssembly Core Specification 2.0, section 5.5.
 namespace zkp::prover::witness {
-
-struct ModuleLimits {
-  std::uint64_t module_bytes = std::uint64_t{256} << 20;
-  std::uint64_t memory_bytes = std::uint64_t{4} << 30;  // WebAssembly cannot address more.
-};
 
 // The compiler that made a program. Programs of circom 0.5 import their memory, and have other
 // imports and exports than those of circom 2.

@@ -109,7 +109,7 @@ TEST(FirstKey, TakesCoefficientsThatRepeatCancelOrHaveFewDigits) {
 }
 
 TEST(FirstKey, PiecesFitIntoTheMemory) {
-  for (std::uint64_t limit = SetupPieces::kMinMemoryBytes; limit < 1ULL << 44; limit *= 3) {
+  for (std::uint64_t limit = kMinSetupMemoryBytes; limit < 1ULL << 44; limit *= 3) {
     const auto [sums_bytes, tasks] = SetupPieces::within(limit);
     EXPECT_GE(tasks.count, 1U);
     EXPECT_GE(tasks.terms, 4096U);
@@ -166,7 +166,7 @@ TEST(FirstKey, RefusesAPowerThatDoesNotMatchTheSections) {
   EXPECT_EQ(error_of(file), "ptau: a ceremony of 2^29, want at most 2^28");
 }
 
-TEST(FirstKey, RefusesACeremonyThatIsNotPrepared) {
+TEST(FirstKey, RefusesPowersWithoutLagrangeBases) {
   const Bytes file = test_file("product.ptau");
   // Finds the header of section 12 by its size of 15 points, and changes the id to 99.
   Bytes changed = file;
@@ -180,7 +180,7 @@ TEST(FirstKey, RefusesACeremonyThatIsNotPrepared) {
 
 TEST(FirstKey, RefusesAPointOffItsCurve) {
   Bytes file = test_file("product.ptau");
-  const std::size_t last = file.size() - 64;  // of section 15
+  const std::size_t last = file.size() - 64;  // This is the last point of section 15.
   file[last] ^= 1;
   EXPECT_EQ(error_of(file), "ptau: section 15[3] is not on its curve");
 }
@@ -199,7 +199,7 @@ TEST(FirstKey, SurvivesDamage) {
 
 TEST(CircuitHash, DependsOnTheLastPower) {
   Bytes ptau = test_file("product.ptau");
-  ptau[kTauG1 + 6 * 64] ^= 1;  // x of tau^6 G1
+  ptau[kTauG1 + 6 * 64] ^= 1;  // This changes x of tau^6 G1.
   EXPECT_NE(*first_key({test_file("product.r1cs"), ptau}), test_file("product_0000.zkey"));
 }
 

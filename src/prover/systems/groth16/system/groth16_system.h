@@ -4,7 +4,10 @@
 
 namespace zkp::prover::groth16 {
 
-// Groth16 over BN254, with the keys and proofs of snarkjs.
+// Returns Groth16, with the keys and proofs of snarkjs.
 const ProofSystem& proof_system();
+
+// Implements ProofSystem::find_flaws().
+base::Result<safety::Flaws> find_key_flaws(const safety::Evidence& evidence);
 
 }  // namespace zkp::prover::groth16

@@ -1,0 +1,74 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/bytes.h"
+#include "base/result.h"
+
+// The flaws that make a key unsafe, which engine::find_flaws() finds. A key without a flaw is not
+// necessarily safe, because no file shows whether a contributor has kept a secret.
+namespace zkp::prover::safety {
+
+enum class Phase : std::uint8_t { powers_of_tau, key };
+
+struct Flaw {
+  enum class Kind : std::uint8_t {
+    no_phase_1,      // The powers of tau have no contribution.
+    no_phase_2,      // A Groth16 key has no contribution.
+    only_beacons,    // All contributions of a phase are beacons, whose secrets are public.
+    guessed_secret,  // A secret is small, is a root of unity, or follows from another secret.
+    unbound_signal,  // A proof stays valid if its public signals are changed.
+    leak,            // Proofs show private values.
+    development,     // No ceremony is recorded, so the key's maker could forge proofs.
+  };
+
+  Kind kind;
+  std::string text;  // One line with the cause, the danger and the remedy.
+  // The phase in which a contribution with a secret repairs the flaw, if any does.
+  std::optional<Phase> repaired_in = {};
+};
+using Flaws = std::vector<Flaw>;
+
+// Returns the enumerator's name, for programs.
+const char* name_of(Flaw::Kind kind);
+
+// What is known of a key. Each part may be empty, and more parts can show more flaws.
+struct Evidence {
+  base::ByteView zkey = {};
+  // These two stand in for the .zkey. The second is section 10 of a key for Groth16.
+  std::string_view verification_key_json = {};
+  base::ByteView contributions = {};
+  // The proof system that the caller uses the verification key with, whichever the key names.
+  std::string_view system = {};
+  // The powers that the key was made from. Without a key, they are checked for all proof systems.
+  base::ByteView ptau = {};
+  // Whether to guess secrets up to 2^24 instead of 2^8, and more roots of unity. That takes a
+  // second.
+  bool is_thorough = false;
+};
+
+// Returns whether a text has the words that all flaws have. Only these words mark a flaw in the
+// comments of a contract, and in the warnings that the JavaScript client reads from the program.
+bool mentions_flaw(std::string_view text);
+
+// Returns the flaw that the secrets of a phase are known. `cause` is a sentence without its period.
+Flaw known_secret_flaw(Phase phase, Flaw::Kind kind, std::string_view cause);
+Flaw only_beacons_flaw(Phase phase);
+// Returns the flaw of a key that has no record of a ceremony.
+Flaw development_flaw();
+
+// Returns the flaws that remain after a contribution to `phase`. A beacon repairs nothing.
+Flaws after_contribution(Flaws before, Phase phase, bool is_beacon);
+
+// Leaves out the flaw of a development key. Such a key is made for proving, so provers do not warn
+// about it.
+Flaws public_flaws(Flaws flaws);
+
+std::vector<std::string> texts_of(std::span<const Flaw> flaws);
+
+}  // namespace zkp::prover::safety
