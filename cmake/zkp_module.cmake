@@ -8,7 +8,7 @@
 #   x_bench.cpp  one benchmark program, prover_field_bench
 #   x_fuzz.cpp   a fuzz target each, prover_field_x_fuzz; x_fuzz.seeds/ beside it is its first corpus
 # PER_CURVE: the module can use the types of a curve. Sources that mention ZKP_CURVE are compiled for each curve of ZKP_CURVES,
-# and the others only for the first one (src/prover/curves/this_curve.h). Tests of any module get the first curve.
+# and the others only for the first one (src/prover/curves/curve_constants.h). Tests of any module get the first curve.
 # WASM: only the sources with these names are compiled to WebAssembly.
 # TEST_DEPS: libraries of the tests and benchmarks alone.
 # In a release build the prover is compiled with -O3, and other modules with -O1. Tests and debug builds are compiled with -O1

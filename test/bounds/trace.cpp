@@ -134,7 +134,7 @@ void trace_products() {
 
 void trace_fq2() {
   for_largest_products<kMaxBound / 2>([]<unsigned N> {
-    trace<Modulus<this_curve::FqParams>>("fq2_product", [] {
+    trace<Modulus<curve_constants::FqParams>>("fq2_product", [] {
       const Fq2Lanes<N> a{input<FqLanes<N>>(), input<FqLanes<N>>()};
       const Fq2Lanes<1> b{input<FqLanes<1>>(), input<FqLanes<1>>()};
       const auto result = product(a, b);
@@ -186,10 +186,10 @@ void trace_ntt() {
 
 int main() {
   using namespace zkp::prover::backend;
-  trace_sums<Modulus<this_curve::FrParams>>();
-  trace_sums<Modulus<this_curve::FqParams>>();
-  trace_products<Modulus<this_curve::FrParams>>();
-  trace_products<Modulus<this_curve::FqParams>>();
+  trace_sums<Modulus<curve_constants::FrParams>>();
+  trace_sums<Modulus<curve_constants::FqParams>>();
+  trace_products<Modulus<curve_constants::FrParams>>();
+  trace_products<Modulus<curve_constants::FqParams>>();
   trace_fq2();
 #if defined(TRACE_NTT)
   trace_ntt();

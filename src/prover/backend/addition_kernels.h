@@ -3,14 +3,14 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "prover/curves/this_curve.h"
+#include "prover/curves/curve_constants.h"
 
 // These kernels add batches of affine points, with one field inversion for each batch. This header
 // defines no inline functions; field_kernels.h explains why.
 namespace zkp::prover::backend {
 
 // The number of 64-bit words in a coordinate of G1 and of G2.
-inline constexpr std::size_t kFqWords = sizeof(this_curve::FqParams::kModulus) / 8;
+inline constexpr std::size_t kFqWords = sizeof(curve_constants::FqParams::kModulus) / 8;
 inline constexpr std::size_t kFq2Words = 2 * kFqWords;
 
 // An affine point in memory: x and y, reduced and in Montgomery form. Infinity is all zeros.

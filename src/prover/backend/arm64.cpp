@@ -246,8 +246,10 @@ template <class Modulus>
 
 }  // namespace
 
-const FieldKernels<field::Fr> kArm64Fr = Operations<field::Fr, Prime<this_curve::FrParams>>::kTable;
-const FieldKernels<field::Fq> kArm64Fq = Operations<field::Fq, Prime<this_curve::FqParams>>::kTable;
+const FieldKernels<field::Fr> kArm64Fr =
+    Operations<field::Fr, Prime<curve_constants::FrParams>>::kTable;
+const FieldKernels<field::Fq> kArm64Fq =
+    Operations<field::Fq, Prime<curve_constants::FqParams>>::kTable;
 
 }  // namespace zkp::prover::backend
 

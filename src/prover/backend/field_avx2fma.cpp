@@ -6,8 +6,8 @@
 
 namespace zkp::prover::backend {
 
-const FieldKernels<field::Fr> kAvx2FmaFr = Operations<field::Fr, this_curve::FrParams>::kTable;
-const FieldKernels<field::Fq> kAvx2FmaFq = Operations<field::Fq, this_curve::FqParams>::kTable;
+const FieldKernels<field::Fr> kAvx2FmaFr = Operations<field::Fr, curve_constants::FrParams>::kTable;
+const FieldKernels<field::Fq> kAvx2FmaFq = Operations<field::Fq, curve_constants::FqParams>::kTable;
 
 }  // namespace zkp::prover::backend
 

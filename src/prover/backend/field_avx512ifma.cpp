@@ -6,8 +6,10 @@
 
 namespace zkp::prover::backend {
 
-const FieldKernels<field::Fr> kAvx512IfmaFr = Operations<field::Fr, this_curve::FrParams>::kTable;
-const FieldKernels<field::Fq> kAvx512IfmaFq = Operations<field::Fq, this_curve::FqParams>::kTable;
+const FieldKernels<field::Fr> kAvx512IfmaFr =
+    Operations<field::Fr, curve_constants::FrParams>::kTable;
+const FieldKernels<field::Fq> kAvx512IfmaFq =
+    Operations<field::Fq, curve_constants::FqParams>::kTable;
 
 }  // namespace zkp::prover::backend
 

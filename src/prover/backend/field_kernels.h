@@ -2,7 +2,7 @@
 
 #include <cstddef>
 
-#include "prover/curves/this_curve.h"
+#include "prover/curves/curve_constants.h"
 
 // These kernels do arithmetic on arrays of field elements.
 //
@@ -15,8 +15,8 @@ template <class Params>
 struct PrimeField;
 
 inline namespace ZKP_CURVE {
-using Fr = PrimeField<this_curve::FrParams>;
-using Fq = PrimeField<this_curve::FqParams>;
+using Fr = PrimeField<curve_constants::FrParams>;
+using Fq = PrimeField<curve_constants::FqParams>;
 }  // namespace ZKP_CURVE
 
 }  // namespace zkp::prover::field

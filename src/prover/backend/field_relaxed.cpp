@@ -6,8 +6,8 @@
 
 namespace zkp::prover::backend {
 
-const FieldKernels<field::Fr> kRelaxedFr = Operations<field::Fr, this_curve::FrParams>::kTable;
-const FieldKernels<field::Fq> kRelaxedFq = Operations<field::Fq, this_curve::FqParams>::kTable;
+const FieldKernels<field::Fr> kRelaxedFr = Operations<field::Fr, curve_constants::FrParams>::kTable;
+const FieldKernels<field::Fq> kRelaxedFq = Operations<field::Fq, curve_constants::FqParams>::kTable;
 
 }  // namespace zkp::prover::backend
 

@@ -6,7 +6,7 @@
 namespace zkp::prover::backend {
 namespace {
 
-using Fq = Modulus<this_curve::FqParams>;
+using Fq = Modulus<curve_constants::FqParams>;
 
 template <unsigned Bound>
 using FqLanes = Lanes<Fq, Bound>;

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "prover/curves/this_curve.h"
+#include "prover/curves/curve_constants.h"
 
 // This header computes the constants for lanes.h. Everything in it has internal linkage.
 namespace zkp::prover::backend {

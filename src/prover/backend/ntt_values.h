@@ -8,7 +8,7 @@
 namespace zkp::prover::backend {
 namespace {
 
-using Fr = Modulus<this_curve::FrParams>;
+using Fr = Modulus<curve_constants::FrParams>;
 
 // An integer modulo 2^260, whose carries are not yet propagated. With IFMA, limbs may be negative.
 // Invariant: the value mod 2^260 is less than kMaxBound * p.

@@ -10,7 +10,7 @@ namespace zkp::prover::backend {
 namespace {
 
 static_assert(kLanes == kPairingLanes);
-static_assert(this_curve::kNonResidueRealPart == 9, "this Miller loop is that of BN254");
+static_assert(curve_constants::kNonResidueRealPart == 9, "this Miller loop is that of BN254");
 
 // test/bounds proves lowered() for values below this many p.
 constexpr unsigned kMaxLoweredBound = 19;

@@ -9,8 +9,8 @@
 namespace zkp::prover::curve {
 
 // These are matching cube roots of 1 in Fq and Fr.
-inline constexpr Fq kBeta = field::constant<Fq>(this_curve::kBeta);
-inline constexpr Fr kLambda = field::constant<Fr>(this_curve::kLambda);
+inline constexpr Fq kBeta = field::constant<Fq>(curve_constants::kBeta);
+inline constexpr Fr kLambda = field::constant<Fr>(curve_constants::kLambda);
 
 // On the twist, lambda corresponds to beta^2 instead. REQUIRES: The point is in G1 or G2.
 inline G1Affine times_lambda(const G1Affine& p) { return {p.x * kBeta, p.y}; }

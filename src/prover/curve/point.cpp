@@ -5,7 +5,7 @@
 namespace zkp::prover::curve {
 
 Fq G1Params::b() {
-  static constexpr Fq kB = Fq::from_u64(this_curve::kB);
+  static constexpr Fq kB = Fq::from_u64(curve_constants::kB);
   return kB;
 }
 
@@ -91,14 +91,14 @@ bool JacobianPoint<Params>::equals(const JacobianPoint& other) const {
 }
 
 const G1Affine& g1_generator() {
-  constexpr auto& kWords = this_curve::kG1Generator;
+  constexpr auto& kWords = curve_constants::kG1Generator;
   static constexpr G1Affine kGenerator = {field::constant<Fq>(kWords[0]),
                                           field::constant<Fq>(kWords[1])};
   return kGenerator;
 }
 
 const G2Affine& g2_generator() {
-  constexpr auto& kWords = this_curve::kG2Generator;
+  constexpr auto& kWords = curve_constants::kG2Generator;
   static constexpr G2Affine kGenerator = {
       {field::constant<Fq>(kWords[0]), field::constant<Fq>(kWords[1])},
       {field::constant<Fq>(kWords[2]), field::constant<Fq>(kWords[3])}};

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "prover/curves/this_curve.h"
+#include "prover/curves/curve_constants.h"
 #include "prover/field/prime_field.h"
 
 // The two prime fields of the curve.
@@ -9,12 +9,12 @@ namespace zkp::prover::field {
 inline namespace ZKP_CURVE {
 
 // The scalar field, whose modulus r is the order of the groups. Circuits compute in it.
-using Fr = PrimeField<this_curve::FrParams>;
+using Fr = PrimeField<curve_constants::FrParams>;
 // The base field with the modulus q, to which the coordinates of points belong.
-using Fq = PrimeField<this_curve::FqParams>;
+using Fq = PrimeField<curve_constants::FqParams>;
 static_assert(std::is_same_v<Fr::Integer, Uint256>);
 
-// Converts a constant of `this_curve`.
+// Converts a constant of `curve_constants`.
 template <class Field>
 constexpr Field constant(const std::uint64_t (&words)[Field::kWords]) {
   return Field::from_standard(std::to_array(words));
@@ -22,7 +22,7 @@ constexpr Field constant(const std::uint64_t (&words)[Field::kWords]) {
 
 }  // namespace ZKP_CURVE
 
-extern template struct PrimeField<this_curve::FrParams>;
-extern template struct PrimeField<this_curve::FqParams>;
+extern template struct PrimeField<curve_constants::FrParams>;
+extern template struct PrimeField<curve_constants::FqParams>;
 
 }  // namespace zkp::prover::field

@@ -46,7 +46,7 @@ struct Fq2 {
   }
   // Multiplies by xi = k + u, the non-residue that defines Fq6. k is a small number.
   [[nodiscard]] constexpr Fq2 times_non_residue() const {
-    const Fq2 multiple = times<this_curve::kNonResidueRealPart>();
+    const Fq2 multiple = times<curve_constants::kNonResidueRealPart>();
     return {multiple.c0 - c1, multiple.c1 + c0};
   }
 };

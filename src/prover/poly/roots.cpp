@@ -8,7 +8,7 @@
 namespace zkp::prover::poly {
 namespace {
 
-using this_curve::FrParams;
+using curve_constants::FrParams;
 
 // Reverses the bits of a word. Only Clang has a builtin for this.
 std::uint64_t reversed_word(std::uint64_t word) {

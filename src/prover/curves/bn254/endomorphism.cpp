@@ -22,7 +22,7 @@ struct BasisVector {
   std::array<field::Wide, 4> entries;
   field::Uint256 weight;
 };
-constexpr field::Wide kX = this_curve::kParameter;
+constexpr field::Wide kX = curve_constants::kParameter;
 constexpr BasisVector kBasisOfFour[] = {
     {{2 * kX, kX, kX + 1, -kX}, {0x46f4bda995d51bb1, 0x08e5da66fc7184ae, 0x9e80318ab0d92b93, 0}},
     {{kX, -kX, -kX, -(2 * kX + 1)},

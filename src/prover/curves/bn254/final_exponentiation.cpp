@@ -10,7 +10,7 @@ namespace {
 
 // Returns base^x. REQUIRES: `base` is in the cyclotomic subgroup, where conjugation inverts.
 Fq12 power_of_parameter(const Fq12& base) {
-  constexpr auto kDigits = non_adjacent_form<63, 4>(this_curve::kParameter);
+  constexpr auto kDigits = non_adjacent_form<63, 4>(curve_constants::kParameter);
   static_assert(kDigits.back() == 1);
   const Fq12 square = cyclotomic_squared(base);
   Fq12 odd_powers[4] = {base};  // The exponents are 1, 3, 5 and 7.

@@ -22,7 +22,8 @@ using backend::MultipleOf;
 using backend::PointWords;
 
 // These are the signed digits of 6 x + 2.
-constexpr auto kLoopDigits = non_adjacent_form<66>(field::Wide{6} * this_curve::kParameter + 2);
+constexpr auto kLoopDigits =
+    non_adjacent_form<66>(field::Wide{6} * curve_constants::kParameter + 2);
 static_assert(kLoopDigits.back() == 1);
 
 // Each step has one line function. The loop doubles for each digit but the last, adds for each of

@@ -11,7 +11,7 @@ bool is_in_subgroup(const G1Affine& p) { return p.is_on_curve(); }
 // q and the order (2 q - r) r of the twist have the greatest common divisor r.
 bool is_in_subgroup(const G2Affine& p) {
   if (!p.is_on_curve()) return false;
-  const G2 multiple = G2::from_affine(p).times({this_curve::kParameter, 0, 0, 0});
+  const G2 multiple = G2::from_affine(p).times({curve_constants::kParameter, 0, 0, 0});
   const G2 once = frobenius(multiple);
   const G2 twice = frobenius(once);
   return multiple + p + once + twice == frobenius(twice.doubled());

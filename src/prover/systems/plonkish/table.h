@@ -13,7 +13,7 @@ namespace zkp::prover::plonkish {
 
 inline constexpr std::uint32_t kMinDomainLog = 3;
 // Keys have values at the 4n-th roots of unity, and BN254 has no root of an order above 2^28.
-inline constexpr std::uint32_t kMaxDomainLog = this_curve::FrParams::kTwoAdicity - 2;
+inline constexpr std::uint32_t kMaxDomainLog = curve_constants::FrParams::kTwoAdicity - 2;
 
 // The values at a point x that a verifier computes by itself.
 struct TableAt {
