@@ -3,7 +3,9 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "prover/formats/prime.h"
 #include "prover/safety/flaws.h"
 #include "prover/solidity/contract.h"
 #include "prover/solidity/tokens.h"
@@ -41,12 +43,11 @@ bool omits_range_check(const Key& key, const Tokens& code) {
 // The verifier calculates modulo r, so x + r passes for x. A contract that stores x as a nullifier
 // then takes it for a new one.
 void audit_range_of_groth16_signals(const Key& key, const Tokens& code, Report& report) {
-  constexpr const char* kOrder =
-      "21888242871839275222246405745257275088548364400416034343698204186575808495617";
-  constexpr const char* kOrderInHex =
-      "0x30644e72e131a029b85045b68181585d2833e84879b9709143e1f593f0000001";
+  const std::string order = formats::decimal_modulus<field::Fr>();
+  const std::string order_in_hex = fmt::format(
+      "0x{:016x}", fmt::join(field::Fr::kModulus.rbegin(), field::Fr::kModulus.rend(), ""));
   if (key.public_count() == 0) return;
-  if ((!code.has(kOrder) && !code.has(kOrderInHex)) || omits_range_check(key, code)) {
+  if ((!code.has(order) && !code.has(order_in_hex)) || omits_range_check(key, code)) {
     report.error(
         "aliased_signals", key.file,
         fmt::format("it does not check that each public signal is below r, so a nullifier can be "

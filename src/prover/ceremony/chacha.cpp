@@ -11,7 +11,6 @@ namespace {
 
 using curve::Fq;
 using curve::Fq2;
-using field::Uint256;
 
 using Block = std::array<std::uint32_t, 16>;
 
@@ -26,15 +25,14 @@ void quarter_round(Block& block, std::size_t a, std::size_t b, std::size_t c, st
   block[b] = std::rotl(block[b] ^ block[c], 7);
 }
 
-// Draws 254-bit integers until one is below the modulus. ffjavascript uses it as
-// the element's Montgomery form.
+// Draws integers of the modulus' length until one is below the modulus. ffjavascript uses that
+// integer as the element's Montgomery form.
 template <class Field>
 Field draw_element(ChaCha& generator) {
-  constexpr std::uint64_t kTopBits = (std::uint64_t{1} << 62) - 1;  // The primes have 254 bits.
-  Uint256 limbs;
+  typename Field::Integer limbs;
   do {
     for (std::uint64_t& limb : limbs) limb = generator.next_u64();
-    limbs[3] &= kTopBits;
+    limbs.back() &= ~std::uint64_t{0} >> (64 * Field::kWords - Field::kBits);
   } while (!field::less_than(limbs, Field::kModulus));
   return Field{limbs};
 }
@@ -105,10 +103,10 @@ field::Fr ChaCha::draw_scalar() { return draw_element<field::Fr>(*this); }
 curve::G1Affine ChaCha::draw_g1() { return draw_curve_point<curve::G1Params>(*this); }
 
 curve::G2Affine ChaCha::draw_g2() {
-  constexpr Uint256 kCofactor = {0x345f2299c0f9fa8d, 0x06ceecda572a2489, 0xb85045b68181585e,
-                                 0x30644e72e131a029};  // 2 q - r
   const auto point = draw_curve_point<curve::G2Params>(*this);
-  return curve::G2::from_affine(point).times(kCofactor).to_affine();
+  return curve::G2::from_affine(point)
+      .times(std::to_array(curve_constants::kG2Cofactor))
+      .to_affine();
 }
 
 }  // namespace zkp::prover::ceremony

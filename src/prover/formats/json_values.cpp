@@ -78,7 +78,7 @@ base::Status JsonReader::status(base::Subject subject) const {
 
 bool is_curve_name(std::string_view text) {
   const std::string label = to_label(std::string(text));
-  return label == "BN128" || label == "BN254" || label == "ALTBN128";
+  return std::ranges::count(curve_constants::kAcceptedNames, label) != 0;
 }
 
 base::Status check_curve(const json& document, base::Subject subject) {
@@ -86,7 +86,7 @@ base::Status check_curve(const json& document, base::Subject subject) {
   if (!document.contains("curve") || is_curve_name(label)) return {};
   base::InputErrors errors;
   errors.add("/curve",
-             fmt::format("want bn128 (BN254), got {}",
+             fmt::format("want {} ({}), got {}", curve_constants::kName, curve_constants::kTitle,
                          label == "BLS12381" ? "BLS12-381: use snarkjs for it" : "another curve"));
   return in_document(subject, base::Reason::unsupported_curve, errors.status().error());
 }

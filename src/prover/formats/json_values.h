@@ -28,9 +28,9 @@ struct DocumentKind {
 };
 // If the text is another kind of document, the error says which kind it is.
 base::Result<nlohmann::json> parse_document(std::string_view text, const DocumentKind& kind);
-// Returns whether snarkjs takes the text for a name of BN254.
+// Returns whether snarkjs takes the text for a name of this curve.
 bool is_curve_name(std::string_view text);
-// Refuses a member "curve" that does not name BN254.
+// Refuses a member "curve" that does not name this curve.
 base::Status check_curve(const nlohmann::json& document, base::Subject subject);
 
 // Reads the members of a JSON document, and collects all errors. A wrong value is read as zero.
@@ -61,8 +61,6 @@ class JsonReader {
 
   base::InputErrors errors_;
 };
-
-inline constexpr const char* kCurveName = "bn128";
 
 nlohmann::ordered_json json_of(const field::Fr& value);
 nlohmann::ordered_json json_of(const curve::Fq2& value);

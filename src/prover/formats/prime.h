@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstring>
 #include <string>
 
@@ -10,7 +11,10 @@
 // The files identify a field by the size of an element in bytes (u32), followed by the modulus.
 namespace zkp::prover::formats {
 
-inline constexpr std::size_t kPrimeBytes = 4 + 32;
+template <class Field>
+inline constexpr std::size_t kPrimeBytes = 4 + Field::kBytes;
+// The header of a .zkey begins with both fields.
+inline constexpr std::size_t kZkeyPrimesBytes = kPrimeBytes<field::Fq> + kPrimeBytes<field::Fr>;
 
 // Reads a 256-bit number. REQUIRES: There are 32 bytes at `from`.
 inline field::Uint256 load_limbs(const std::uint8_t* from) {
@@ -19,8 +23,9 @@ inline field::Uint256 load_limbs(const std::uint8_t* from) {
   return limbs;
 }
 
-// Returns the bytes of a 256-bit number in a file.
-inline base::ByteView bytes_of(const field::Uint256& limbs) {
+// Returns the bytes that a number has in a file.
+template <std::size_t N>
+base::ByteView bytes_of(const field::Limbs<N>& limbs) {
   return {reinterpret_cast<const std::uint8_t*>(limbs.data()), sizeof(limbs)};
 }
 
@@ -30,14 +35,14 @@ base::Status check_prime(const Container& file, base::ByteView bytes) {
   constexpr std::size_t kMaxBytes = 128;  // No prime in use is longer.
   const std::size_t size = bytes.size() < 4 ? 0 : base::load_le<std::uint32_t>(bytes.data());
   if (size > kMaxBytes || 4 + size > bytes.size()) return file.error("the header has no prime");
-  if (size == Field::kBytes && load_limbs(&bytes[4]) == Field::kModulus) return {};
-  return file.error("only the curve BN254 (bn128) is supported, but this file has " +
+  if (std::ranges::equal(bytes.subspan(4, size), bytes_of(Field::kModulus))) return {};
+  return file.error(std::string("only the curve ") + curve_constants::kTitle + " (" +
+                        curve_constants::kName + ") is supported, but this file has " +
                         field::describe_prime(bytes.subspan(4, size)),
                     base::Reason::unsupported_curve);
 }
 
-// Returns a section that begins with a field. The field is checked first, as the size depends on
-// it.
+// Returns a section that begins with a field, which is checked first because it decides the size.
 template <class Field>
 base::Result<base::ByteView> header_section(const Container& file, std::uint32_t id,
                                             std::uint64_t size_bytes) {

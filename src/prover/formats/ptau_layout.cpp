@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint32_t kHeader = 1, kLagrangeTauG1 = 12;
 // The power and the ceremony's power follow the prime, as u32.
-constexpr std::size_t kHeaderBytes = kPrimeBytes + 8;
+constexpr std::size_t kHeaderBytes = kPrimeBytes<field::Fq> + 8;
 constexpr std::uint32_t kMaxPower = 28;  // Fr has roots of unity up to order 2^28.
 
 }  // namespace
@@ -78,8 +78,8 @@ base::Status PtauLayout::parse_header() {
     return error;
   }
   ZKP_TRY(header, file.section(kHeader, kHeaderBytes));
-  power = base::load_le<std::uint32_t>(&header[kPrimeBytes]);
-  ceremony_power = base::load_le<std::uint32_t>(&header[kPrimeBytes + 4]);
+  power = base::load_le<std::uint32_t>(&header[kPrimeBytes<field::Fq>]);
+  ceremony_power = base::load_le<std::uint32_t>(&header[kPrimeBytes<field::Fq> + 4]);
   if (power > kMaxPower) {
     return file.error(fmt::format("a ceremony of 2^{}, want at most 2^{}", power, kMaxPower));
   }

@@ -32,7 +32,7 @@ base::Status R1csLayout::refuse_custom_gates() const {
 base::Status R1csLayout::parse_header() {
   ZKP_TRY(const base::ByteView bytes,
           header_section<Fr>(file, r1cs_section::kHeader, kR1csHeaderBytes));
-  const std::uint8_t* numbers = &bytes[kPrimeBytes];
+  const std::uint8_t* numbers = &bytes[kPrimeBytes<field::Fr>];
   wire_count = base::load_le<std::uint32_t>(numbers);
   public_output_count = base::load_le<std::uint32_t>(numbers + 4);
   public_input_count = base::load_le<std::uint32_t>(numbers + 8);

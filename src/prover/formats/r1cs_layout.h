@@ -13,7 +13,7 @@ inline constexpr std::uint32_t kHeader = 1, kConstraints = 2, kLabels = 3, kCust
                                kCustomGateUses = 5;
 }  // namespace r1cs_section
 
-inline constexpr std::size_t kR1csHeaderBytes = kPrimeBytes + 28;
+inline constexpr std::size_t kR1csHeaderBytes = kPrimeBytes<field::Fr> + 28;
 // A term is a wire and a coefficient.
 inline constexpr std::size_t kR1csTermBytes = 4 + sizeof(field::Uint256);
 inline constexpr std::size_t kMinConstraintBytes = 3 * 4;  // That is three rows without terms.

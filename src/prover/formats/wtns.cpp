@@ -12,14 +12,14 @@ using field::Fr;
 using field::Uint256;
 
 constexpr std::uint32_t kWtnsHeader = 1, kValues = 2;
-constexpr std::size_t kWtnsHeaderBytes = kPrimeBytes + 4;
+constexpr std::size_t kWtnsHeaderBytes = kPrimeBytes<field::Fr> + 4;
 
 }  // namespace
 
 base::Result<circuit::Witness> read_wtns(base::ByteView bytes, bool* was_reduced) {
   ZKP_TRY(const Container file, Container::parse(bytes, kWtnsFile));
   ZKP_TRY(const base::ByteView header, header_section<Fr>(file, kWtnsHeader, kWtnsHeaderBytes));
-  const auto count = base::load_le<std::uint32_t>(&header[kPrimeBytes]);
+  const auto count = base::load_le<std::uint32_t>(&header[kPrimeBytes<field::Fr>]);
   ZKP_TRY(const base::ByteView values,
           file.section(kValues, std::uint64_t{count} * sizeof(Uint256)));
 

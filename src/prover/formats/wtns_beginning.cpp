@@ -83,7 +83,7 @@ base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint6
   ZKP_TRY(auto first, read_wtns(shorter.reveal()));
 
   const std::uint64_t all_bytes =
-      std::uint64_t{base::load_le<std::uint32_t>(&header.known[kPrimeBytes])} *
+      std::uint64_t{base::load_le<std::uint32_t>(&header.known[kPrimeBytes<field::Fr>])} *
       sizeof(field::Uint256);
   if (values.size_bytes == all_bytes)
     return FirstValues{std::move(first), all_bytes / sizeof(field::Uint256)};

@@ -15,7 +15,7 @@ namespace {
 
 class ThisCurve final : public Curve {
  public:
-  [[nodiscard]] std::string_view name() const override { return formats::kCurveName; }
+  [[nodiscard]] std::string_view name() const override { return curve_constants::kName; }
   [[nodiscard]] bool has_name(std::string_view text) const override {
     return formats::is_curve_name(text);
   }

@@ -78,7 +78,7 @@ std::string guess_kind(base::ByteView file) {
       if (file.size() == size) return fmt::format("that is a {} of power {}", kind, power);
     }
   }
-  return "it is incomplete, or of another curve than BN254";
+  return fmt::format("it is incomplete, or of another curve than {}", curve_constants::kTitle);
 }
 
 }  // namespace

@@ -19,9 +19,6 @@ namespace {
 using field::Fr;
 using formats::JsonStream;
 
-constexpr std::string_view kBasePrime =
-    "21888242871839275222246405745257275088696311157297823662689037894645226208583";
-
 // snarkjs reads any bytes as an element of Fr in Montgomery form. REQUIRES: `from` has 32 bytes.
 void add_bytes(JsonStream& json, const void* from) {
   const field::Uint256 limbs = formats::load_limbs(static_cast<const std::uint8_t*>(from));
@@ -98,7 +95,7 @@ base::Status export_json(base::ByteView ptau, const base::Append& out, const Job
     return {};
   };
   json.begin_object();
-  json.key("q").text(kBasePrime);
+  json.key("q").text(formats::decimal_modulus<field::Fq>());
   json.key("power").number(layout.power);
   json.key("contributions").begin_list();
   for (std::size_t i = 0; i < contributions.size(); ++i) {

@@ -8,7 +8,7 @@
 namespace zkp::prover::ceremony::powers {
 
 base::Bytes file_head(const PtauHeader& header) {
-  constexpr std::size_t kHeaderBytes = formats::kPrimeBytes + 8;
+  constexpr std::size_t kHeaderBytes = formats::kPrimeBytes<field::Fq> + 8;
   base::Bytes bytes(formats::ContainerWriter::file_size(std::array{kHeaderBytes}));
   {
     formats::ContainerWriter writer(bytes, formats::kPtauFile, header.sections);

@@ -45,6 +45,10 @@ inline constexpr std::uint64_t kG2Generator[4][4] = {
     {0x4ce6cc0166fa7daa, 0xe3d1e7690c43d37b, 0x4aab71808dcb408f, 0x12c85ea5db8c6deb},
     {0x55acdadcd122975b, 0xbc4b313370b38ef3, 0xec9e99ad690c3395, 0x090689d0585ff075}};
 
+// The twist has r times this many points: 2 q - r.
+inline constexpr std::uint64_t kG2Cofactor[4] = {0x345f2299c0f9fa8d, 0x06ceecda572a2489,
+                                                 0xb85045b68181585e, 0x30644e72e131a029};
+
 // These cube roots of 1 in Fq and Fr match: (beta x, y) is lambda times the point (x, y) of G1.
 inline constexpr std::uint64_t kBeta[4] = {0x5763473177fffffe, 0xd4f263f1acdb5c4f,
                                            0x59e26bcea0d48bac, 0};

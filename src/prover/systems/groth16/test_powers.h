@@ -58,11 +58,11 @@ class KnownPowers {
   }
 
   base::Status write_header(std::uint32_t power) {
-    base::Bytes header(formats::kPrimeBytes + 8);
+    base::Bytes header(formats::kPrimeBytes<field::Fq> + 8);
     base::store_le<std::uint32_t>(header.data(), field::Fq::kBytes);
     std::ranges::copy(formats::bytes_of(field::Fq::kModulus), &header[4]);
-    base::store_le(&header[formats::kPrimeBytes], power);
-    base::store_le(&header[formats::kPrimeBytes + 4], power);
+    base::store_le(&header[formats::kPrimeBytes<field::Fq>], power);
+    base::store_le(&header[formats::kPrimeBytes<field::Fq> + 4], power);
     return file_.write_section(1, header);
   }
 

@@ -52,7 +52,7 @@ std::string write_proof_json(const Proof& proof, const Dialect& dialect) {
     document[Pointer(dialect.value_pointers[i])] = json_of(proof.values[i]);
   }
   document["protocol"] = dialect.name;
-  document["curve"] = formats::kCurveName;
+  document["curve"] = curve_constants::kName;
   return formats::text_of(document);
 }
 
@@ -93,7 +93,7 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
 std::string write_verification_key_json(const VerifyingKey& key, const Dialect& dialect) {
   ordered_json document;
   document["protocol"] = dialect.name;
-  document["curve"] = formats::kCurveName;
+  document["curve"] = curve_constants::kName;
   document["nPublic"] = key.table.public_count;
   document["power"] = key.table.domain_log;
   document["k1"] = json_of(key.table.k1);

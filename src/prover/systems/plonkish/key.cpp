@@ -13,7 +13,7 @@
 namespace zkp::prover::plonkish {
 namespace {
 
-constexpr std::size_t kNumbersAt = 2 * formats::kPrimeBytes;
+constexpr std::size_t kNumbersAt = formats::kZkeyPrimesBytes;
 constexpr std::size_t kCosetsAt = kNumbersAt + sizeof(HeaderNumbers);
 constexpr std::size_t kMembersAt = kCosetsAt + 2 * sizeof(Fr);
 
@@ -69,7 +69,7 @@ base::Result<HeaderNumbers> parse_header(const Dialect& dialect, Key& key) {
   const formats::Container& file = key.file;
   ZKP_TRY(const base::ByteView header,
           formats::header_section<field::Fq>(file, kHeaderSection, header_bytes(dialect)));
-  ZKP_CHECK(formats::check_prime<Fr>(file, header.subspan(formats::kPrimeBytes)));
+  ZKP_CHECK(formats::check_prime<Fr>(file, header.subspan(formats::kPrimeBytes<field::Fq>)));
   const auto numbers = base::load_le<HeaderNumbers>(&header[kNumbersAt]);
   if (!std::has_single_bit(numbers.rows)) {
     return file.error(fmt::format("header has {} rows, want a power of two", numbers.rows));

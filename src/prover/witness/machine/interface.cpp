@@ -55,8 +55,8 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
     if (limbs == field::Fr::kModulus || limbs == Uint256{}) return {};
   }
   return invalid_module(
-             fmt::format("it has {}, want that of BN254: compile the circuit without --prime",
-                         field::describe_prime(prime)))
+             fmt::format("it has {}, want that of {}: compile the circuit without --prime",
+                         field::describe_prime(prime), curve_constants::kTitle))
       .with(base::Reason::unsupported_curve);
 }
 

@@ -28,7 +28,7 @@ std::string write_proof_json(const Proof& proof) {
   json["pi_b"] = json_of(proof.b);
   json["pi_c"] = json_of(proof.c);
   json["protocol"] = kProtocol;
-  json["curve"] = formats::kCurveName;
+  json["curve"] = curve_constants::kName;
   return formats::text_of(json);
 }
 
@@ -36,7 +36,7 @@ std::string write_verification_key_json(const VerifyingKey& key) {
   const curve::PointPair alpha_beta = {key.alpha1, key.beta2};
   ordered_json json;
   json["protocol"] = kProtocol;
-  json["curve"] = formats::kCurveName;
+  json["curve"] = curve_constants::kName;
   json["nPublic"] = key.public_count();
   json["vk_alpha_1"] = json_of(key.alpha1);
   json["vk_beta_2"] = json_of(key.beta2);

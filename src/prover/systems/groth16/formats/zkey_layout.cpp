@@ -48,10 +48,10 @@ base::Status ZkeyLayout::parse_header(std::uint32_t max_domain_log) {
   ZKP_CHECK(formats::check_zkey_protocol(file, formats::kGroth16Key));
   ZKP_TRY(const base::ByteView header,
           formats::header_section<Fq>(file, zkey_section::kHeader, kZkeyHeaderBytes));
-  ZKP_CHECK(formats::check_prime<Fr>(file, header.subspan(formats::kPrimeBytes)));
-  wire_count = base::load_le<std::uint32_t>(&header[2 * formats::kPrimeBytes]);
-  public_count = base::load_le<std::uint32_t>(&header[2 * formats::kPrimeBytes + 4]);
-  const auto domain_size = base::load_le<std::uint32_t>(&header[2 * formats::kPrimeBytes + 8]);
+  ZKP_CHECK(formats::check_prime<Fr>(file, header.subspan(formats::kPrimeBytes<field::Fq>)));
+  wire_count = base::load_le<std::uint32_t>(&header[formats::kZkeyPrimesBytes]);
+  public_count = base::load_le<std::uint32_t>(&header[formats::kZkeyPrimesBytes + 4]);
+  const auto domain_size = base::load_le<std::uint32_t>(&header[formats::kZkeyPrimesBytes + 8]);
   header_points = header.subspan(kZkeyNumbersBytes);
   if (public_count >= wire_count) {
     return file.error(fmt::format("header has {} wires, want more than its {} public signals",

@@ -14,7 +14,7 @@ inline constexpr std::uint32_t kProtocol = 1, kHeader = 2, kIc = 3, kCoefficient
 inline constexpr std::uint32_t kCount = 10;
 }  // namespace zkey_section
 
-inline constexpr std::size_t kZkeyNumbersBytes = 2 * formats::kPrimeBytes + 3 * 4;
+inline constexpr std::size_t kZkeyNumbersBytes = formats::kZkeyPrimesBytes + 3 * 4;
 inline constexpr std::size_t kZkeyHeaderBytes =
     kZkeyNumbersBytes + 3 * formats::kPointBytes<G1Affine> + 3 * formats::kPointBytes<G2Affine>;
 // Section 10 begins with this BLAKE2b-512 hash.
