@@ -1,17 +1,19 @@
-# The modules, ground floor first. A module may depend only on what stands above it here; scripts/check-layering
-# rejects any other include.
+# The modules, in the order of their dependencies: a module may use only those above it in this list, and
+# scripts/check-layering rejects any other include. cmake/zkp_module.cmake explains the arguments.
 zkp_module(base DEPS fmt::fmt Threads::Threads)
 zkp_module(base/os DEPS base)
 zkp_module(base/json DEPS base nlohmann_json::nlohmann_json)
 # Files as users bring them: what they are, and how to unpack them.
 zkp_module(files DEPS base/os)
 target_link_libraries(zkp_files PRIVATE Boost::headers ZLIB::ZLIB LibLZMA::LibLZMA BZip2::BZip2 ${ZKP_ZSTD})
-# What a proof is about: both wings use these types.
+# What a proof is about: the prover and the network both use these types.
 zkp_module(statement DEPS base nlohmann_json::nlohmann_json)
 
-# The prover's wing: knows proofs; knows nothing of the network.
+# The prover, which knows nothing of the network.
 zkp_module(prover DEPS base/os statement)  # the interfaces that the services use
 zkp_module(prover/curves)
+list(JOIN ZKP_CURVES , curve_list)
+target_compile_definitions(zkp_prover_curves INTERFACE ZKP_CURVE_LIST=${curve_list})
 zkp_module(prover/field PER_CURVE DEPS base/os prover/curves)
 zkp_module(prover/backend/emulated)  # for tests: a header that replaces the compiler's
 zkp_module(prover/backend PER_CURVE DEPS prover/field)
@@ -50,14 +52,14 @@ zkp_module(prover/poly PER_CURVE DEPS prover/curve)
 zkp_module(prover/msm PER_CURVE DEPS prover/curve)
 zkp_module(prover/job DEPS prover/backend)
 zkp_module(prover/values DEPS prover/field)
-zkp_module(prover/circuit DEPS prover/values)
+zkp_module(prover/circuit PER_CURVE DEPS prover/values)
 zkp_module(prover/formats/generic DEPS base/os)
-zkp_module(prover/formats DEPS prover/formats/generic prover/curve prover/circuit base/json)
-zkp_module(prover/witness/circom DEPS prover/circuit base/json statement TEST_DEPS prover/formats)
+zkp_module(prover/formats PER_CURVE DEPS prover/formats/generic prover/curve prover/circuit base/json)
+zkp_module(prover/witness/circom PER_CURVE DEPS prover/circuit base/json statement TEST_DEPS prover/formats)
 zkp_module(prover/witness/wasm DEPS prover/witness/circom)
-zkp_module(prover/witness/machine DEPS prover/witness/wasm)
-zkp_module(prover/witness/unrolled DEPS prover/witness/machine)
-zkp_module(prover/witness DEPS prover/witness/unrolled
+zkp_module(prover/witness/machine PER_CURVE DEPS prover/witness/wasm)
+zkp_module(prover/witness/unrolled PER_CURVE DEPS prover/witness/machine)
+zkp_module(prover/witness PER_CURVE DEPS prover/witness/unrolled
   TEST_DEPS prover/formats prover/circuit/catalogue prover/witness/saved)
 zkp_module(prover/solidity DEPS base/json)
 file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.ejs)
@@ -65,24 +67,24 @@ zkp_texts(prover/solidity templates.h templates ${templates})
 zkp_module(prover/digest DEPS prover/parallel)
 target_include_directories(zkp_prover_digest SYSTEM PRIVATE ${ZKP_XXHASH})
 zkp_module(prover/safety DEPS base TEST_DEPS prover/engine prover/ceremony/powers prover/systems/groth16/ceremony)
-zkp_module(prover/safety/rules DEPS prover/safety prover/formats prover/poly)
+zkp_module(prover/safety/rules PER_CURVE DEPS prover/safety prover/formats prover/poly)
 zkp_module(prover/systems DEPS prover prover/digest prover/job prover/msm prover/safety prover/values)
-zkp_module(prover/systems/groth16 DEPS prover/formats prover/job prover/poly prover/msm)
-zkp_module(prover/systems/groth16/formats DEPS prover/systems/groth16
+zkp_module(prover/systems/groth16 PER_CURVE DEPS prover/formats prover/job prover/poly prover/msm)
+zkp_module(prover/systems/groth16/formats PER_CURVE DEPS prover/systems/groth16
   TEST_DEPS prover/systems/groth16/ceremony prover/solidity)
-zkp_module(prover/systems/groth16/private_proving DEPS prover/systems prover/systems/groth16
+zkp_module(prover/systems/groth16/private_proving PER_CURVE DEPS prover/systems prover/systems/groth16
   TEST_DEPS prover/systems/groth16/formats prover/circuit/catalogue)
-zkp_module(prover/systems/groth16/preparation DEPS prover/systems/groth16)
-zkp_module(prover/systems/groth16/system
+zkp_module(prover/systems/groth16/preparation PER_CURVE DEPS prover/systems/groth16)
+zkp_module(prover/systems/groth16/system PER_CURVE
   DEPS prover/safety/rules prover/systems/groth16/formats prover/systems/groth16/preparation
        prover/systems/groth16/private_proving
   TEST_DEPS prover/circuit/catalogue)
 # What PLONK and FFLONK share. Its tests are for both.
-zkp_module(prover/systems/plonkish DEPS prover/systems prover/safety/rules prover/poly prover/msm
+zkp_module(prover/systems/plonkish PER_CURVE DEPS prover/systems prover/safety/rules prover/poly prover/msm
   TEST_DEPS prover/systems/plonk prover/systems/fflonk prover/systems/groth16)
-zkp_module(prover/systems/plonk DEPS prover/systems/plonkish)
-zkp_module(prover/systems/fflonk DEPS prover/systems/plonkish)
-zkp_module(prover/per_curve DEPS prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk prover/witness)
+zkp_module(prover/systems/plonk PER_CURVE DEPS prover/systems/plonkish)
+zkp_module(prover/systems/fflonk PER_CURVE DEPS prover/systems/plonkish)
+zkp_module(prover/per_curve PER_CURVE DEPS prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk prover/witness)
 zkp_module(prover/engine DEPS prover/per_curve)
 
 # The prover for other programs. cmake/libraries.cmake makes libraries of these, and of bindings/node.
@@ -91,7 +93,7 @@ zkp_module(bindings/c DEPS bindings)
 target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 zkp_module(cli/output_files DEPS files)
 if(EMSCRIPTEN)
-  zkp_module(bindings/wasm DEPS bindings/c prover/msm)
+  zkp_module(bindings/wasm PER_CURVE DEPS bindings/c prover/msm)
 else()
   zkp_module(bindings/rapidsnark DEPS bindings TEST_DEPS bindings/c)
   zkp_program(prover DEPS bindings/rapidsnark cli/output_files)
@@ -104,20 +106,20 @@ endif()
 zkp_module(base/crypto WASM blake2b_wasm sha256_wasm DEPS base/os OpenSSL::Crypto)
 zkp_module(base/log WASM none DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
 
-# The ceremonies of the prover's wing.
+# The ceremonies of the prover.
 zkp_module(prover/explain/sources DEPS base)
 zkp_module(prover/tools DEPS prover/systems prover/formats/generic prover/explain/sources base/crypto base/json)
-zkp_module(prover/ceremony DEPS prover/tools prover/formats prover/poly)
-zkp_module(prover/ceremony/powers DEPS prover/ceremony prover/safety/rules)
-zkp_module(prover/systems/groth16/ceremony DEPS prover/systems/groth16/system prover/ceremony
+zkp_module(prover/ceremony PER_CURVE DEPS prover/tools prover/formats prover/poly)
+zkp_module(prover/ceremony/powers PER_CURVE DEPS prover/ceremony prover/safety/rules)
+zkp_module(prover/systems/groth16/ceremony PER_CURVE DEPS prover/systems/groth16/system prover/ceremony
   TEST_DEPS prover/ceremony/powers)
 if(TARGET prover_systems_groth16_ceremony_test)  # its erasure_test.cpp searches what operator delete gets
   target_link_options(prover_systems_groth16_ceremony_test PRIVATE LINKER:--wrap=_ZdlPvm,--wrap=_ZdlPvmSt11align_val_t)
 endif()
-zkp_module(prover/per_curve/setups DEPS prover/per_curve prover/systems/groth16/ceremony)
-zkp_module(prover/explain DEPS prover/explain/sources prover/formats prover/witness)
-zkp_module(prover/audit DEPS prover/engine prover/per_curve/setups prover/solidity)
-zkp_module(prover/per_curve/tools DEPS prover/audit prover/ceremony/powers prover/explain)
+zkp_module(prover/per_curve/setups PER_CURVE DEPS prover/per_curve prover/systems/groth16/ceremony)
+zkp_module(prover/explain PER_CURVE DEPS prover/explain/sources prover/formats prover/witness)
+zkp_module(prover/audit PER_CURVE DEPS prover/engine prover/per_curve/setups prover/solidity)
+zkp_module(prover/per_curve/tools PER_CURVE DEPS prover/audit prover/ceremony/powers prover/explain)
 
 # What the programs share.
 zkp_module(cli/output WASM answer progress_line report table voice
@@ -142,19 +144,19 @@ endif()
 
 zkp_module(base/reloaded DEPS base/log base/os)
 
-# The rest of the prover's wing: the circuits that come with the network, and what the services use.
-zkp_module(prover/circuit/catalogue DEPS prover/circuit base/crypto base/json statement)
+# The rest of the prover: the circuits that come with the network, and what the services use.
+zkp_module(prover/circuit/catalogue PER_CURVE DEPS prover/circuit base/crypto base/json statement)
 # Each family of circuits gives the same names to its parts.
 file(GLOB families CONFIGURE_DEPENDS prover/circuit/catalogue/*_family.cpp)
 set_source_files_properties(${families} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-zkp_module(prover/witness/saved DEPS prover/witness/unrolled base/crypto)
-zkp_module(prover/checking
+zkp_module(prover/witness/saved PER_CURVE DEPS prover/witness/unrolled base/crypto)
+zkp_module(prover/checking PER_CURVE
   DEPS prover/engine prover/solidity prover/circuit/catalogue prover/per_curve/setups base/log)
-zkp_module(prover/per_curve/bench DEPS prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness)
-zkp_module(prover/proving
+zkp_module(prover/per_curve/bench PER_CURVE DEPS prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness)
+zkp_module(prover/proving PER_CURVE
   DEPS prover/engine prover/circuit/catalogue prover/systems/groth16/ceremony prover/witness/saved base/log)
 
-# The network's wing: knows tasks, workers and time; knows nothing of proofs.
+# The network, which knows tasks, workers and time, and nothing of proofs.
 zkp_module(network/task DEPS base/crypto base/log statement)
 zkp_module(network/scheduler DEPS network/task)
 zkp_module(network/worker DEPS network/scheduler)
@@ -195,7 +197,7 @@ target_compile_options(asio PRIVATE ${ZKP_QUICK})
 target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads)
 zkp_module(network/http DEPS network/certificates asio nlohmann_json::nlohmann_json)
 
-# The two wings meet here.
+# The services connect the prover and the network.
 zkp_module(services DEPS base)  # a header for the services' tests
 zkp_module(services/input_seal DEPS network/task
   TEST_DEPS prover/systems/groth16/private_proving prover/systems/groth16/ceremony)

@@ -11,14 +11,15 @@
 #include "cli/output/table.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
+#include "prover/curves/all_curves.h"
 #include "prover/engine/prepared.h"
 #include "prover/parallel/threads.h"
-#include "prover/per_curve/bench/this_curve_benchmarks.h"
+#include "prover/tools/benchmarks.h"
 
 namespace zkp::apps {
 namespace {
 
-const prover::ThisCurveBenchmarks kBenchmarks;
+const prover::Benchmarks& benchmarks() { return *prover::implementations<prover::Benchmarks>()[0]; }
 
 struct BenchOptions : prover::Benchmarks::Options {
   BenchOptions() { threads = static_cast<int>(core_count()); }
@@ -65,13 +66,13 @@ auto printing(const char* what, Measure measure) {
 }
 
 base::Result<Json> bench_field(const BenchOptions& /*options*/, const prover::Job& job) {
-  return kBenchmarks.field(job);
+  return benchmarks().field(job);
 }
 base::Result<Json> bench_ntt(const BenchOptions& options, const prover::Job& job) {
-  return kBenchmarks.ntt(options, job);
+  return benchmarks().ntt(options, job);
 }
 base::Result<Json> bench_msm(const BenchOptions& options, const prover::Job& job) {
-  return kBenchmarks.msm(options, job);
+  return benchmarks().msm(options, job);
 }
 
 base::Result<Json> bench_witness(const BenchOptions& options, const prover::Job& job) {
@@ -79,7 +80,7 @@ base::Result<Json> bench_witness(const BenchOptions& options, const prover::Job&
   ZKP_TRY_FILE(const auto inputs, options.input,
                prover::engine::default_curve().read_inputs(source.text(), nullptr));
   ZKP_TRY(const auto wasm, UserFile::open(options.wasm, Kind::wasm));
-  ZKP_TRY_FILE(Json report, options.wasm, kBenchmarks.witness(wasm.bytes(), inputs, options, job));
+  ZKP_TRY_FILE(Json report, options.wasm, benchmarks().witness(wasm.bytes(), inputs, options, job));
   return report;
 }
 
@@ -99,8 +100,8 @@ base::Result<base::MappedFile> make_example(const BenchOptions& options, prover:
   }
   ProgressLine progress("setup");
   job.progress = progress.listener();
-  auto made = kBenchmarks.make_example(request ? std::optional(request->text()) : std::nullopt,
-                                       options.constraints, job);
+  auto made = benchmarks().make_example(request ? std::optional(request->text()) : std::nullopt,
+                                        options.constraints, job);
   if (!made.ok()) {
     const bool is_about_request = request && made.error().code != base::ErrorCode::cancelled;
     return is_about_request ? about_file(options.request, made.error()) : made.error();
@@ -123,7 +124,7 @@ base::Result<Json> bench_groth16(const BenchOptions& options, const prover::Job&
   const auto measure = [&](base::ByteView zkey, const prover::circuit::Witness& witness,
                            std::optional<base::ArrayReader> cache) {
     prover::parallel::share_cores(std::max(static_cast<unsigned>(options.threads), core_count()));
-    return kBenchmarks.groth16(zkey, witness, cache, options, job);
+    return benchmarks().groth16(zkey, witness, cache, options, job);
   };
   prover::circuit::Witness witness;
   if (options.zkey.empty()) {

@@ -3,13 +3,13 @@
 #include <fmt/format.h>
 
 #include "cli/output/table.h"
-#include "prover/per_curve/tools/this_curve_tools.h"
+#include "prover/curves/all_curves.h"
 #include "statement/proof_systems.h"
 
 namespace zkp::apps {
 
 const prover::CurveTools& tools_of(const prover::Curve& curve) {
-  for (const prover::CurveTools* tools : {&prover::this_curve_tools()}) {
+  for (const prover::CurveTools* tools : prover::implementations<prover::CurveTools>()) {
     if (&tools->curve() == &curve) return *tools;
   }
   ZKP_ASSERT(false);

@@ -12,7 +12,7 @@
 #include "prover/safety/rules/ceremony_record.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
-namespace zkp::prover::audit {
+namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
 
 using safety::Flaw;
@@ -183,4 +183,4 @@ base::Result<Report> audit(const Files& files, Options options, const Job& job) 
   return report;
 }
 
-}  // namespace zkp::prover::audit
+}  // namespace zkp::prover::audit::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/solidity/contract.h"
 #include "prover/solidity/tokens.h"
 
-namespace zkp::prover::audit {
+namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
 
 using solidity::Tokens;
@@ -126,4 +126,4 @@ void audit_contract_code(const Key& contract, bool is_strict, Report& report) {
                   contract.file.name));
 }
 
-}  // namespace zkp::prover::audit
+}  // namespace zkp::prover::audit::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/per_curve/this_curve.h"
 #include "prover/solidity/key_in_contract.h"
 
-namespace zkp::prover::audit {
+namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
 
 // As in `verify`, only the points of a key decide, and not its member `protocol`.
@@ -75,4 +75,4 @@ std::string differences(const std::string& first_json, const std::string& second
   return fmt::format("{}", fmt::join(names, ", "));
 }
 
-}  // namespace zkp::prover::audit
+}  // namespace zkp::prover::audit::inline ZKP_CURVE

@@ -12,7 +12,7 @@
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
 
-namespace zkp::prover::audit {
+namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
 
 // Turns the result of a check into a line of the report. Returns whether it has passed.
@@ -161,4 +161,4 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
   return {};
 }
 
-}  // namespace zkp::prover::audit
+}  // namespace zkp::prover::audit::inline ZKP_CURVE

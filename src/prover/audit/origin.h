@@ -3,7 +3,7 @@
 #include "prover/audit/keys.h"
 
 // Checks whether a key was made from the circuit and the powers of tau that it comes with.
-namespace zkp::prover::audit {
+namespace zkp::prover::audit::inline ZKP_CURVE {
 
 // Checks each number and point of a .zkey, and compares it with the .r1cs and the .wasm. Returns
 // whether the key is intact. Only `cancelled` and unreadable files are errors, as in the next
@@ -14,4 +14,4 @@ base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job
 base::Status audit_origin(const Key& key, const Files& files, const File* ptau, const Job& job,
                           Report& report);
 
-}  // namespace zkp::prover::audit
+}  // namespace zkp::prover::audit::inline ZKP_CURVE

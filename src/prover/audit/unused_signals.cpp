@@ -6,7 +6,7 @@
 #include "prover/formats/generic/sym.h"
 #include "prover/formats/r1cs_layout.h"
 
-namespace zkp::prover::audit {
+namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
 
 base::Result<WireUses> uses_in_r1cs(base::ByteView r1cs) {
@@ -77,4 +77,4 @@ base::Status audit_public_signals(const Files& files, const Key* zkey, Report& r
   return {};
 }
 
-}  // namespace zkp::prover::audit
+}  // namespace zkp::prover::audit::inline ZKP_CURVE

@@ -4,11 +4,11 @@
 
 #include "prover/backend/addition_lanes.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 
 const AdditionKernel<kFqWords> kAvx2FmaG1Addition = kAdditionKernel<G1Group>;
 const AdditionKernel<kFq2Words> kAvx2FmaG2Addition = kAdditionKernel<G2Group>;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

@@ -5,7 +5,7 @@
 
 // This header implements AdditionKernel with one addition in each lane. Like lanes.h, it may only
 // be included by files that are compiled for one vector instruction set.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 ZKP_LANES FqLanes<1> half_of(const Vector (&word)[8], std::size_t half) {
@@ -393,4 +393,4 @@ constexpr AdditionKernel<sizeof(typename Group::Point) / 16> kAdditionKernel = {
     Adder<Group>::scratch_bytes, Adder<Group>::add_batch};
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

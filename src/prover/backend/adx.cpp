@@ -5,7 +5,7 @@
 
 #include "prover/backend/scalar_kernels.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 constexpr Word kZero = 0;  // This operand is in memory, because all registers are in use.
@@ -197,6 +197,6 @@ const FieldKernels<field::Fr> kAdxFr =
 const FieldKernels<field::Fq> kAdxFq =
     Operations<field::Fq, Prime<curve_constants::FqParams>>::kTable;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

@@ -7,7 +7,7 @@
 
 #include "prover/backend/scalar_kernels.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 // Holds the constants in registers. The empty assembly statement hides their values from the
@@ -251,6 +251,6 @@ const FieldKernels<field::Fr> kArm64Fr =
 const FieldKernels<field::Fq> kArm64Fq =
     Operations<field::Fq, Prime<curve_constants::FqParams>>::kTable;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

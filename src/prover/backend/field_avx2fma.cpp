@@ -4,11 +4,11 @@
 
 #include "prover/backend/field_lanes.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 
 const FieldKernels<field::Fr> kAvx2FmaFr = Operations<field::Fr, curve_constants::FrParams>::kTable;
 const FieldKernels<field::Fq> kAvx2FmaFq = Operations<field::Fq, curve_constants::FqParams>::kTable;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

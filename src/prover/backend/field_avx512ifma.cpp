@@ -4,13 +4,13 @@
 
 #include "prover/backend/field_lanes.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 
 const FieldKernels<field::Fr> kAvx512IfmaFr =
     Operations<field::Fr, curve_constants::FrParams>::kTable;
 const FieldKernels<field::Fq> kAvx512IfmaFq =
     Operations<field::Fq, curve_constants::FqParams>::kTable;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

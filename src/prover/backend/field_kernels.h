@@ -21,7 +21,7 @@ using Fq = PrimeField<curve_constants::FqParams>;
 
 }  // namespace zkp::prover::field
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 
 // Every function works on arrays of `count` elements. Inputs and outputs are fully reduced. `out`
 // may equal an input, but must not overlap one partially.
@@ -49,4 +49,4 @@ extern const FieldKernels<field::Fr> kPortableFr, kArm64Fr, kAdxFr, kAvx2FmaFr, 
 extern const FieldKernels<field::Fq> kPortableFq, kArm64Fq, kAdxFq, kAvx2FmaFq, kAvx512IfmaFq,
     kSimd128Fq, kRelaxedFq;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

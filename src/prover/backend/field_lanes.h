@@ -4,7 +4,7 @@
 #include "prover/backend/lanes.h"
 
 // This header implements FieldKernels with lanes.h, whose include restriction applies here too.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 // A block of consecutive elements in memory, one for each lane.
@@ -169,4 +169,4 @@ struct Operations {
 };
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/backend/lane_constants.h"
 
 // This header has the constants of the reduction that products_fma.h and products_simd128.h use.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 // The reduction folds the four lowest limbs at once, by multiplying limb i by 2^(52 (i - 4)) mod p.
@@ -26,4 +26,4 @@ template <unsigned Times>
 constexpr unsigned kReduced = static_cast<unsigned>(2.584 + Times / 84.64) + 1;
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

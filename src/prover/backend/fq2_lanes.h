@@ -3,7 +3,7 @@
 #include "prover/backend/lanes.h"
 
 // This header implements Fq and Fq2 with lanes.h, whose include restriction applies here too.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 using Fq = Modulus<curve_constants::FqParams>;
@@ -90,4 +90,4 @@ ZKP_LANES FqLanes<2> one() { return power_of_two<260>(); }
 ZKP_LANES FqLanes<1> nothing() { return broadcast<Fq, 1>(Constant{}); }
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

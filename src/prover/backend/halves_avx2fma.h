@@ -7,7 +7,7 @@
 // When rounded toward zero, the double 2^104 + a * b equals 2^104 + high * 2^52, where high is the
 // upper half of the product. A second FMA subtracts that part from a * b, which leaves the lower
 // half. test/bounds/halves.gappa proves this for all limbs.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 // Makes this thread round toward zero for the lifetime of the object, as all multiplications
@@ -108,4 +108,4 @@ ZKP_LANES FactorLimb high_half(FactorLimb a, FactorLimb b) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

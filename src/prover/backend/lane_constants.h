@@ -6,7 +6,7 @@
 #include "prover/curves/curve_constants.h"
 
 // This header computes the constants for lanes.h. Everything in it has internal linkage.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 #define ZKP_LANES [[gnu::always_inline, maybe_unused]] inline
@@ -132,4 +132,4 @@ struct Modulus {
 constexpr unsigned kMaxBound = 84;
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

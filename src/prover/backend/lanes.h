@@ -23,7 +23,7 @@
 // Every value in a Lanes<Modulus, N> is less than N * p. The bound is part of the type, so a
 // formula that could overflow does not compile. test/bounds proves that the functions here keep
 // these bounds, and states how long the limbs of their arguments and results can be.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 template <class Modulus, unsigned Bound>
@@ -344,4 +344,4 @@ ZKP_LANES Factor<Modulus, Bound> rotated(const Factor<Modulus, Bound>& lanes) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -4,10 +4,10 @@
 
 #include "prover/backend/ntt_lanes.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 
 const NttKernel kAvx2FmaNtt = kNttKernel;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

@@ -5,7 +5,7 @@
 
 // These kernels run the steps of a number-theoretic transform (NTT) over Fr, on eight columns or
 // rows at once. This header defines no inline functions; field_kernels.h explains why.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 
 inline constexpr std::size_t kNttLanes = 8;
 
@@ -78,4 +78,4 @@ struct NttKernel {
 
 extern const NttKernel kAvx2FmaNtt, kAvx512IfmaNtt, kRelaxedNtt;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -4,7 +4,7 @@
 
 // This header implements NttKernel with lanes.h, whose include restriction applies here too. Each
 // lane holds one column or one row of the matrix.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 ZKP_LANES Value from_words(const Vector (&word)[kWords]) {
@@ -270,4 +270,4 @@ constexpr NttKernel kNttKernel = {
 };
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

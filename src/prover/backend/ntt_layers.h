@@ -3,7 +3,7 @@
 #include "prover/backend/ntt_values.h"
 
 // This header has the butterfly layers of an NTT. The include restriction of lanes.h applies.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 struct One {};  // This type stands for the twiddle factor 1.
@@ -145,4 +145,4 @@ struct LaneNtts {
 };
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

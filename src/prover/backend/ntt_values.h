@@ -5,7 +5,7 @@
 
 // This header has the arithmetic of an NTT's values and twiddle factors. The include restriction of
 // lanes.h applies. test/bounds proves the bounds of the products, reduced() and cross().
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 using Fr = Modulus<curve_constants::FrParams>;
@@ -221,4 +221,4 @@ ZKP_LANES void cross(Value& a, Value& b) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 #include "prover/backend/miller_steps.h"
 #include "prover/backend/pairing_kernels.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 static_assert(kLanes == kPairingLanes);
@@ -243,6 +243,6 @@ void multiply(const std::uint64_t* beta, LaneMultiplication* multiplications) {
 
 const PairingKernel kAvx512IfmaPairing = {miller_loop, multiply};
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

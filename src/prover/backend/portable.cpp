@@ -3,7 +3,7 @@
 
 // This file implements FieldKernels for any CPU, using the operators of field.h. Tests compare all
 // other backends with it.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 template <class Field>
@@ -78,4 +78,4 @@ constexpr FieldKernels<Field> kTable = {
 const FieldKernels<field::Fr> kPortableFr = kTable<field::Fr>;
 const FieldKernels<field::Fq> kPortableFq = kTable<field::Fq>;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -13,7 +13,7 @@
 // whose significands have 53 bits (Emmart, Zheng, Weems 2018). Two FMAs split the product of two
 // limbs into high * 2^52 + low, where -1 <= high < 2^52 and 0 <= low <= 1.5 * 2^52. test/bounds
 // proves that no column overflows, and that the reductions are right.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 // An NTT starts to reduce a product once this many columns are complete. The other columns are
@@ -211,4 +211,4 @@ ZKP_LANES Columns reduced_product(const FactorLimb (&a)[kLimbs], const FactorLim
 }
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 constexpr std::pair<Backend, KernelTables> kTablesOfBackends[] = {
@@ -33,4 +33,4 @@ const KernelTables& tables_of(const Kernels& kernels) {
   return kTablesOfBackends[0].second;
 }
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

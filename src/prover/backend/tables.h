@@ -7,7 +7,7 @@
 #include "prover/backend/pairing_kernels.h"
 #include "prover/field/field.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 
 // The functions of one backend for the curve being compiled. If a pointer is null, the modules
 // `curve` and `poly` fall back to a generic algorithm, which calls only `fr` and `fq`.
@@ -31,4 +31,4 @@ const FieldKernels<Field>& kernels_for(const Kernels& kernels) {
   }
 }
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

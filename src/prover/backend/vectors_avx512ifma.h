@@ -8,7 +8,7 @@
 
 // This header implements the vectors of lanes.h with AVX-512 IFMA, which multiplies 52-bit
 // integers. test/bounds proves that no column overflows, and that the reduction is right.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kLanes = 8;
@@ -278,4 +278,4 @@ ZKP_LANES void scatter(const Vector (&word)[8], std::size_t offset, Point* const
 }
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

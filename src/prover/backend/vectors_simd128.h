@@ -7,7 +7,7 @@
 #include "prover/backend/lane_constants.h"
 
 // This header implements the vectors of lanes.h with WebAssembly's SIMD.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kLanes = 2;
@@ -130,4 +130,4 @@ ZKP_LANES void scatter(const Vector (&word)[8], std::size_t offset, Point* const
 }
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 #include "base/secret.h"
 #include "prover/ceremony/point_sign.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using curve::Fq;
@@ -109,4 +109,4 @@ curve::G2Affine ChaCha::draw_g2() {
       .to_affine();
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

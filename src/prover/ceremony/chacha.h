@@ -6,7 +6,7 @@
 
 #include "prover/curve/point.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // The random generator of ceremonies: ChaCha20 (Bernstein 2008) with nonce 0 and a 128-bit counter.
 // Field elements and points equal those of ffjavascript bit for bit, because every verifier must
@@ -38,4 +38,4 @@ class ChaCha {
   std::size_t used_ = 16;  // This many words of block_ have been returned.
 };
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -4,7 +4,7 @@
 
 #include "prover/poly/domain.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 std::vector<field::Uint256> random_weights(std::size_t count, base::Random& random) {
   std::vector<std::array<std::uint64_t, 2>> halves(count);
@@ -26,4 +26,4 @@ base::Result<std::vector<field::Uint256>> evaluate_on_domain(std::vector<field::
   return values;
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 #include "prover/job/job.h"
 
 // Random linear combinations, which compare long lists of points cheaply.
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Returns random 128-bit scalars. Two different lists of points have the same MSM with these
 // scalars with probability 2^-128, so comparing the MSMs compares the lists.
@@ -27,4 +27,4 @@ base::Result<curve::AffinePoint<Params>> affine_msm(
 base::Result<std::vector<field::Uint256>> evaluate_on_domain(std::vector<field::Fr> coefficients,
                                                              const Job& job);
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

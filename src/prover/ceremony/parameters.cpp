@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 constexpr std::uint32_t kRandomContribution = 0, kBeaconContribution = 1;
@@ -96,4 +96,4 @@ void append_parameters(base::Bytes& out, const Parameters& parameters) {
   out.insert(out.end(), bytes.begin(), bytes.end());
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/tools/contribution.h"
 
 // The encoding of a contribution's parameters, and the generator that its secrets are drawn from.
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Reads type (u32), size (u32) and `size` bytes of parameters, and advances `bytes` past them.
 // `who` names the contribution in errors: "section 10: contribution 2".
@@ -28,4 +28,4 @@ inline ChaCha generator_of(base::Random& random, std::string_view entropy) {
   return ChaCha(seed_of(random, entropy).reveal());
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "base/os/file.h"
 #include "prover/parallel/loops.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 std::size_t PieceReader::piece_points(std::size_t point_bytes) const {
   constexpr std::size_t kPointsPerThread = 1 << 14;
@@ -37,4 +37,4 @@ void PieceReader::release() const {
   if (pieces_.inputs_are_mapped) base::MappedFile::forget(file_);
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

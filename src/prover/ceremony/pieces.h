@@ -7,7 +7,7 @@
 #include "prover/job/job.h"
 #include "prover/tools/memory_plan.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Reads parts of a file that may be larger than the memory, piece by piece. Each function stops at
 // the first error of `visit`, or with `cancelled` after a stop request.
@@ -63,4 +63,4 @@ class PieceReader {
   const Job& job_;
 };
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -86,4 +86,4 @@ base::Status verify_powers_chain(std::span<const PowersContribution> contributio
   return {};
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

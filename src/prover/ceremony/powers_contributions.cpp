@@ -7,7 +7,7 @@
 #include "prover/ceremony/first_challenge.h"
 #include "prover/formats/points.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using formats::PointChecks;
@@ -163,4 +163,4 @@ G2Affine proof_base(std::uint8_t what, const TranscriptHash& challenge,
   return ChaCha(transcript.finish()).draw_g2();
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

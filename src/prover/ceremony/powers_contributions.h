@@ -12,7 +12,7 @@
 #include "prover/tools/powers_of_tau.h"
 
 // The contributions to a powers-of-tau ceremony, which are in section 7 of a .ptau.
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 using curve::G1Affine;
 using curve::G2Affine;
@@ -64,4 +64,4 @@ ContributorKey draw_key(ChaCha& generator, const TranscriptHash& challenge);
 G2Affine proof_base(std::uint8_t what, const TranscriptHash& challenge,
                     const Multiplication<G1Affine>& g1);
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/poly/domain.h"
 
 // The lists of points of a powers-of-tau ceremony. formats/ptau_layout.h describes them.
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 namespace ptau_section {
 inline constexpr std::uint32_t kHeader = 1, kTauG1 = 2, kTauG2 = 3, kAlphaTauG1 = 4, kBetaTauG1 = 5,
@@ -72,4 +72,4 @@ inline std::vector<Coset> cosets_of_domain(std::size_t log) {
   return {{log - 1, field::Fr::one()}, {log - 1, field::Fr::from_u64(25)}};
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

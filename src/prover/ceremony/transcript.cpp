@@ -5,7 +5,7 @@
 
 #include "prover/formats/prime.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using curve::AffinePoint;
@@ -72,4 +72,4 @@ bool read_coordinate(const std::uint8_t* bytes, curve::Fq2& value) {
   return read_coordinate(bytes, value.c1) && read_coordinate(bytes + sizeof value.c1, value.c0);
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

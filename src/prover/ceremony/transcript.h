@@ -8,7 +8,7 @@
 #include "prover/curve/point.h"
 #include "prover/tools/contribution.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Incremental BLAKE2b-512 hash with the encoding of snarkjs:
 //   - Points are uncompressed, in standard form and big-endian. The u part of an Fq2 comes first.
@@ -45,4 +45,4 @@ void append_uncompressed(base::Bytes& out, const curve::AffinePoint<Params>& poi
 bool read_coordinate(const std::uint8_t* bytes, curve::Fq& value);
 bool read_coordinate(const std::uint8_t* bytes, curve::Fq2& value);
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

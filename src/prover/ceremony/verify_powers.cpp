@@ -17,7 +17,7 @@
 // All checks of points use the polynomials p_d(X) = 1 + rho X + ... + (rho X)^(d - 1) for one
 // random rho. Their coefficients and their values have closed forms, so each piece can be checked
 // alone. Wrong points pass only if rho is a root of a polynomial of a degree below 2^29.
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using curve::AffinePoint;
@@ -226,4 +226,4 @@ base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,
   return report;
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -4,7 +4,7 @@
 #include "prover/ceremony/powers_contributions.h"
 #include "prover/job/job.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Checks that a file is the result of a powers-of-tau ceremony:
 //   - Each contribution continues from the previous one, the first from the initial challenge, and
@@ -19,4 +19,4 @@ namespace zkp::prover::ceremony {
 base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,
                                          const Pieces& pieces = {});
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 
 #include "prover/circuit/satisfaction.h"
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -82,4 +82,4 @@ base::Status check_satisfied(const ConstraintSystem& system, const Witness& witn
   return broken ? unsatisfied(system, *broken) : base::Status();
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 
 #include "prover/curve/batch_adder.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // Collects independent additions of affine points into batches with one inversion each, so that an
 // addition costs about six multiplications. It handles all points, including equal, opposite and
@@ -46,4 +46,4 @@ class AffineAdder {
   std::array<std::uint8_t, kCapacity> negate_;
 };
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 #include "prover/curve/batch_adder.h"
 
 // This file implements BatchAdder with field arithmetic on arrays, for backends without vectors.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 // Returns -value if `negate` is set. It avoids a branch, which would often be mispredicted.
@@ -124,4 +124,4 @@ template std::unique_ptr<BatchAdder<G1Params>> make_array_adder(const backend::K
 template std::unique_ptr<BatchAdder<G2Params>> make_array_adder(const backend::Kernels&,
                                                                 std::size_t);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

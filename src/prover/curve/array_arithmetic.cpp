@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // Applies Montgomery's trick as a binary tree, so that each level can use the array kernels. It
 // multiplies the two halves element by element, inverts the products recursively, and multiplies
@@ -59,4 +59,4 @@ void ArrayArithmetic<Fq2>::invert(Array& values, std::size_t count) {
   kernels_.subtract(values.c1.data(), high_.data(), values.c1.data(), count);
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/backend/tables.h"
 #include "prover/curve/point.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // Does arithmetic on arrays of coordinates (Fq for G1, Fq2 for G2) with the backend's Fq kernels.
 // Functions work on the first `count` elements; `out` may be an input. It is not thread-safe.
@@ -85,4 +85,4 @@ class ArrayArithmetic<Fq2> {
   std::vector<Fq> low_, high_, sum_;
 };
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <new>
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 constexpr std::align_val_t kScratchAlignment{64};
@@ -73,4 +73,4 @@ template std::unique_ptr<BatchAdder<G1Params>> make_batch_adder(const backend::K
 template std::unique_ptr<BatchAdder<G2Params>> make_batch_adder(const backend::Kernels&,
                                                                 std::size_t);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 #include "prover/backend/tables.h"
 #include "prover/curve/point.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 using backend::Additions;
 using backend::kNegateA;
@@ -31,4 +31,4 @@ template <class Params>
 std::unique_ptr<BatchAdder<Params>> make_array_adder(const backend::Kernels& kernels,
                                                      std::size_t capacity);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

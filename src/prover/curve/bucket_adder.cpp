@@ -4,7 +4,7 @@
 #include <bit>
 #include <numeric>
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 // Grows the buffer in large steps, because new memory must be cleared and old memory wiped.
@@ -139,4 +139,4 @@ base::SecretVector<AffinePoint<Params>> BucketAdder<Params>::sum_by_bits(
 template class BucketAdder<G1Params>;
 template class BucketAdder<G2Params>;
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/curve/affine_adder.h"
 #include "prover/curve/msm_scalars.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // Performs the additions of Pippenger's bucket method in batches. It is not thread-safe.
 template <class Params>
@@ -48,4 +48,4 @@ class BucketAdder {
 extern template class BucketAdder<G1Params>;
 extern template class BucketAdder<G2Params>;
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

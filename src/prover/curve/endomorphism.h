@@ -6,7 +6,7 @@
 
 // The endomorphism (x, y) -> (beta * x, y) multiplies a point of G1 by lambda (Gallant, Lambert,
 // Vanstone 2001, "GLV"). Splitting a scalar accordingly halves the doublings of a multiplication.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // These are matching cube roots of 1 in Fq and Fr.
 inline constexpr Fq kBeta = field::constant<Fq>(curve_constants::kBeta);
@@ -37,4 +37,4 @@ HalfScalars split(const Fr& scalar);
 // magnitude is below 2^65, and the parts of a fourth root of 1 have one bit.
 std::array<HalfScalar, 4> split_in_four(const Fr& scalar);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

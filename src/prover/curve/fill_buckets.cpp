@@ -2,7 +2,7 @@
 
 #include <mutex>
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 // The entries of one task: those of several consecutive buckets, or a part of one large bucket.
@@ -69,4 +69,4 @@ template void fill_buckets(std::span<G1Affine>, const SortedEntries&, std::span<
 template void fill_buckets(std::span<G2Affine>, const SortedEntries&, std::span<const G2Affine>,
                            const FillOptions&);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/curve/msm_buffers.h"
 
 // This is the parallel step of Pippenger's method that msm() and table_msm() have in common.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // One task adds at most this many entries: they fill batches, and their points fit in the L2 cache.
 inline constexpr std::size_t kMaxGroupEntries = 16384;
@@ -24,4 +24,4 @@ template <class Params>
 void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& sorted,
                   std::span<const AffinePoint<Params>> points, const FillOptions& options);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/parallel/loops.h"
 
 // This file implements multiply_fixed_base() of msm.h.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -120,4 +120,4 @@ base::Result<std::vector<G2Affine>> multiply_fixed_base(const G2Affine& base,
   return multiply<G2Params>(base, scalars, kernels, stop);
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include "prover/curve/msm.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 // The bits of a scalar form a matrix: bit t * kColumns + j is in row t and column j. For each set
@@ -58,4 +58,4 @@ G1 FixedBasesMsm::operator()(std::span<const Fr> scalars) const {
   return sum;
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/curve/pairing.h"
 
 // The Miller loop is the first step of a pairing; final_exponentiation() is the second.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 using field::Line;
 using field::MonicLine;
@@ -41,4 +41,4 @@ MillerLoop miller_loop(std::span<const PointPair> pairs,
 // Works like miller_loop(), but is faster for many pairs if the backend has a PairingKernel.
 MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const backend::Kernels& kernels);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

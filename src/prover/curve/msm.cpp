@@ -4,7 +4,7 @@
 #include "prover/curve/fill_buckets.h"
 #include "prover/parallel/loops.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -206,4 +206,4 @@ std::uint64_t msm_buffer_bytes(std::size_t point_count) {
 template std::uint64_t msm_memory_bytes<G1Params>(std::size_t);
 template std::uint64_t msm_memory_bytes<G2Params>(std::size_t);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

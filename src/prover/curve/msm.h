@@ -11,7 +11,7 @@
 #include "prover/curve/point.h"
 
 // A multi-scalar multiplication (MSM) computes the sum of scalars[i] * points[i].
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 struct MsmBuffers;
 
@@ -65,4 +65,4 @@ base::Result<std::vector<G2Affine>> multiply_fixed_base(const G2Affine& base,
                                                         const backend::Kernels& kernels,
                                                         std::stop_token stop = {});
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/curve/bucket_adder.h"
 #include "prover/parallel/loops.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // The per-thread buffers for MSMs. All MSMs of a proof use the same MsmBuffers, so that a thread
 // does not keep separate buffers for each MSM.
@@ -43,4 +43,4 @@ struct MsmBuffers {
       buckets;
 };
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/field/field.h"
 #include "prover/parallel/loops.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 using field::Fr;
@@ -215,4 +215,4 @@ void MsmScalars::sort(std::size_t first_window, std::size_t window_count,
   }
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

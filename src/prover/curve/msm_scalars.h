@@ -10,7 +10,7 @@
 #include "prover/field/field.h"
 
 // This header splits the scalars of an MSM into windows of signed digits, and sorts the digits.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // An entry has the index of a point in bits 0 to 30, plus kNegative if the point is subtracted.
 using Entry = std::uint32_t;
@@ -116,4 +116,4 @@ class MsmScalars {
   MsmCost cost_;
 };
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/curve/endomorphism.h"
 #include "prover/curve/frobenius.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 // Says how factors are split in each group. Digits are 0 or odd, and below 2^(kDigitWidth - 1).
@@ -186,4 +186,4 @@ void Multiplier<Params>::add(std::size_t count) {
 template class Multiplier<G1Params>;
 template class Multiplier<G2Params>;
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

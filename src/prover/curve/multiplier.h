@@ -7,7 +7,7 @@
 #include "base/secret.h"
 #include "prover/curve/batch_adder.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // Multiplies many points, each by its own factor. Each step is one batch with an affine addition or
 // doubling for every point. On BN254, a random factor takes about 180 steps in G1 and 120 in G2; 1
@@ -57,4 +57,4 @@ class Multiplier {
 extern template class Multiplier<G1Params>;
 extern template class Multiplier<G2Params>;
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

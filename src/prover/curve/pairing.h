@@ -5,7 +5,7 @@
 #include "prover/curve/point.h"
 #include "prover/field/fq12.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 using field::Fq12;
 
@@ -19,4 +19,4 @@ struct PointPair {
 // REQUIRES: The points are in G1 and G2.
 Fq12 pairing_product(std::span<const PointPair> pairs);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

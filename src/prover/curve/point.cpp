@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 Fq G1Params::b() {
   static constexpr Fq kB = Fq::from_u64(curve_constants::kB);
@@ -127,4 +127,4 @@ template struct JacobianPoint<G2Params>;
 template std::vector<G1Affine> to_affine_batch(std::span<const G1>);
 template std::vector<G2Affine> to_affine_batch(std::span<const G2>);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

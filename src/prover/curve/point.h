@@ -8,7 +8,7 @@
 // This header defines the two groups of the pairing, which both have the prime order r. G1 consists
 // of points of the curve y^2 = x^3 + b over Fq, and G2 of points of its twist over Fq2. Other
 // points may lie on these curves too; see is_in_subgroup().
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 using field::Fq;
 using field::Fq2;
@@ -88,4 +88,4 @@ bool is_in_subgroup(const G2Affine& p);
 template <class Params>
 std::vector<AffinePoint<Params>> to_affine_batch(std::span<const JacobianPoint<Params>> points);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/curve/multiplier.h"
 #include "prover/parallel/loops.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 template <class Params>
@@ -80,4 +80,4 @@ base::Status add_multiples(std::span<G1Affine> sums, std::span<const Multiple> m
   return {};
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

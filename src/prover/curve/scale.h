@@ -12,7 +12,7 @@
 // These functions multiply many points, in variable time, on the threads of the calling oneTBB
 // arena. Soon after a stop request they return `cancelled`, and the results are then undefined.
 // REQUIRES: The points are in G1 or G2. They may be infinity, equal or opposite.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 struct ScaleOptions {
   const backend::Kernels& kernels;
@@ -41,4 +41,4 @@ struct Multiple {
 base::Status add_multiples(std::span<G1Affine> sums, std::span<const Multiple> multiples,
                            std::span<const G1Affine> points, const ScaleOptions& options);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

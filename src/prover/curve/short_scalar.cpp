@@ -6,7 +6,7 @@
 
 #include "prover/curve/endomorphism.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 using backend::kPairingLanes;
@@ -69,4 +69,4 @@ std::vector<G1> multiply_batch(std::span<const G1Affine> points,
   return results;
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

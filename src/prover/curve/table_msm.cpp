@@ -6,7 +6,7 @@
 #include "base/os/large_vector.h"
 #include "prover/curve/fill_buckets.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 using field::Uint256;
@@ -200,4 +200,4 @@ template base::Result<G1> table_msm(const PointTable<G1Params>&, std::span<const
 template base::Result<G2> table_msm(const PointTable<G2Params>&, std::span<const Uint256>,
                                     const backend::Kernels&, const MsmOptions&);
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

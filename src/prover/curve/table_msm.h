@@ -5,7 +5,7 @@
 
 // These functions compute MSMs over fixed points with a table of their multiples (Brickell, Gordon,
 // McCurley, Wilson 1992). All windows use one set of buckets, so the windows can be wider.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // Row i has 2^(i * window_bits) times each point, for i < table_rows(window_bits).
 template <class Params>
@@ -39,4 +39,4 @@ base::Result<JacobianPoint<Params>> table_msm(const PointTable<Params>& table,
                                               const backend::Kernels& kernels,
                                               const MsmOptions& options = {});
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -1,11 +1,10 @@
 #include "prover/engine/systems.h"
 
 #include <algorithm>
-#include <array>
 
 #include "base/json/json_text.h"
+#include "prover/curves/all_curves.h"
 #include "prover/formats/generic/zkey_protocol.h"
-#include "prover/per_curve/this_curve.h"
 
 namespace zkp::prover::engine {
 namespace {
@@ -48,10 +47,7 @@ const Curve& curve_of_document(const base::Result<nlohmann::json>& document) {
 
 }  // namespace
 
-std::span<const Curve* const> curves() {
-  static const std::array kAll = {&this_curve()};
-  return kAll;
-}
+std::span<const Curve* const> curves() { return implementations<Curve>(); }
 
 const Curve* curve_named(std::string_view name) {
   const auto has_name = [name](const Curve* curve) { return curve->has_name(name); };

@@ -6,7 +6,7 @@
 #include "prover/explain/flow.h"
 #include "prover/explain/trace.h"
 
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 namespace {
 
 using circuit::ConstraintSystem;
@@ -468,4 +468,4 @@ Explanation explain_witness(const circuit::Witness& witness, Symbols symbols,
   return explanation;
 }
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

@@ -11,7 +11,7 @@
 
 // Finds out why a witness is wrong. source_lines.h can then add the text of the source lines.
 // REQUIRES: all arguments come from the same compilation of a circuit, which fit.h checks.
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 
 struct ExplainLimits {
   witness::Limits program = {};
@@ -32,4 +32,4 @@ base::Result<Explanation> explain_inputs(const witness::Program& program,
 Explanation explain_witness(const circuit::Witness& witness, Symbols symbols,
                             const circuit::ConstraintSystem& system);
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

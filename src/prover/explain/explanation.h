@@ -11,7 +11,7 @@
 
 // An explanation says why a witness is wrong. It contains the values of private signals, so only
 // the caller that asked for it may see it. It must never reach an Error, a log or a network.
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 
 using field::Fr;
 
@@ -109,4 +109,4 @@ std::string to_text(const Explanation& explanation);
 // The type Explanation of clients/js/src/snarkjs/explain.ts describes the result.
 nlohmann::ordered_json to_json(const Explanation& explanation);
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

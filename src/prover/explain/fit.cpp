@@ -7,7 +7,7 @@
 
 #include "prover/witness/circom/name_hash.h"
 
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 namespace {
 
 using base::Subject;
@@ -153,4 +153,4 @@ std::vector<std::string_view> name_missing_inputs(Symbols symbols, const witness
   return names;
 }
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 // Checks that a .sym, a .wasm and a .r1cs come from the same run of circom. Otherwise, an
 // explanation would show wrong names. Errors have the reason `mismatch`, and their subject is the
 // file of the first parameter.
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 
 // These two also clear the wires of removed signals, which circom 0.5 numbers beyond the last wire.
 base::Status fit_symbols(std::span<formats::Symbol> symbols, const witness::Image& program);
@@ -24,4 +24,4 @@ base::Status check_fit(const circuit::ConstraintSystem& system, const witness::I
 std::vector<std::string_view> name_missing_inputs(Symbols symbols, const witness::Image& program,
                                                   const witness::Inputs& inputs);
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

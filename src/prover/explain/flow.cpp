@@ -5,7 +5,7 @@
 #include <numeric>
 #include <queue>
 
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 namespace {
 
 using circuit::ConstraintSystem;
@@ -206,4 +206,4 @@ std::vector<bool> Flow::sources_of(std::vector<std::uint32_t> wires) const {
   return is_source;
 }
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

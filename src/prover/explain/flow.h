@@ -6,7 +6,7 @@
 
 #include "prover/circuit/constraint_system.h"
 
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 
 // Returns the wires of a constraint in sorted order, without the constant 1.
 std::vector<std::uint32_t> wires_of(const circuit::ConstraintSystem& system,
@@ -32,4 +32,4 @@ class Flow {
   std::vector<std::uint32_t> times_;     // For each wire, its position in the order of assignments.
 };
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

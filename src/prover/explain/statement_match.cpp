@@ -7,7 +7,7 @@
 
 #include "prover/explain/names.h"
 
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 namespace {
 
 using Tokens = std::span<const std::string_view>;
@@ -196,4 +196,4 @@ Match match_statement(Tokens tokens, const std::set<std::string_view>& own_signa
   return Match::different;
 }
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/explain/names.h"
 
 // Implements to_text() of explanation.h.
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kMaxShownSignals = 16, kMaxShownTerms = 8, kMaxShownNames = 40;
@@ -236,4 +236,4 @@ std::string to_text(const Explanation& explanation) {
   return fmt::format("{}", fmt::join(lines, "\n"));
 }
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

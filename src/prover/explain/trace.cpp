@@ -8,7 +8,7 @@
 #include "prover/witness/machine/element.h"
 #include "prover/witness/machine/observer.h"
 
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 namespace {
 
 using witness::Element;
@@ -545,4 +545,4 @@ base::Result<Trace> trace(const witness::Program& program, const witness::Inputs
   return std::move(tracer.result());
 }
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

@@ -12,7 +12,7 @@
 #include "prover/witness/program.h"
 
 // Runs a witness program, and records where each value comes from and where the program fails.
-namespace zkp::prover::explain {
+namespace zkp::prover::explain::inline ZKP_CURVE {
 
 // A template or a function that is running.
 struct Call {
@@ -61,4 +61,4 @@ struct TraceOptions {
 base::Result<Trace> trace(const witness::Program& program, const witness::Inputs& inputs,
                           const TraceOptions& options);
 
-}  // namespace zkp::prover::explain
+}  // namespace zkp::prover::explain::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <array>
 
-namespace zkp::prover::field {
+namespace zkp::prover::field::inline ZKP_CURVE {
 namespace {
 
 Fq6 inverse(const Fq6& a) {
@@ -42,12 +42,6 @@ Fq2 three_plus_two(const Fq2& a, const Fq2& b) { return (a + b).doubled() + a; }
 
 }  // namespace
 
-template Fq6 operator*(const Fq6& a, const Fq6& b);
-template Fq12 operator*(const Fq12& a, const Fq12& b);
-template Fq12 operator*(const Fq12& a, const Line& line);
-template Fq12 operator*(const Fq12& a, const MonicLine& line);
-template Fq12 squared(const Fq12& a);
-
 const Fq2& frobenius_factor(std::size_t i) {
   static const std::array<Fq2, 6> kFactors = frobenius_factors();
   return kFactors[i];
@@ -79,5 +73,15 @@ Fq12 cyclotomic_squared(const Fq12& a) {
           {three_plus_two(z.high.times_non_residue(), a.c1.c0), three_plus_two(x.high, a.c1.c1),
            three_plus_two(y.high, a.c1.c2)}};
 }
+
+}  // namespace zkp::prover::field::inline ZKP_CURVE
+
+namespace zkp::prover::field {
+
+template Fq6 operator*(const Fq6& a, const Fq6& b);
+template Fq12 operator*(const Fq12& a, const Fq12& b);
+template Fq12 operator*(const Fq12& a, const Line& line);
+template Fq12 operator*(const Fq12& a, const MonicLine& line);
+template Fq12 squared(const Fq12& a);
 
 }  // namespace zkp::prover::field

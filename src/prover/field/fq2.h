@@ -2,7 +2,7 @@
 
 #include "prover/field/field.h"
 
-namespace zkp::prover::field {
+namespace zkp::prover::field::inline ZKP_CURVE {
 
 // An element c0 + c1 u of Fq2 = Fq[u] / (u^2 + 1), with the member functions of PrimeField.
 struct Fq2 {
@@ -51,4 +51,4 @@ struct Fq2 {
   }
 };
 
-}  // namespace zkp::prover::field
+}  // namespace zkp::prover::field::inline ZKP_CURVE

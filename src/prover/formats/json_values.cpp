@@ -9,7 +9,7 @@
 #include "base/json/json_text.h"
 #include "prover/field/integer.h"
 
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -212,4 +212,4 @@ std::string hex_word(const field::Uint256& number) {
   return fmt::format("0x{:016x}{:016x}{:016x}{:016x}", number[3], number[2], number[1], number[0]);
 }
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -14,7 +14,7 @@
 
 // Numbers and points in the JSON files of all proof systems. They are read in every form that
 // snarkjs verifies, and written with the same bytes as it writes.
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 
 base::Result<std::vector<field::Fr>> read_public_json(std::string_view text);
 std::string write_public_json(std::span<const field::Fr> public_signals);
@@ -72,4 +72,4 @@ std::string text_of(const nlohmann::ordered_json& document);
 // Returns a word of Solidity's calldata, which is 0x and 64 hexadecimal digits.
 std::string hex_word(const field::Uint256& number);
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/curve/msm.h"
 #include "prover/parallel/loops.h"
 
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
 
 using curve::Fq;
@@ -156,4 +156,4 @@ template base::Result<std::vector<G2Affine>> read_points(const Container&, base:
                                                          PointChecks, std::string_view,
                                                          const backend::Kernels&, std::size_t);
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

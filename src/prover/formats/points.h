@@ -12,7 +12,7 @@
 // Curve points as .zkey and .ptau files store them: affine coordinates in Montgomery form,
 // little-endian, and all zeros for infinity. AffinePoint has the same layout in memory, so a reader
 // only copies and checks. The templates are implemented for G1Affine and G2Affine.
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 
 using curve::G1Affine;
 using curve::G2Affine;
@@ -56,4 +56,4 @@ void write_point(ContainerWriter& writer, const Point& point) {
   writer.write(bytes_of(std::span(&point, 1)));
 }
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

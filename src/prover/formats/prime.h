@@ -9,7 +9,7 @@
 #include "prover/formats/generic/container.h"
 
 // The files identify a field by the size of an element in bytes (u32), followed by the modulus.
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 
 template <class Field>
 inline constexpr std::size_t kPrimeBytes = 4 + Field::kBytes;
@@ -65,4 +65,4 @@ void write_prime(ContainerWriter& writer) {
   writer.write(bytes_of(Field::kModulus));
 }
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

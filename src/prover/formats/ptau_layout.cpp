@@ -6,7 +6,7 @@
 #include "prover/formats/points.h"
 #include "prover/formats/prime.h"
 
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
 
 constexpr std::uint32_t kHeader = 1, kLagrangeTauG1 = 12;
@@ -127,4 +127,4 @@ base::Status PtauLayout::require_largest_basis() {
   return {};
 }
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

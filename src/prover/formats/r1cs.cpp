@@ -9,7 +9,7 @@
 #include "prover/formats/prime.h"
 #include "prover/formats/r1cs_layout.h"
 
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
 
 using circuit::ConstraintSystem;
@@ -108,4 +108,4 @@ base::Bytes write_r1cs(const ConstraintSystem& system) {
   return bytes;
 }
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

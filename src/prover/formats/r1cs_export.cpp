@@ -8,7 +8,7 @@
 
 #include "prover/formats/generic/json_stream.h"
 
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
 
 // Returns the coefficients of a row in decimal, by wire. As in snarkjs, a repeated wire's last
@@ -180,4 +180,4 @@ base::Status write_constraints(const R1csLayout& layout, std::span<const std::st
   return rows.finish();
 }
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 
 using field::Fr;
 
@@ -124,4 +124,4 @@ base::Result<bool> check_rows(const R1csLayout& layout) {
   return names_extra_wire;
 }
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

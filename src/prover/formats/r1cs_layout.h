@@ -6,7 +6,7 @@
 #include "prover/formats/prime.h"
 
 // The sections of an .r1cs v1, the numbers in its header, and an iterator over its constraints.
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 
 namespace r1cs_section {
 inline constexpr std::uint32_t kHeader = 1, kConstraints = 2, kLabels = 3, kCustomGates = 4,
@@ -78,4 +78,4 @@ class R1csRows {
 // Reads all rows to find their errors. Returns whether a row names the wire `wire_count`.
 base::Result<bool> check_rows(const R1csLayout& layout);
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/formats/generic/container.h"
 #include "prover/formats/prime.h"
 
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
 
 using field::Fr;
@@ -47,4 +47,4 @@ base::SecretBytes write_wtns(const circuit::Witness& witness) {
   return bytes;
 }
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -4,11 +4,11 @@
 #include "base/result.h"
 #include "prover/circuit/constraint_system.h"
 
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 
 // Reads a .wtns, version 2. As in snarkjs, values are taken modulo r, because PySNARK does not
 // reduce them. `was_reduced` is set if a value was not below r.
 base::Result<circuit::Witness> read_wtns(base::ByteView file, bool* was_reduced = nullptr);
 base::SecretBytes write_wtns(const circuit::Witness& witness);
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

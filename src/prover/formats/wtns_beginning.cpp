@@ -11,7 +11,7 @@
 #include "prover/formats/prime.h"
 #include "prover/formats/wtns.h"
 
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
 
 struct BegunSection {
@@ -90,4 +90,4 @@ base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint6
   return wtns_error(fmt::format("section 2 has {} bytes, want {}", values.size_bytes, all_bytes));
 }
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

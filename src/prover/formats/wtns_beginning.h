@@ -5,7 +5,7 @@
 #include "prover/circuit/constraint_system.h"
 
 // Reads the public signals of a witness that has arrived only in part.
-namespace zkp::prover::formats {
+namespace zkp::prover::formats::inline ZKP_CURVE {
 
 struct FirstValues {
   circuit::Witness values;
@@ -18,4 +18,4 @@ struct FirstValues {
 base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint64_t file_bytes,
                                             std::size_t count);
 
-}  // namespace zkp::prover::formats
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 #include "prover/msm/request.h"
 #include "prover/msm/slices.h"
 
-namespace zkp::prover::msm {
+namespace zkp::prover::msm::inline ZKP_CURVE {
 namespace {
 
 using field::Uint256;
@@ -224,4 +224,4 @@ void MsmDispatcher::abandon() {
   std::ranges::fill(table_loads_, 0);
 }
 
-}  // namespace zkp::prover::msm
+}  // namespace zkp::prover::msm::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 
 #include "prover/msm/runner.h"
 
-namespace zkp::prover::msm {
+namespace zkp::prover::msm::inline ZKP_CURVE {
 
 // Cuts MSMs into slices, and sends those to executors (see executor.h) that share no memory with
 // it, such as the web workers of a page. Each executor has one request at a time.
@@ -78,4 +78,4 @@ class MsmDispatcher final : public MsmRunner {
   std::vector<double> loads_, table_loads_;
 };
 
-}  // namespace zkp::prover::msm
+}  // namespace zkp::prover::msm::inline ZKP_CURVE

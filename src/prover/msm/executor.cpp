@@ -3,7 +3,7 @@
 #include "prover/curve/table_msm.h"
 #include "prover/msm/request.h"
 
-namespace zkp::prover::msm {
+namespace zkp::prover::msm::inline ZKP_CURVE {
 namespace {
 
 using field::Uint256;
@@ -60,4 +60,4 @@ base::Result<curve::JacobianPoint<Params>> MsmExecutor::sum_of(base::ByteView re
   return curve::table_msm<Params>({*table, header.window_bits}, scalars.reveal(), kernels_);
 }
 
-}  // namespace zkp::prover::msm
+}  // namespace zkp::prover::msm::inline ZKP_CURVE

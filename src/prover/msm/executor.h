@@ -8,7 +8,7 @@
 #include "prover/backend/kernels.h"
 #include "prover/curve/point.h"
 
-namespace zkp::prover::msm {
+namespace zkp::prover::msm::inline ZKP_CURVE {
 
 // The other end of an MsmDispatcher: computes the slices of MSMs that one dispatcher sends.
 class MsmExecutor {
@@ -28,4 +28,4 @@ class MsmExecutor {
   std::vector<std::variant<std::vector<curve::G1Affine>, std::vector<curve::G2Affine>>> tables_;
 };
 
-}  // namespace zkp::prover::msm
+}  // namespace zkp::prover::msm::inline ZKP_CURVE

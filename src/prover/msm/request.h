@@ -8,7 +8,7 @@
 // The request that an MsmDispatcher sends to an MsmExecutor: a header, the points, and a scalar for
 // each term. The answer is one Jacobian point. Both ends run the same program, so all values have
 // the layout that they have in memory.
-namespace zkp::prover::msm {
+namespace zkp::prover::msm::inline ZKP_CURVE {
 
 enum class Group : std::uint32_t { g1, g2 };
 template <class Params>
@@ -23,4 +23,4 @@ struct RequestHeader {
   std::uint32_t window_bits, slot;
 };
 
-}  // namespace zkp::prover::msm
+}  // namespace zkp::prover::msm::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 // The interface through which every prover gets its multi-scalar multiplications (MSMs), which take
 // most of the time of a proof. ThreadMsmRunner computes them on the threads of this process, and
 // MsmDispatcher sends them to web workers.
-namespace zkp::prover::msm {
+namespace zkp::prover::msm::inline ZKP_CURVE {
 
 // The order to compute sum += scalars[0] * points[0] + scalars[1] * points[1] + ...
 template <class Params>
@@ -53,4 +53,4 @@ class MsmRunner {
   virtual void use_tables_of(const std::shared_ptr<const void>& /*owner*/) {}
 };
 
-}  // namespace zkp::prover::msm
+}  // namespace zkp::prover::msm::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <mutex>
 
-namespace zkp::prover::msm {
+namespace zkp::prover::msm::inline ZKP_CURVE {
 
 template <class Params>
 base::Status ThreadMsmRunner::compute(const Msm<Params>& msm) {
@@ -47,4 +47,4 @@ base::Status ThreadMsmRunner::run_parts(std::span<const Part> parts, bool may_ov
   return first_error;
 }
 
-}  // namespace zkp::prover::msm
+}  // namespace zkp::prover::msm::inline ZKP_CURVE

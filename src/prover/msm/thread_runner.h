@@ -5,7 +5,7 @@
 #include "prover/curve/msm_buffers.h"
 #include "prover/msm/runner.h"
 
-namespace zkp::prover::msm {
+namespace zkp::prover::msm::inline ZKP_CURVE {
 
 // Computes each MSM within add(), on the threads of the calling oneTBB arena.
 class ThreadMsmRunner final : public MsmRunner {
@@ -31,4 +31,4 @@ class ThreadMsmRunner final : public MsmRunner {
   std::stop_callback<std::function<void()>> forward_stop_;
 };
 
-}  // namespace zkp::prover::msm
+}  // namespace zkp::prover::msm::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 #include "prover/per_curve/this_curve.h"
 #include "prover/witness/unrolled/stored_steps.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
 witness::UnrollLimits limits_for(std::uint64_t memory_bytes, const std::stop_token& stop) {
@@ -125,4 +125,4 @@ void CircomProgram::unroll_later(const witness::Inputs& inputs) const {
       });
 }
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/systems/witness_program.h"
 #include "prover/witness/program.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 
 // Runs a witness::Program, and unrolls it in the background once it is used. It is a curve's only
 // implementation of WitnessProgram. Copies share all state.
@@ -41,4 +41,4 @@ class CircomProgram final : public WitnessProgram {
   std::shared_ptr<State> state_;
 };
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "prover/curves/all_curves.h"
 #include "prover/formats/json_values.h"
 #include "prover/formats/prime.h"
 #include "prover/formats/wtns.h"
@@ -10,7 +11,7 @@
 #include "prover/systems/groth16/system/groth16_system.h"
 #include "prover/systems/plonk/plonk.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
 class ThisCurve final : public Curve {
@@ -58,6 +59,15 @@ class ThisCurve final : public Curve {
 const Curve& this_curve() {
   static const Curve& only = *new ThisCurve;  // Other threads may outlive main().
   return only;
+}
+
+}  // namespace zkp::prover::inline ZKP_CURVE
+
+namespace zkp::prover {
+
+template <>
+const Curve& implementation<Curve, CurveId::ZKP_CURVE>() {
+  return this_curve();
 }
 
 }  // namespace zkp::prover

@@ -2,9 +2,9 @@
 
 #include "prover/systems/curve.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 
 // Returns the curve that this folder is compiled for.
 const Curve& this_curve();
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/poly/roots.h"
 
 // This file implements Ntt with the radix-2 butterflies of FieldKernels, for any backend.
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 namespace {
 
 using backend::FieldKernels;
@@ -217,4 +217,4 @@ std::unique_ptr<const Ntt> make_butterfly_ntt(std::size_t log_size,
   return std::make_unique<ButterflyNtt>(log_size, tables_of(kernels).fr);
 }
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

@@ -4,7 +4,7 @@
 #include "prover/poly/ntt.h"
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -104,4 +104,4 @@ std::vector<Fr> Domain::lagrange_at(const Fr& tau) const {
   return result;
 }
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

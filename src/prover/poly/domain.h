@@ -8,7 +8,7 @@
 #include "base/result.h"
 #include "prover/backend/tables.h"
 
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 
 using field::Fr;
 
@@ -54,4 +54,4 @@ class Domain {
   std::unique_ptr<const Tables> tables_;
 };
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 #include "prover/poly/roots.h"
 
 // This file implements Ntt with a vector backend's NttKernel, and builds its twiddle factors.
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 namespace {
 
 using backend::ElementWords;
@@ -219,4 +219,4 @@ std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_l
                                    tables_of(kernels).fr);
 }
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 
 #include "prover/backend/tables.h"
 
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 
 using field::Fr;
 
@@ -39,4 +39,4 @@ std::unique_ptr<const Ntt> make_butterfly_ntt(std::size_t log_size,
 std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_log,
                                          const backend::Kernels& kernels);
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/parallel/loops.h"
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 namespace {
 
 using curve::AffinePoint;
@@ -196,4 +196,4 @@ template base::Status forward_points(std::span<curve::G2Affine>, const curve::Sc
 template base::Status inverse_points(std::span<curve::G1Affine>, const curve::ScaleOptions&);
 template base::Status inverse_points(std::span<curve::G2Affine>, const curve::ScaleOptions&);
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 
 #include "prover/poly/chunks.h"
 
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 namespace {
 
 using curve_constants::FrParams;
@@ -102,4 +102,4 @@ void negate_indices(std::span<Fr> values) {
   });
 }
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

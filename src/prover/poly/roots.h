@@ -6,7 +6,7 @@
 #include "prover/field/field.h"
 
 // These functions compute powers of roots of unity, and permute arrays for NTTs.
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 
 using field::Fr;
 
@@ -28,4 +28,4 @@ void bit_reverse(std::span<Fr> values);
 // Moves the value at i to -i mod size.
 void negate_indices(std::span<Fr> values);
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 
 // Every proof system makes its proofs in steps, between which an MsmRunner finishes their MSMs. The
 // same prover thus serves threads, and web workers, for which it cannot block.
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 
 class ProofInProgress {
  public:
@@ -39,4 +39,4 @@ class StepwiseKey : public LoadedKey {
   }
 };
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/witness/circom/name_hash.h"
 #include "prover/witness/machine/machine.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -236,4 +236,4 @@ std::vector<Signal> signals_of(const Inputs& inputs) {
   return signals;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -18,7 +18,7 @@
 // Runs the witness programs (.wasm) of circom 0.5 and 2, which calculate all wires of a circuit
 // from its inputs. Programs are not trusted: they can access only their inputs, and their time and
 // memory are limited.
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // A witness program. It is thread-safe, and copies refer to the same state.
 //
@@ -95,4 +95,4 @@ base::Status observe(const Program& program, const Inputs& inputs, const Calcula
 // Returns the name hashes and sizes of these inputs, as Program::unroll() needs them.
 std::vector<Signal> signals_of(const Inputs& inputs);
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -13,7 +13,7 @@
 #include "prover/curve/scale.h"
 #include "prover/job/progress_meter.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 namespace {
 
 using curve::AffinePoint;
@@ -186,4 +186,4 @@ base::Result<PowersContribution> import_response(const Import& import, base::New
   return made;
 }
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 // memory, and are wiped. Points are first checked to be in their subgroup, because multiplying
 // others would leak information about the secrets. tools/powers_of_tau.h describes threads and
 // errors.
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 // Writes the .ptau with one more contribution to the empty file `out`, and returns that
 // contribution. For a beacon, the result equals that of snarkjs byte for byte.
@@ -26,4 +26,4 @@ base::Result<ResponseHashes> respond(base::ByteView challenge, ChaCha& generator
 base::Result<PowersContribution> import_response(const Import& import, base::NewFile& out,
                                                  const Job& job, const Pieces& pieces = {});
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

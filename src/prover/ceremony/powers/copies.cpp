@@ -10,7 +10,7 @@
 #include "prover/ceremony/powers_sections.h"
 #include "prover/job/progress_meter.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 namespace {
 
 const G1Affine& generator_in(const PowersSection<curve::G1Params>& /*section*/) {
@@ -92,4 +92,4 @@ base::Result<ChallengeHashes> export_challenge(base::ByteView ptau, const base::
   return ChallengeHashes{last.response, last.next_challenge};
 }
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

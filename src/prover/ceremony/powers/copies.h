@@ -7,7 +7,7 @@
 
 // Writes the files that need no arithmetic on the curve. All equal those of snarkjs byte for byte.
 // tools/powers_of_tau.h describes the errors.
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 // Writes the first file of a ceremony, whose points are all generators.
 // REQUIRES: 1 <= power <= kMaxPower.
@@ -30,4 +30,4 @@ base::Result<ChallengeHashes> export_challenge(base::ByteView ptau, const base::
 base::Status export_json(base::ByteView ptau, const base::Append& out, const Job& job,
                          const Pieces& pieces = {});
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -12,7 +12,7 @@
 #include "prover/curve/msm.h"
 #include "prover/parallel/loops.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 namespace {
 
 using curve::AffinePoint;
@@ -163,4 +163,4 @@ template base::Result<std::vector<G1Affine>> decode<curve::G1Params>(base::ByteV
 template base::Result<std::vector<G2Affine>> decode<curve::G2Params>(base::ByteView, Form,
                                                                      const Origin&, const Job&);
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -13,7 +13,7 @@
 // Uncompressed is the encoding of transcript.h. Compressed is x alone, with the highest bit set for
 // a negative y. In both, the second highest bit means infinity.
 // Neither file has a header: its size tells the power. Errors are invalid_argument.
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 inline constexpr std::size_t kHashBytes = sizeof(TranscriptHash);
 
@@ -57,4 +57,4 @@ struct Response {
   KnowledgeProofs proofs;
 };
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

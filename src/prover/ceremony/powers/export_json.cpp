@@ -13,7 +13,7 @@
 #include "prover/formats/prime.h"
 #include "prover/job/progress_meter.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 namespace {
 
 using field::Fr;
@@ -123,4 +123,4 @@ base::Status export_json(base::ByteView ptau, const base::Append& out, const Job
   return json.finish();
 }
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

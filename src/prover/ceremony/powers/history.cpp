@@ -4,7 +4,7 @@
 
 #include "prover/ceremony/powers_chain.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 base::Result<History> History::read(const formats::PtauLayout& layout) {
   if (layout.power != layout.ceremony_power) {
@@ -18,4 +18,4 @@ base::Result<History> History::read(const formats::PtauLayout& layout) {
   return History{layout.power, std::move(contributions)};
 }
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

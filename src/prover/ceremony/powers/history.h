@@ -4,7 +4,7 @@
 
 #include "prover/ceremony/powers_contributions.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 // The contributions of a ceremony that is to be continued.
 struct History {
@@ -20,4 +20,4 @@ struct History {
   std::vector<PowersContribution> contributions;
 };
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

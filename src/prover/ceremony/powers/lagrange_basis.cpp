@@ -10,7 +10,7 @@
 #include "prover/poly/point_ntt.h"
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 namespace {
 
 using field::Fr;
@@ -304,4 +304,4 @@ base::Status BasisMaker::make(const Basis& basis) {
 template base::Status BasisMaker::make<curve::G1Params>(const Basis&);
 template base::Status BasisMaker::make<curve::G2Params>(const Basis&);
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -16,7 +16,7 @@
 // a "seal", which is a hash of its points, its place and the input file. A line is finished if its
 // seal matches what is on the disk. So the order of writes does not matter, and lines that are
 // torn, damaged or from another input are computed again.
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 // The basis for one domain. Offsets are in the file of points.
 struct Basis {
@@ -69,4 +69,4 @@ class BasisMaker {
       0;  // It is reported with the next work, for a good estimate of the time.
 };
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

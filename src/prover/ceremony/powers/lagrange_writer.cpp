@@ -7,7 +7,7 @@
 #include "prover/ceremony/powers/ptau_heads.h"
 #include "prover/ceremony/powers_contributions.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 base::Result<LagrangeWriter> LagrangeWriter::plan(base::ByteView ptau, Bases bases, const Job& job,
                                                   const Pieces& pieces) {
@@ -104,4 +104,4 @@ base::Result<double> LagrangeWriter::run(WorkFile& out, WorkFile& notes) const {
   return maker.found_work() / work;
 }
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

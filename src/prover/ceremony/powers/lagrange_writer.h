@@ -6,7 +6,7 @@
 #include "prover/formats/ptau_layout.h"
 #include "prover/tools/powers_of_tau.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 // Makes a ceremony ready for phase 2 by adding the Lagrange bases of all domains to its .ptau. The
 // result equals that of snarkjs byte for byte. Uses the threads of the calling TBB arena.
@@ -48,4 +48,4 @@ class LagrangeWriter final : public BasesWriter {
   TranscriptHash input_hash_{};
 };
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/ceremony/powers/ptau_heads.h"
 #include "prover/job/progress_meter.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 NextPtau::NextPtau(History history, Source source, base::NewFile& out)
     : history_(std::move(history)), source_(source), out_(out) {
@@ -105,4 +105,4 @@ template base::Status NextPtau::add(const PowersSection<curve::G1Params>&, std::
 template base::Status NextPtau::add(const PowersSection<curve::G2Params>&, std::size_t,
                                     std::span<const G2Affine>, base::ByteView);
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

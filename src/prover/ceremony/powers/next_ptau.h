@@ -7,7 +7,7 @@
 #include "prover/ceremony/powers/history.h"
 #include "prover/ceremony/powers_sections.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 // The next challenge of a contribution whose points were not imported.
 inline constexpr TranscriptHash kUnknownChallenge = [] {
@@ -53,4 +53,4 @@ class NextPtau {
   base::Bytes leftover_;
 };
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

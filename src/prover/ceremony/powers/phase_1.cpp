@@ -7,7 +7,7 @@
 #include "prover/ceremony/verify_powers.h"
 #include "prover/safety/rules/ceremony_record.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 namespace {
 
 using base::ByteView;
@@ -76,4 +76,4 @@ const PowersOfTau& phase_1() {
   return kOnly;
 }
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/ceremony/powers_sections.h"
 #include "prover/formats/prime.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 base::Bytes file_head(const PtauHeader& header) {
   constexpr std::size_t kHeaderBytes = formats::kPrimeBytes<field::Fq> + 8;
@@ -27,4 +27,4 @@ base::Bytes section_head(std::uint32_t id, std::uint64_t size_bytes) {
   return bytes;
 }
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "base/bytes.h"
 
 // The bytes of a .ptau around the contents of its sections, for files that are written in pieces.
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 inline constexpr std::uint32_t kSectionsWithoutPoints = 2, kSectionsOfPowers = 7,
                                kSectionsWithBases = 11;
@@ -22,4 +22,4 @@ base::Bytes file_head(const PtauHeader& header);
 // Returns the bytes that come before the content of a section.
 base::Bytes section_head(std::uint32_t id, std::uint64_t size_bytes);
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/circuit/catalogue/family.h"
 
 // The built-in circuit `addition`, which proves knowledge of two numbers with a public sum.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::array kSignals = {std::string_view("sum")};
@@ -44,4 +44,4 @@ const Family kAdditionFamily = {
     .circuit = circuit,
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

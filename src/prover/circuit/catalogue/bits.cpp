@@ -1,6 +1,6 @@
 #include "prover/circuit/catalogue/bits.h"
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 void require_boolean(Builder& builder, const Linear& bit, std::string_view violation) {
   builder.constrain(bit, bit, bit);
@@ -25,4 +25,4 @@ void require_below_power_of_two(Builder& builder, const Linear& value, std::size
   builder.require_equal(Linear::from_terms(std::move(sum)), value, violation);
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

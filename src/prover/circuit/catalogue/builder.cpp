@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kFirstCapacity = 1024;
@@ -136,4 +136,4 @@ Witness Builder::finish_witness() && {
   return witness;
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

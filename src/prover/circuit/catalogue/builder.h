@@ -8,7 +8,7 @@
 #include "prover/circuit/catalogue/linear.h"
 
 // Builds constraint systems and witnesses from the same circuit code.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 enum class WireKind : std::uint8_t { output, public_input, private_input, inner };
 
@@ -72,4 +72,4 @@ class Builder {
   std::optional<std::string> violation_;
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

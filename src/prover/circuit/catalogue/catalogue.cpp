@@ -8,7 +8,7 @@
 
 #include "prover/circuit/catalogue/family.h"
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -125,4 +125,4 @@ std::size_t public_signal_count(const Shape& shape) {
   return count;
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

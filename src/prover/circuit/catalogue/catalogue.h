@@ -13,7 +13,7 @@
 
 // The built-in circuits, which exist only for BN254. Each entry of the catalogue is a family of
 // circuits. A shape, such as a tree's depth, selects one circuit, which has its own keys.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 // A named input: one value or a list. Values are numbers or text.
 struct NamedInput {
@@ -72,4 +72,4 @@ std::size_t public_signal_count(const Shape& shape);
 // SHA-256 digest, read as a big-endian number.
 base::Result<Fr> field_element_of_text(std::string_view text);
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -4,7 +4,7 @@
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/field/integer.h"
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kHashBytes = 31;  // With 31 bytes, every hash is less than r.
@@ -38,4 +38,4 @@ base::Result<Fr> field_element_of_text(std::string_view text) {
   return Fr::from_standard(*number);
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 Wire CircuitInputs::next(WireKind kind) {
   if (!builder_.has_values() || values_.empty()) return builder_.add_wire(kind, Fr::zero());
@@ -26,4 +26,4 @@ base::SecretVector<Fr> concatenate(std::initializer_list<std::span<const Fr>> pa
   return result;
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -11,7 +11,7 @@
 #include "prover/circuit/catalogue/input_reader.h"
 
 // The interface between the catalogue and the circuit families, each in its own file x_family.cpp.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 using Sizes = std::span<const std::uint32_t>;
 
@@ -60,4 +60,4 @@ extern const Family kPoseidonPreimageFamily;
 
 base::SecretVector<Fr> concatenate(std::initializer_list<std::span<const Fr>> parts);
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

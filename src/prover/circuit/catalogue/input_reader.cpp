@@ -6,7 +6,7 @@
 
 #include "prover/circuit/catalogue/element_text.h"
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 using base::pointer_to;
 
@@ -153,4 +153,4 @@ base::Status InputReader::status() const {
   return base::as_wrong_input(errors_.status(fmt::format("inputs of {}", entry_.name)));
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

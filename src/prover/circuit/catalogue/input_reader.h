@@ -9,7 +9,7 @@
 #include "base/secret.h"
 #include "prover/circuit/catalogue/catalogue.h"
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 // Reads the inputs of a request by the names of their fields, in named or positional form. It
 // collects errors instead of stopping at the first, so that a client gets all of them at once. A
@@ -61,4 +61,4 @@ class InputReader {
   base::InputErrors errors_;
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

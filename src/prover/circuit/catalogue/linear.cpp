@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 Linear Linear::constant(const Fr& value) {
   Linear result;
@@ -57,4 +57,4 @@ Linear Linear::sum(const Linear& a, const Fr& factor, const Linear& b) {
   return result;
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/circuit/constraint_system.h"
 
 // Linear combinations of wires, which make up the rows of a constraint system.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 // A wire of a circuit under construction. Wires are numbered in order of creation; wire 0 is the
 // constant 1. The builder's finish functions assign the final numbers.
@@ -50,4 +50,4 @@ class Linear {
   std::vector<Term> terms_;
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/circuit/catalogue/bits.h"
 #include "prover/circuit/catalogue/poseidon.h"
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 std::size_t tree_depth(std::size_t leaf_count) {
   return std::max<std::size_t>(1, static_cast<std::size_t>(std::bit_width(leaf_count - 1)));
@@ -55,4 +55,4 @@ Linear merkle_path_root(Builder& builder, const Linear& leaf, std::span<const Li
   return node;
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 
 // Binary Merkle trees whose nodes are Poseidon(left, right). The leaves are padded with zeros to a
 // power of two that is at least 2.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 // Returns the number of levels above the leaves, at least 1. REQUIRES: 1 <= leaf_count <= 2^31.
 std::size_t tree_depth(std::size_t leaf_count);
@@ -27,4 +27,4 @@ Linear merkle_root(Builder& builder, std::vector<Linear> leaves, WireKind kind);
 Linear merkle_path_root(Builder& builder, const Linear& leaf, std::span<const Linear> siblings,
                         std::span<const Linear> bits, WireKind kind);
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

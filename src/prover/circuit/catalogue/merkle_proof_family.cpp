@@ -6,7 +6,7 @@
 #include "prover/circuit/catalogue/merkle.h"
 
 // The built-in circuits `merkle_proof`, which prove that a secret leaf is in a Merkle tree.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kMaxDepth = 64;  // The index of a leaf has 64 bits.
@@ -107,4 +107,4 @@ const Family kMerkleProofFamily = {
     .circuit = circuit,
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -4,7 +4,7 @@
 #include "prover/circuit/catalogue/merkle.h"
 
 // The built-in circuits `merkle_tree`, which compute a root from public and hidden leaves.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::array kSignals = {std::string_view("root"), std::string_view("public_leaves[]")};
@@ -58,4 +58,4 @@ const Family kMerkleTreeFamily = {
     .circuit = circuit,
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

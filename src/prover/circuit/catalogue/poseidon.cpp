@@ -6,7 +6,7 @@
 
 #include "prover/circuit/catalogue/poseidon_rows.h"
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 using State = std::array<Fr, kMaxPoseidonInputs + 1>;
@@ -75,4 +75,4 @@ Linear poseidon(Builder& builder, std::span<const Linear> inputs, WireKind kind)
   return hash;
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

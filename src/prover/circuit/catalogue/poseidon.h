@@ -6,7 +6,7 @@
 #include "prover/circuit/catalogue/poseidon_parameters.h"
 
 // The Poseidon hash of circomlib, both as a plain function and as a part of a circuit.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 
 // Hashes 1 to 16 elements. The hash is the first element of the permuted state (0, inputs...).
 Fr poseidon_hash(std::span<const Fr> inputs);
@@ -23,4 +23,4 @@ constexpr std::size_t poseidon_constraint_count(std::size_t input_count) {
 // REQUIRES: there are 1 to 16 inputs. They are not all constant, unless `kind` is inner.
 Linear poseidon(Builder& builder, std::span<const Linear> inputs, WireKind kind = WireKind::inner);
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 static_assert(Fr::kBits == 254, "the S-box and the numbers of rounds are chosen for BN254");
@@ -110,4 +110,4 @@ const PoseidonParameters& poseidon_parameters(std::size_t input_count) {
   return kCached[input_count - 1]();
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kHalf = kPoseidonFullRounds / 2;
@@ -163,4 +163,4 @@ const PoseidonRows& poseidon_rows(std::size_t input_count) {
   return kCached[input_count - 1]();
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

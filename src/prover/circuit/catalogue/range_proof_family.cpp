@@ -5,7 +5,7 @@
 #include "prover/circuit/catalogue/poseidon.h"
 
 // The built-in circuit `range_proof`, which proves that a committed value is within public bounds.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kBits = 64;
@@ -62,4 +62,4 @@ const Family kRangeProofFamily = {
     .circuit = circuit,
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -12,6 +12,12 @@
 // data, so that files for special instruction sets can include it.
 namespace zkp::prover::curves::bn254 {
 
+// The name in messages, the name that snarkjs writes into JSON, and all names that it accepts, in
+// capitals and without punctuation.
+inline constexpr const char* kTitle = "BN254";
+inline constexpr const char* kName = "bn128";
+inline constexpr const char* kAcceptedNames[] = {"BN128", "BN254", "ALTBN128"};
+
 // Describes the scalar field, in which circuits compute.
 struct FrParams {
   static constexpr const char* kName = "Fr";

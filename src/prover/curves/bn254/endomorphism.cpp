@@ -5,7 +5,7 @@
 #include "prover/curve/msm_scalars.h"
 
 // This file implements the splitting of scalars in curve/endomorphism.h for BN254.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 // The lattice of all (a, b) with a + b * lambda = 0 mod r has the reduced basis (_, -kLong) and (_,
@@ -80,4 +80,4 @@ std::array<HalfScalar, 4> split_in_four(const Fr& scalar) {
   return parts;
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

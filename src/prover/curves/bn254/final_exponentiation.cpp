@@ -5,7 +5,7 @@
 #include "prover/field/fq12.h"
 
 // This file implements curve/final_exponentiation.h for BN254.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 // Returns base^x. REQUIRES: `base` is in the cyclotomic subgroup, where conjugation inverts.
@@ -45,4 +45,4 @@ Fq12 final_exponentiation(const Fq12& value) {
   return result * (a * six_xx * f);
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/field/fq12.h"
 
 // This file implements the twist of BN254 and its endomorphism in curve/frobenius.h.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // The twist is of type D: its b is that of the curve divided by xi.
 Fq2 G2Params::b() {
@@ -22,4 +22,4 @@ G2 frobenius(const G2& p) {
           p.y.conjugate() * field::frobenius_factor(3), p.z.conjugate()};
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

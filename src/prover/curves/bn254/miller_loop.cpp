@@ -9,7 +9,7 @@
 #include "prover/curve/signed_digits.h"
 
 // This file implements curve/miller_loop.h for BN254.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 using backend::Addend;
@@ -207,4 +207,4 @@ MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const backend::
   return loop;
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

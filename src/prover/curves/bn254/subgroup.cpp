@@ -1,7 +1,7 @@
 #include "prover/curve/frobenius.h"
 
 // This file implements is_in_subgroup() of curve/point.h for BN254, whose G1 has no cofactor.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 bool is_in_subgroup(const G1Affine& p) { return p.is_on_curve(); }
 
@@ -17,4 +17,4 @@ bool is_in_subgroup(const G2Affine& p) {
   return multiple + p + once + twice == frobenius(twice.doubled());
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include "prover/curve/msm.h"
 
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // Implements the batch check of curve/msm.h for BN254 with random linear combinations (Koshelev
 // 2022). The smallest prime factor of the twist's cofactor is 10069. So a point's component outside
@@ -24,4 +24,4 @@ base::Result<bool> all_in_subgroup(std::span<const G2Affine> points, base::Rando
   return true;
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/poly/domain.h"
 #include "prover/witness/program.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
 using Options = Benchmarks::Options;
@@ -181,4 +181,4 @@ base::Result<Report> ThisCurveBenchmarks::witness(base::ByteView wasm,
   return report;
 }
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

@@ -6,6 +6,7 @@
 
 #include "base/json/json_text.h"
 #include "prover/circuit/catalogue/inputs_json.h"
+#include "prover/curves/all_curves.h"
 #include "prover/formats/points.h"
 #include "prover/parallel/scaling.h"
 #include "prover/parallel/threads.h"
@@ -18,7 +19,7 @@
 #include "prover/systems/groth16/synthetic.h"
 #include "prover/systems/groth16/verify.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
 base::Result<groth16::SyntheticCircuit> circuit_of_request(std::string_view request_json) {
@@ -127,6 +128,16 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
     report["scaling"] = describe_scaling(scaling);
   }
   return report;
+}
+
+}  // namespace zkp::prover::inline ZKP_CURVE
+
+namespace zkp::prover {
+
+template <>
+const Benchmarks& implementation<Benchmarks, CurveId::ZKP_CURVE>() {
+  static const ThisCurveBenchmarks kOnly;
+  return kOnly;
 }
 
 }  // namespace zkp::prover

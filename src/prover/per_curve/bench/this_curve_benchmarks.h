@@ -2,7 +2,7 @@
 
 #include "prover/tools/benchmarks.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 
 // The benchmarks of the curve that this folder is compiled for.
 class ThisCurveBenchmarks final : public Benchmarks {
@@ -19,4 +19,4 @@ class ThisCurveBenchmarks final : public Benchmarks {
                                const Job& job) const override;
 };
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/systems/plonkish/fixed_values.h"
 #include "prover/systems/plonkish/json.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
 // The setup of PLONK or FFLONK. It is not in their folder, because libzkp links that.
@@ -74,4 +74,4 @@ const KeySetup& key_setup_of(const ProofSystem& system) {
   ZKP_ASSERT(false);
 }
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

@@ -2,11 +2,12 @@
 
 #include "prover/audit/audit.h"
 #include "prover/ceremony/powers/phase_1.h"
+#include "prover/curves/all_curves.h"
 #include "prover/formats/r1cs_export.h"
 #include "prover/per_curve/setups/key_setups.h"
 #include "prover/per_curve/this_curve.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
 using formats::R1csLayout;
@@ -53,7 +54,12 @@ class ThisCurveTools final : public CurveTools {
 
 }  // namespace
 
-const CurveTools& this_curve_tools() {
+}  // namespace zkp::prover::inline ZKP_CURVE
+
+namespace zkp::prover {
+
+template <>
+const CurveTools& implementation<CurveTools, CurveId::ZKP_CURVE>() {
   static const ThisCurveTools kOnly;
   return kOnly;
 }

@@ -3,9 +3,8 @@
 #include "prover/tools/curve_tools.h"
 
 // The tools for the curve that this folder is compiled for.
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 
-const CurveTools& this_curve_tools();
 const WitnessTools& this_curve_witness_tools();
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

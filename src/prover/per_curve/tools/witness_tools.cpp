@@ -11,7 +11,7 @@
 #include "prover/per_curve/tools/this_curve_tools.h"
 #include "prover/witness/circom/name_hash.h"
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
 using explain::Symbols;
@@ -128,4 +128,4 @@ const WitnessTools& this_curve_witness_tools() {
   return kOnly;
 }
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

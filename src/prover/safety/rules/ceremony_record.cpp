@@ -4,7 +4,7 @@
 
 #include "prover/formats/points.h"
 
-namespace zkp::prover::safety {
+namespace zkp::prover::safety::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kHashBytes = 64, kSavedHashBytes = 216;
@@ -51,4 +51,4 @@ base::Result<CeremonyRecord> read_phase_2_record(base::ByteView section) {
   return read_record(section, kHashBytes, 3 * kG1Bytes + kG2Bytes + kHashBytes);
 }
 
-}  // namespace zkp::prover::safety
+}  // namespace zkp::prover::safety::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 
 // What the list of contributions in a file claims. Only the verification of a ceremony shows that
 // it is true.
-namespace zkp::prover::safety {
+namespace zkp::prover::safety::inline ZKP_CURVE {
 
 struct CeremonyRecord {
   std::uint32_t listed_count = 0;
@@ -20,4 +20,4 @@ struct CeremonyRecord {
 base::Result<CeremonyRecord> read_phase_1_record(base::ByteView section);
 base::Result<CeremonyRecord> read_phase_2_record(base::ByteView section);
 
-}  // namespace zkp::prover::safety
+}  // namespace zkp::prover::safety::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 #include "prover/formats/ptau_layout.h"
 #include "prover/safety/rules/guessing.h"
 
-namespace zkp::prover::safety {
+namespace zkp::prover::safety::inline ZKP_CURVE {
 namespace {
 
 using curve::G1Affine;
@@ -118,4 +118,4 @@ void Findings::check_record(Phase phase, const CeremonyRecord& record) {
   }
 }
 
-}  // namespace zkp::prover::safety
+}  // namespace zkp::prover::safety::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/safety/flaws.h"
 #include "prover/safety/rules/ceremony_record.h"
 
-namespace zkp::prover::safety {
+namespace zkp::prover::safety::inline ZKP_CURVE {
 
 // Collects the flaws of one key, with the rules that all proof systems share. One mistake shows in
 // many places, so this keeps only the first reason why the secrets of a phase are known.
@@ -50,4 +50,4 @@ class Findings {
   Flaws flaws_;
 };
 
-}  // namespace zkp::prover::safety
+}  // namespace zkp::prover::safety::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/curve/msm.h"
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::safety {
+namespace zkp::prover::safety::inline ZKP_CURVE {
 namespace {
 
 using curve::AffinePoint;
@@ -125,4 +125,4 @@ bool comes_from_known_beacon(const G2Affine& tau_beta_or_delta) {
   return std::ranges::count(kFingerprints, fingerprint_of(tau_beta_or_delta)) > 0;
 }
 
-}  // namespace zkp::prover::safety
+}  // namespace zkp::prover::safety::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 #include "prover/curve/point.h"
 
 // The guesses with which anybody would try to find the secret of a point.
-namespace zkp::prover::safety {
+namespace zkp::prover::safety::inline ZKP_CURVE {
 
 // Returns the k for which `point` is k or -k times `base`, if there is one below 2^bits or slightly
 // above. Takes 2^(bits / 2 + 1) additions. REQUIRES: `base` is not infinity, and bits <= 40.
@@ -28,4 +28,4 @@ bool is_twelfth_root_of_unity(const curve::G1Affine& point);
 // tools. This recognises such keys in files that do not list their contributions.
 bool comes_from_known_beacon(const curve::G2Affine& tau_beta_or_delta);
 
-}  // namespace zkp::prover::safety
+}  // namespace zkp::prover::safety::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 #include "prover/poly/roots.h"
 #include "prover/systems/fflonk/protocol.h"
 
-namespace zkp::prover::fflonk {
+namespace zkp::prover::fflonk::inline ZKP_CURVE {
 namespace {
 
 using plonkish::KeyMember;
@@ -97,4 +97,4 @@ const plonkish::System& proof_system() {
   return instance;
 }
 
-}  // namespace zkp::prover::fflonk
+}  // namespace zkp::prover::fflonk::inline ZKP_CURVE

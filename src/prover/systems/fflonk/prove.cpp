@@ -7,7 +7,7 @@
 #include "prover/systems/fflonk/protocol.h"
 #include "prover/systems/plonkish/arguments.h"
 
-namespace zkp::prover::fflonk {
+namespace zkp::prover::fflonk::inline ZKP_CURVE {
 namespace {
 
 using plonkish::Elements;
@@ -148,4 +148,4 @@ std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Ass
   return std::make_unique<Rounds>(key, std::move(assignment), job);
 }
 
-}  // namespace zkp::prover::fflonk
+}  // namespace zkp::prover::fflonk::inline ZKP_CURVE

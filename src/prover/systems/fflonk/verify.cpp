@@ -4,7 +4,7 @@
 #include "prover/systems/plonkish/system.h"
 
 // This is the verifier of FFLONK. protocol.h explains the notation.
-namespace zkp::prover::fflonk {
+namespace zkp::prover::fflonk::inline ZKP_CURVE {
 namespace {
 
 template <std::size_t Count>
@@ -70,4 +70,4 @@ base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_
                          hint.to_decimal()};
 }
 
-}  // namespace zkp::prover::fflonk
+}  // namespace zkp::prover::fflonk::inline ZKP_CURVE

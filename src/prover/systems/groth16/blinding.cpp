@@ -4,7 +4,7 @@
 #include "prover/curve/endomorphism.h"
 #include "prover/curve/msm.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 // Returns the sum of factors[i] * points[i], in only 127 doublings thanks to the endomorphism.
@@ -46,4 +46,4 @@ Proof blind(const Unblinded& proof, const curve::G1& b1, const ProvingKeyHeader&
   return {a.to_affine(), b.to_affine(), (proof.c + a * s + b1 * r).to_affine()};
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

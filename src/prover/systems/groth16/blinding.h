@@ -4,7 +4,7 @@
 #include "prover/systems/groth16/keys.h"
 
 // Blinding adds the randomness that makes a proof zero-knowledge (docs/PREPARED_KEYS.md).
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // The proof whose blinding factors are both zero. It is as secret as the witness.
 struct Unblinded {
@@ -28,4 +28,4 @@ struct Blinding {
 Proof blind(const Unblinded& proof, const curve::G1& b1, const ProvingKeyHeader& key,
             const Blinding& blinding);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/poly/domain.h"
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 // Computes sums[wire] += coefficient * at_row[row] for every term of the matrix.
@@ -65,4 +65,4 @@ KeyScalars key_scalars(const circuit::ConstraintSystem& system, std::uint32_t do
   return scalars;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

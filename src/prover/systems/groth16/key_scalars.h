@@ -2,7 +2,7 @@
 
 #include "prover/systems/groth16/trapdoor.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // The discrete logarithms of a proving key's points, which are as secret as the trapdoor. All
 // vectors but h have one scalar per wire. Below, u, v and w are the polynomials that interpolate
@@ -19,4 +19,4 @@ struct KeyScalars {
 KeyScalars key_scalars(const circuit::ConstraintSystem& system, std::uint32_t domain_log,
                        const Trapdoor& trapdoor, const backend::Kernels& kernels);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/poly/domain.h"
 #include "prover/systems/groth16/prove.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -116,4 +116,4 @@ base::Result<ProvingKey> key_without_points(const circuit::ConstraintSystem& sys
   return key;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include "prover/systems/groth16/setup.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // Returns the parts of a proving key that depend only on the constraint system: the counts, and the
 // matrices A and B with the extra rows for the public signals. The lists of points stay empty.
@@ -12,4 +12,4 @@ base::Result<ProvingKey> key_without_points(const circuit::ConstraintSystem& sys
 // Converts a term of the matrix A (0) or B (1) to the form that keys store.
 KeyTerm key_term(std::uint32_t matrix, std::size_t row, const circuit::Term& term);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/curve/point.h"
 
 // This header defines the keys and proofs of Groth16 (Groth 2016) as they are held in memory.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 using curve::G1Affine;
 using curve::G2Affine;
@@ -90,4 +90,4 @@ struct ProvingKeyView : ProvingKeyHeader {
   std::shared_ptr<const std::vector<KeyTerm>> sorted_terms = {};
 };
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

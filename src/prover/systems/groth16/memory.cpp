@@ -7,7 +7,7 @@
 #include "prover/curve/msm.h"
 #include "prover/systems/groth16/prove.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // Implements the prediction that prove.h declares. Each thread works on one of the three parts of a
 // proof at a time (see Prover::add_msms()), so memory peaks when the largest parts coincide. The
@@ -41,4 +41,4 @@ std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads)
                          std::uint64_t{0});
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "base/size.h"
 #include "prover/curve/msm_scalars.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 base::Error malformed_preparation() {
@@ -84,4 +84,4 @@ base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const Proving
   return prepared;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

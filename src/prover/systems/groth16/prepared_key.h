@@ -8,7 +8,7 @@
 
 // A prepared key has precomputed points with which the sums of a proof take fewer additions. The
 // folder preparation/ computes them, and docs/PREPARED_KEYS.md defines the points U and V.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // Says how the quotient's contribution to C is computed, for a = A w and b = B w.
 enum class Quotient : std::uint8_t {
@@ -69,4 +69,4 @@ void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out);
 // not check points: wrong points give an invalid proof. REQUIRES: The arrays outlive the result.
 base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const ProvingKeyHeader& key);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

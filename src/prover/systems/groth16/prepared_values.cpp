@@ -5,7 +5,7 @@
 #include "base/os/large_vector.h"
 #include "prover/parallel/loops.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using base::Secret;
@@ -58,4 +58,4 @@ bool prefers_prepared_c(const PreparedKey& prepared, const RowValues& rows,
   return false;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

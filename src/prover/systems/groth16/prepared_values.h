@@ -3,7 +3,7 @@
 #include "prover/systems/groth16/quotient.h"
 
 // This header selects the scalars for the sums of a prepared key.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // Says what the values are that a prover multiplies by the points of a key.
 enum class Values : std::uint8_t {
@@ -24,4 +24,4 @@ bool prefers_prepared_c(const PreparedKey& prepared, const RowValues& rows,
                         std::span<const field::Uint256> values, Values kind,
                         const backend::Kernels& kernels);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/msm/thread_runner.h"
 #include "prover/systems/groth16/stopwatch.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -201,4 +201,4 @@ base::Result<std::vector<Fr>> public_signals_of(const ProvingKeyHeader& key,
   return signals;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

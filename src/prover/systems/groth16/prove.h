@@ -8,7 +8,7 @@
 
 // The prover of Groth16 (Groth 2016, section 3.2). It does not check the constraints: the proof of
 // a witness that violates them does not verify.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 struct ProveOptions {
   const backend::Kernels& kernels;
@@ -110,4 +110,4 @@ std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads)
 // takes 6 MiB with 2^16 wires, 40 MiB with 2^22 wires, and never more than 150 MiB.
 inline constexpr std::size_t kUsualMaxThreads = 16;
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

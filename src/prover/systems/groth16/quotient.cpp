@@ -8,7 +8,7 @@
 #include "prover/parallel/loops.h"
 #include "prover/poly/domain.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -191,4 +191,4 @@ base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
   return values;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 // These functions compute the quotient polynomial (a b - c) / (X^n - 1) of a proof, on the threads
 // of the calling oneTBB arena. They return `cancelled` after a stop request, and data_loss if the
 // key's file has changed since it was read.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // The values a = A w, b = B w and a[i] * b[i] for the witness w, in every row of the domain.
 struct RowValues {
@@ -32,4 +32,4 @@ struct QuotientValues {
 base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
                                              const backend::Kernels& kernels, std::stop_token stop);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

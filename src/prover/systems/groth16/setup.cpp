@@ -8,7 +8,7 @@
 #include "prover/systems/groth16/key_shape.h"
 #include "prover/systems/groth16/trapdoor.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kScalarsPerReport = 1 << 16;  // Progress is reported this often.
@@ -100,4 +100,4 @@ base::Result<ProvingKey> setup(const circuit::ConstraintSystem& system, const Jo
   return setup_with_trapdoor(system, trapdoor, options);
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/job/job.h"
 #include "prover/systems/groth16/keys.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // Generates a key for development. The key is not trustworthy: this function wipes the trapdoor
 // (tau, alpha, beta, delta), but the person who runs it could keep the trapdoor and forge proofs.
@@ -17,4 +17,4 @@ base::Result<std::uint32_t> domain_log_of(std::uint64_t constraint_count,
                                           std::uint32_t public_count);
 base::Result<std::uint32_t> domain_log_of(const circuit::ConstraintSystem& system);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include "base/random.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 using circuit::Term;
 using field::Fr;
@@ -39,4 +39,4 @@ SyntheticCircuit synthetic_circuit(std::size_t constraint_count, std::uint64_t s
   return made;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

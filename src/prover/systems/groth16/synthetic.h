@@ -2,7 +2,7 @@
 
 #include "prover/circuit/constraint_system.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // A constraint system of any size with a satisfying witness, for benchmarks and tests. It computes
 // x_{i+2} = x_{i+1} * (x_{i+1} + x_i), and the last value is the only public signal. The values
@@ -16,4 +16,4 @@ struct SyntheticCircuit {
 // REQUIRES: 0 < constraint_count < 2^31.
 SyntheticCircuit synthetic_circuit(std::size_t constraint_count, std::uint64_t seed);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include "prover/systems/groth16/setup.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // The secret of a setup ("toxic waste"), with which anybody can forge proofs. No value is 0.
 struct Trapdoor {
@@ -14,4 +14,4 @@ base::Result<ProvingKey> setup_with_trapdoor(const circuit::ConstraintSystem& sy
                                              const base::Secret<Trapdoor>& trapdoor,
                                              const Job& options);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/curve/pairing.h"
 #include "prover/curve/short_scalar.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using curve::G1;
@@ -162,4 +162,4 @@ base::Status check_key_points(const VerifyingKey& key) {
   return {};
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

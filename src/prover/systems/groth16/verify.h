@@ -9,7 +9,7 @@
 #include "prover/systems/groth16/keys.h"
 
 // This is the verifier of Groth16, for single proofs and for batches.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 struct Verdict {
   bool valid = false;
@@ -55,4 +55,4 @@ bool has_valid_points(const Proof& proof);
 // Returns failed_precondition if a point is infinity or not in its group.
 base::Status check_key_points(const VerifyingKey& key);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/formats/generic/zkey_protocol.h"
 #include "prover/systems/plonk/protocol.h"
 
-namespace zkp::prover::plonk {
+namespace zkp::prover::plonk::inline ZKP_CURVE {
 namespace {
 
 using plonkish::KeyMember;
@@ -80,4 +80,4 @@ const plonkish::System& proof_system() {
   return instance;
 }
 
-}  // namespace zkp::prover::plonk
+}  // namespace zkp::prover::plonk::inline ZKP_CURVE

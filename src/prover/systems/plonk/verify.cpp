@@ -4,7 +4,7 @@
 #include "prover/systems/plonkish/transcript.h"
 
 // This is the verifier of PLONK.
-namespace zkp::prover::plonk {
+namespace zkp::prover::plonk::inline ZKP_CURVE {
 
 // An opening W of p at x satisfies tau W = x W + p - p(x). The challenge u combines both openings.
 bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof) {
@@ -32,4 +32,4 @@ bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const
   return plonkish::is_tau_times(sum_of(point), sum_of(product), key.tau);
 }
 
-}  // namespace zkp::prover::plonk
+}  // namespace zkp::prover::plonk::inline ZKP_CURVE

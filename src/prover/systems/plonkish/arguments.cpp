@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 // Replaces numerators[i] by the product of numerators[j] / denominators[j] for all j < i.
@@ -125,4 +125,4 @@ Block Arguments::copies_on(const Columns<Block>& wires, const Rows& rows, std::s
          next_z * copies_.permuted(wires, [&](Fixed s) { return key_.values(s, rows, coset); });
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

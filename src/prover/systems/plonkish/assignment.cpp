@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <atomic>
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 base::Error key_has_changed() {
@@ -79,4 +79,4 @@ base::Result<Assignment> assign(const Key& key, const circuit::Witness& witness,
   return assignment;
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/job/job.h"
 #include "prover/systems/plonkish/key.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 // The values that a witness gives to the wires a, b and c of each gate.
 struct Assignment {
@@ -19,4 +19,4 @@ struct Assignment {
 //   data_loss            the bytes of the key have changed
 base::Result<Assignment> assign(const Key& key, const circuit::Witness& witness, const Job& job);
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -12,7 +12,7 @@
 
 // These types evaluate formulas on long arrays of field elements. A formula is written as if for
 // single elements, and the backend's kernels compute it on blocks that stay in the L1 cache.
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 using field::Fr;
 using Elements = base::UnalignedSpan<Fr>;
@@ -119,4 +119,4 @@ class Powers {
   std::vector<Fr> fine_, coarse_;
 };
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/systems/plonkish/json.h"
 #include "prover/systems/plonkish/system.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 using Forget = std::function<void(base::ByteView)>;
@@ -100,4 +100,4 @@ base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) 
                   .proof_memory_bytes = predicted_proof_bytes(key, dialect_)};
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

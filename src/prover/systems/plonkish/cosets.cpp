@@ -4,7 +4,7 @@
 
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 Cosets::Cosets(const Table& table, const Job& job)
     : job_(job),
@@ -70,4 +70,4 @@ base::Result<Polynomial> Cosets::to_quotient(Polynomial values, const Known& kno
   return values;
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/systems/plonkish/polynomial.h"
 #include "prover/systems/plonkish/table.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 // Divides polynomials by X^n - 1, point by point. The only error is `cancelled`.
 //
@@ -58,4 +58,4 @@ class Cosets {
   std::vector<Powers> points_;
 };
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/systems/plonkish/table.h"
 
 // This header defines the keys and proofs of PLONK and FFLONK, and how their files differ.
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 struct VerifyingKey {
   Table table = {};
@@ -75,4 +75,4 @@ struct Dialect {
   }
 };
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

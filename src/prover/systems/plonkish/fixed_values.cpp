@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 base::Result<FixedValues> FixedValues::of(const circuit::ConstraintSystem& constraints,
                                           const Dialect& dialect) {
@@ -36,4 +36,4 @@ Polynomial FixedValues::column(Fixed polynomial) const {
   return values;
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

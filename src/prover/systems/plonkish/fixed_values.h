@@ -5,7 +5,7 @@
 #include "prover/systems/plonkish/dialect.h"
 #include "prover/systems/plonkish/polynomial.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 // The gates of a circuit in the smallest table that has room for them.
 struct FixedValues {
@@ -21,4 +21,4 @@ struct FixedValues {
   std::vector<std::uint32_t> permutation;
 };
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/systems/plonkish/json.h"
 #include "prover/systems/plonkish/system.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 base::Result<safety::Flaws> System::find_flaws(const safety::Evidence& evidence) const {
   safety::Findings findings(evidence.is_thorough);
@@ -41,4 +41,4 @@ base::Result<safety::Flaws> System::find_flaws(const safety::Evidence& evidence)
   return std::move(findings).take();
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

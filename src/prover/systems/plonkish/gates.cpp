@@ -6,7 +6,7 @@
 #include <span>
 #include <utility>
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 using circuit::Term;
@@ -131,4 +131,4 @@ std::vector<std::uint32_t> copy_permutation(const Gates& gates, std::size_t conn
   return previous;
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 // 2019, section 6). Each row of a table is a gate with three wires a, b and c:
 //   ql a + qr b + qm a b + qo c + qc = the row's public signal, or 0
 // A place is a cell of the table. Wire 0, the R1CS constant, is 0 here and fills unused places.
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 using field::Fr;
 
@@ -51,4 +51,4 @@ Gates gates_of(const circuit::ConstraintSystem& system, ZeroTerms zero_terms);
 std::vector<std::uint32_t> copy_permutation(const Gates& gates, std::size_t connected,
                                             std::size_t size);
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

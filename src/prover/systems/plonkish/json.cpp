@@ -6,7 +6,7 @@
 
 #include "prover/formats/json_values.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 using formats::json_of;
@@ -123,4 +123,4 @@ std::string write_calldata(const Proof& proof, std::span<const Fr> public_signal
                      dialect.calldata_separator, fmt::join(signals, ","));
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

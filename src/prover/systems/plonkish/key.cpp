@@ -10,7 +10,7 @@
 #include "prover/formats/points.h"
 #include "prover/formats/prime.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kNumbersAt = formats::kZkeyPrimesBytes;
@@ -208,4 +208,4 @@ FixedCoefficients Key::coefficients() const {
   return all;
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

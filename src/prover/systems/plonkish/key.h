@@ -16,7 +16,7 @@
 //           has n coefficients, and its values at the 4n-th roots of unity.
 //   then    tau^i G1
 // Field elements are in Montgomery form.
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 inline constexpr std::uint32_t kProtocolSection = 1, kHeaderSection = 2, kAdditionsSection = 3,
                                kFirstWiresSection = 4;
@@ -68,4 +68,4 @@ struct Key {
 bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const Table& table,
                       const Dialect& dialect);
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

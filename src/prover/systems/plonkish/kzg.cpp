@@ -7,7 +7,7 @@
 #include "prover/curve/pairing.h"
 #include "prover/msm/thread_runner.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 // Writes the coefficients in standard form. REQUIRES: `scalars` holds size_of(parts) zeros.
@@ -80,4 +80,4 @@ bool is_tau_times(const G1Affine& point, const G1Affine& product, const G2Affine
   return curve::pairing_product(pairs) == curve::Fq12::one();
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

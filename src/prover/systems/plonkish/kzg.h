@@ -8,7 +8,7 @@
 #include "prover/systems/plonkish/polynomial.h"
 
 // This header implements KZG commitments (Kate, Zaverucha, Goldberg 2010): p commits as p(tau) G1.
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 using curve::G1Affine;
 using curve::G2Affine;
@@ -59,4 +59,4 @@ G1Affine sum_of(std::span<const Multiple> multiples);
 // Returns whether product = tau * point. Verifying an opening comes down to this check.
 bool is_tau_times(const G1Affine& point, const G1Affine& product, const G2Affine& tau);
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

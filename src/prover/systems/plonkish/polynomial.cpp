@@ -4,7 +4,7 @@
 #include <array>
 #include <bit>
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 constexpr std::size_t kChunkLog = 10, kChunkSize = std::size_t{1} << kChunkLog;
@@ -85,4 +85,4 @@ Polynomial quotient(Elements p, const Fr& x, const backend::Kernels& kernels) {
   return q;
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 
 // This header computes with polynomials over Fr, as lists of coefficients with the constant first.
 // The functions run on the threads of the calling oneTBB arena.
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 // The coefficients or values of a polynomial that may depend on a witness. They start as zeros. The
 // destructor wipes them or returns their pages to the operating system.
@@ -50,4 +50,4 @@ Fr evaluate(Elements p, const Fr& x, const backend::Kernels& kernels);
 // Returns (p - p(x)) / (X - x). REQUIRES: p has at least one coefficient.
 Polynomial quotient(Elements p, const Fr& x, const backend::Kernels& kernels);
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

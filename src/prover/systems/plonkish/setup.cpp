@@ -12,7 +12,7 @@
 #include "prover/systems/plonkish/json.h"
 #include "prover/systems/plonkish/system.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 template <class T>
@@ -159,4 +159,4 @@ base::Result<NewKey> System::setup(const circuit::ConstraintSystem& constraints,
   return NewKey{circuit.gates.rows.size(), n, write_verification_key_json(key, dialect_)};
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 #include "prover/systems/plonkish/json.h"
 #include "prover/systems/stepwise.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -213,4 +213,4 @@ Result<std::string> System::solidity_calldata(const statement::Proof& proof) con
   return write_calldata(read, signals, dialect_);
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 #include "prover/systems/plonkish/rounds.h"
 #include "prover/systems/proof_system.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 // What a setup has made.
 struct NewKey {
@@ -73,4 +73,4 @@ class System : public ProofSystem {
 // Returns the usual reason why a proof is invalid.
 base::Error wrong_equation();
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 Fr Table::root() const { return poly::root_of_order(domain_log); }
 
@@ -47,4 +47,4 @@ TableAt Table::at(const Fr& x, std::span<const Fr> public_signals) const {
   return at;
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 
 // This header treats the table of gates as polynomials: row i is at w^i for a root of unity w of
 // order n. The identities are templates, because provers evaluate blocks and verifiers one point.
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 inline constexpr std::uint32_t kMinDomainLog = 3;
 // Keys have values at the 4n-th roots of unity, and BN254 has no root of an order above 2^28.
@@ -65,4 +65,4 @@ struct Copies {
   }
 };
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

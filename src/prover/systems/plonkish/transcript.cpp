@@ -3,7 +3,7 @@
 #include <bit>
 #include <utility>
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 // Lane (x, y) is at x + 5 y.
@@ -92,4 +92,4 @@ field::Fr hash_to_field(base::ByteView message) {
   return {field::Fr::montgomery_multiply(field::Fr::kRSquared, number)};
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/curve/point.h"
 
 // These functions derive the challenges of PLONK and FFLONK in the same way as snarkjs' contracts.
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 // Computes Ethereum's hash, which is SHA3-256 (FIPS 202) with the padding of the original Keccak.
 std::array<std::uint8_t, 32> keccak256(base::ByteView message);
@@ -30,4 +30,4 @@ field::Fr challenge(const Values&... values) {
   return hash_to_field(message);
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

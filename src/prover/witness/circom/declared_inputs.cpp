@@ -9,7 +9,7 @@
 
 #include "prover/witness/circom/name_hash.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 // A slot of the hash table holds the hash of a name (u64), the signal's number (u32) and, since
@@ -200,4 +200,4 @@ base::Error missing_inputs(std::size_t given_values, std::uint32_t wanted_values
                                   snarkjs_missing_text(given_values, wanted_values)));
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/witness/circom/inputs.h"
 #include "statement/input_signal.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // A name under which a witness program accepts values. It names an input signal, a bus (circom's
 // struct of signals), or a field of a bus.
@@ -78,4 +78,4 @@ std::string snarkjs_missing_text(std::size_t given_values, std::size_t wanted_va
 std::string snarkjs_size_text(std::string_view name, std::size_t given_values,
                               std::size_t wanted_values);
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

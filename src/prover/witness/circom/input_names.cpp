@@ -10,7 +10,7 @@
 #include "prover/witness/circom/declared_inputs.h"
 #include "prover/witness/circom/name_hash.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -239,4 +239,4 @@ base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals sign
                   "its signals are not the inputs of the witness program");
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "statement/input_signal.h"
 
 // Recovers the names of a circuit's input signals, of which the witness program stores only hashes.
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // Validates the inputs against a circuit's signals. As in snarkjs, only the number of values
 // matters, not how their lists are nested. A bus counts as one list, so only the total size of its
@@ -32,4 +32,4 @@ inline constexpr std::size_t kMaxSymbolBytes = std::size_t{256} << 20;
 base::Result<statement::InputSignals> match_symbols(std::string_view sym,
                                                     statement::InputSignals signals);
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -12,7 +12,7 @@
 #include "base/json/syntax_error.h"
 #include "prover/field/integer.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -227,4 +227,4 @@ base::Result<Inputs> read_inputs_json(std::string_view text,
   return reader.take(warnings);
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

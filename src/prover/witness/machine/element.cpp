@@ -2,7 +2,7 @@
 
 #include <limits>
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 using field::Fr;
@@ -246,4 +246,4 @@ bool apply(FieldOperator op, const Element& a, const Element& b, Element& result
   return true;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

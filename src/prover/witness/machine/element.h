@@ -5,7 +5,7 @@
 #include "prover/witness/machine/integers.h"
 #include "prover/witness/wasm/code.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // A field element as circom's programs store it in their memory. It need not be aligned.
 // Source: the functions named Fr_... in the programs.
@@ -37,4 +37,4 @@ static_assert(sizeof(Element) == Element::kBytes);
 // zero, on which circom's programs trap.
 bool apply(FieldOperator op, const Element& a, const Element& b, Element& result);
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/witness/circom/wasm_reader.h"
 #include "prover/witness/wasm/translate.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits) {
   ZKP_TRY(Module module, read_module(wasm, limits));
@@ -39,4 +39,4 @@ base::Result<base::Pages> reserve_memory(const Image& image) {
       "the circuit's program");
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

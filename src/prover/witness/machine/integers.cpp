@@ -2,7 +2,7 @@
 
 #include <bit>
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 using field::Fr;
@@ -166,4 +166,4 @@ Uint256 negative_of(const Uint256& a) {
   return result;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/field/field.h"
 
 // circom's operators that treat field elements as integers from 0 to r - 1, where r is the modulus.
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 using field::Uint256;
 
@@ -38,4 +38,4 @@ inline Uint256 from_signed(std::int64_t value) {
   return value >= 0 ? Uint256{bits} : negative_of({0 - bits});
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

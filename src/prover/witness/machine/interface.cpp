@@ -9,7 +9,7 @@
 #include "prover/witness/circom/wasm_reader.h"
 #include "prover/witness/machine/element.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 constexpr std::uint32_t kElementHeadBytes = offsetof(Element, limbs);
@@ -285,4 +285,4 @@ base::Result<Interface> read_interface(const Module& module, const Code& code,
   return found;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/witness/wasm/code.h"
 #include "prover/witness/wasm/module.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // The location of a program's signals in its memory. Each signal has an Element, even if circom has
 // optimized its wire away. The order is that of the labels, the first column of a .sym file.
@@ -59,4 +59,4 @@ struct Interface {
 base::Result<Interface> read_interface(const Module& module, const Code& code,
                                        const ModuleLimits& limits);
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

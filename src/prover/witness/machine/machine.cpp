@@ -8,7 +8,7 @@
 
 #include "prover/witness/machine/integer_operators.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -361,4 +361,4 @@ void Machine::add_to_log(const Uint256& number) {
   if (!image_->logs_texts) add_to_log("\n");
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

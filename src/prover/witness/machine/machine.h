@@ -15,7 +15,7 @@
 #include "prover/witness/machine/image.h"
 #include "prover/witness/machine/observer.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 struct MachineOptions {
   std::chrono::milliseconds time;
@@ -89,4 +89,4 @@ class Machine {
   base::Result<std::uint64_t> (Machine::*run_)(std::uint32_t, std::uint64_t*);
 };
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "base/os/new_file.h"
 #include "prover/witness/unrolled/stored_steps.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 using base::Bytes;
@@ -71,4 +71,4 @@ base::Result<std::shared_ptr<const Steps>> load_steps(const std::filesystem::pat
   return steps;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 
 // A cache of unrolled programs on disk. Use it only for files that this machine wrote itself: their
 // checksum detects damage, but not tampering.
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // Saves the steps of the program whose .wasm has this digest. Fails like base::write_file().
 base::Status save_steps(const std::filesystem::path& folder, const base::Sha256Digest& program,
@@ -24,4 +24,4 @@ void trim_steps(const std::filesystem::path& folder, std::uint64_t max_bytes);
 base::Result<std::shared_ptr<const Steps>> load_steps(const std::filesystem::path& folder,
                                                       const base::Sha256Digest& program);
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 
 #include "prover/witness/machine/element.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 __extension__ using Wide = __int128;
@@ -416,4 +416,4 @@ std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) co
   return std::nullopt;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

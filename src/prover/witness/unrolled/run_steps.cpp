@@ -5,7 +5,7 @@
 #include "prover/witness/unrolled/steps.h"
 
 // Implements run() of steps.h, which executes the steps of an unrolled program.
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 using field::Fr;
@@ -173,4 +173,4 @@ std::optional<circuit::Witness> run(const Steps& program, std::span<const Uint25
   return witness;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/witness/circom/inputs.h"
 #include "prover/witness/unrolled/unroll.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // The operations of an unrolled program. Each value has a "place", an index into one of two arrays:
 // `small` holds signed 64-bit integers, and `wide` holds field elements in standard or Montgomery
@@ -101,4 +101,4 @@ base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> i
 // REQUIRES: steps.is_valid() is true.
 std::optional<circuit::Witness> run(const Steps& steps, std::span<const Uint256> values);
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

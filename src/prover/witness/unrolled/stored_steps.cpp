@@ -1,6 +1,6 @@
 #include "prover/witness/unrolled/stored_steps.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 // Increase this whenever a step's meaning or layout changes, or a bug in this folder is fixed.
@@ -36,4 +36,4 @@ std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
   return steps->is_valid() ? steps : nullptr;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/witness/unrolled/steps.h"
 
 // Compiles the graph of an unrolled program into steps (see steps.h), and validates steps.
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 // Says what a member of Step refers to.
@@ -525,4 +525,4 @@ base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> i
   return steps;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

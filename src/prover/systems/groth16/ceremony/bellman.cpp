@@ -13,7 +13,7 @@
 #include "prover/poly/roots.h"
 #include "prover/systems/groth16/ceremony/verify_key.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using base::ByteView;
@@ -272,4 +272,4 @@ base::Result<std::vector<KeyContribution>> import_bellman(const ZkeyLayout& key,
   return added;
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 // A contribution to a key in three steps, of which other programs can do the second. Each step
 // writes its file piece by piece, and holds at most the points of H in memory. tools/key_setup.h
 // describes threads and errors.
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Writes the bytes of `snarkjs zkey export bellman`.
 base::Status export_bellman(const groth16::ZkeyLayout& key, const base::Append& out,
@@ -28,4 +28,4 @@ base::Result<std::vector<KeyContribution>> import_bellman(const groth16::ZkeyLay
                                                           const std::string& name,
                                                           const base::Append& out, const Job& job);
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 
 #include "base/size.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using base::ByteView;
@@ -146,4 +146,4 @@ base::Result<std::vector<G1Affine>> read_bellman_points(ByteView list, std::size
   return points;
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/ceremony/wasm_point.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using curve::Fq;
@@ -126,4 +126,4 @@ base::Bytes initial_contributions(const ProvingKey& key) {
   return without_contributions(hash.finish());
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

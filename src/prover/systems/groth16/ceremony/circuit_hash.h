@@ -6,7 +6,7 @@
 
 // The circuit hash of snarkjs: the transcript of a key before its first contribution. It covers the
 // header's points, and then the lists IC, H, C, A, B1 and B2.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 void add_header_points(ceremony::Transcript& hash, const ProvingKeyHeader& key);
 
@@ -36,4 +36,4 @@ base::Result<ceremony::TranscriptHash> circuit_hash_of(const ZkeyLayout& first, 
 // Returns section 10 of a key with this hash and no contributions.
 base::Bytes without_contributions(const ceremony::TranscriptHash& circuit_hash);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -15,7 +15,7 @@
 // in sign are added first. What remains is multiplied by Straus' method, in which a column's terms
 // share their doublings. All columns take their steps together, so that the steps are batches of
 // affine additions.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using curve::Entry;
@@ -288,4 +288,4 @@ std::vector<curve::AffinePoint<Params>> ColumnSums<Params>::finish() {
 template class ColumnSums<curve::G1Params>;
 template class ColumnSums<curve::G2Params>;
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/backend/kernels.h"
 #include "prover/curve/point.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // The number of tasks that a ColumnSums runs in parallel, and the number of terms in each.
 struct SumTasks {
@@ -56,4 +56,4 @@ class ColumnSums {
 extern template class ColumnSums<curve::G1Params>;
 extern template class ColumnSums<curve::G2Params>;
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

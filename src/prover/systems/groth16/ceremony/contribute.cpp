@@ -7,7 +7,7 @@
 #include "prover/job/progress_meter.h"
 #include "prover/systems/groth16/ceremony/delta.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using base::ByteView;
@@ -73,4 +73,4 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
   return made;
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/systems/groth16/setup.h"
 #include "prover/tools/key_setup.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Adds a contribution to the key and writes the result to `out`. It multiplies delta by a secret,
 // and divides C and H by it. The secret is drawn from `generator`, and wiped afterwards. For a
@@ -23,4 +23,4 @@ base::Result<ContributionHashes> contribute(base::ByteView zkey, ChaCha& generat
                                             const Parameters& parameters,
                                             const std::filesystem::path& out, const Job& job);
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <cstring>
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using base::ByteView;
@@ -82,4 +82,4 @@ base::Bytes contributions_with(const groth16::ZkeyLayout& layout,
   return section;
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

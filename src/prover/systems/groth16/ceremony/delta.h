@@ -4,7 +4,7 @@
 #include "prover/systems/groth16/ceremony/key_contributions.h"
 
 // What a contribution does to the small parts of a key, in a .zkey or in bellman's format.
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 struct Delta {
   G1Affine g1;
@@ -30,4 +30,4 @@ base::Bytes header_with(const groth16::ZkeyLayout& layout, const Delta& delta);
 base::Bytes contributions_with(const groth16::ZkeyLayout& layout,
                                std::span<const KeyContribution> added);
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -20,7 +20,7 @@
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/key_shape.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using base::ByteView;
@@ -351,4 +351,4 @@ base::Result<ceremony::TranscriptHash> write_first_key(const SetupFiles& files,
   return FirstKeyWriter(files, r1cs, ptau, pieces, out, job).write(domain_log);
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

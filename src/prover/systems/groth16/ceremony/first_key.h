@@ -7,7 +7,7 @@
 #include "prover/systems/groth16/ceremony/column_sums.h"
 #include "prover/tools/key_setup.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // The size of the pieces that a setup works in. The key does not depend on it.
 struct SetupPieces {
@@ -27,4 +27,4 @@ base::Result<ceremony::TranscriptHash> write_first_key(const SetupFiles& files,
                                                        const SetupPieces& pieces,
                                                        const base::Append& out, const Job& job);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

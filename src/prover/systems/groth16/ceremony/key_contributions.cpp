@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using formats::PointChecks;
@@ -88,4 +88,4 @@ TranscriptHash hash_of(const KeyContribution& contribution) {
   return transcript.finish();
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

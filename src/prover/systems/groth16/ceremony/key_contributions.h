@@ -8,7 +8,7 @@
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
 // The contributions to phase 2 of a ceremony, which are in section 10 of a .zkey.
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 using curve::G1Affine;
 using curve::G2Affine;
@@ -58,4 +58,4 @@ inline G2Affine hash_to_g2(const TranscriptHash& hash) { return ChaCha(hash).dra
 // their contribution is in the key.
 TranscriptHash hash_of(const KeyContribution& contribution);
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -13,7 +13,7 @@
 #include "prover/systems/groth16/formats/zkey_json.h"
 #include "prover/systems/groth16/system/groth16_system.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 class Groth16Bellman final : public BellmanParameters {
@@ -164,4 +164,4 @@ const KeySetup& key_setup() {
   return only;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

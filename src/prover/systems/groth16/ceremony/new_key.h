@@ -6,7 +6,7 @@
 #include "prover/systems/groth16/prove.h"
 
 // Writes a key that is in memory.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 base::Bytes write_zkey(const ProvingKey& key);
 // Returns section 2 of the key's file.
@@ -18,4 +18,4 @@ std::uint64_t zkey_bytes(const KeySizes& sizes);
 // function if key.contributions is empty.
 base::Bytes initial_contributions(const ProvingKey& key);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

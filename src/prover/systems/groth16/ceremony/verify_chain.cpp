@@ -3,7 +3,7 @@
 
 #include "prover/systems/groth16/ceremony/verify_key.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -76,4 +76,4 @@ base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::st
   return contributions;
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -14,7 +14,7 @@
 #include "prover/systems/groth16/ceremony/first_key.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using base::ByteView;
@@ -233,4 +233,4 @@ base::Result<KeyContributions> verify_key(const ZkeyLayout& initial, ByteView pt
   return contributions;
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include "prover/systems/groth16/setup.h"
 
 // Verifies phase 2 of a ceremony.
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // The first key of a ceremony has no contributions, so anyone can forge proofs with it.
 enum class FirstKey { refuse, accept };
@@ -42,4 +42,4 @@ base::Status verify_chain(const KeyContributions& contributions, std::size_t fir
 base::Result<base::Bytes> initial_key(const circuit::ConstraintSystem& system, base::ByteView ptau,
                                       const Job& job);
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

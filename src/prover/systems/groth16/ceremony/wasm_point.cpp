@@ -1,6 +1,6 @@
 #include "prover/systems/groth16/ceremony/wasm_point.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using curve::Fq;
@@ -87,4 +87,4 @@ curve::G1 subtract_as_wasm(const RawPoint& from, const curve::G1Affine& point) {
   return {x3.element(), y3.element(), (h + h).element()};
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/curve/point.h"
 #include "prover/field/limbs.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // 64 arbitrary bytes interpreted as a point of G1. Coordinates may be unreduced and off the curve.
 struct RawPoint {
@@ -16,4 +16,4 @@ struct RawPoint {
 // REQUIRES: neither point is infinity, and the points differ.
 curve::G1 subtract_as_wasm(const RawPoint& from, const curve::G1Affine& point);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

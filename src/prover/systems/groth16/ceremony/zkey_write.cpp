@@ -5,7 +5,7 @@
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using field::Fq;
@@ -86,4 +86,4 @@ std::uint64_t zkey_bytes(const KeySizes& sizes) {
          wires * (3 * kG1 + kG2) + sizes.domain_size * kG1 + kCircuitHashBytes + 4;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

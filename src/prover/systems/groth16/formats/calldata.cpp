@@ -5,7 +5,7 @@
 #include "prover/formats/json_values.h"
 #include "prover/systems/groth16/formats/solidity.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 // Formats a field element as snarkjs does, as a quoted hexadecimal number of 256 bits.
@@ -29,4 +29,4 @@ std::string write_solidity_calldata(const Proof& proof, std::span<const field::F
                      pair(proof.c.x, proof.c.y), fmt::join(signals, ","));
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

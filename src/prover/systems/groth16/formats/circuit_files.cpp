@@ -13,7 +13,7 @@
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/setup.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -301,4 +301,4 @@ base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey_fi
   return {};
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -10,7 +10,7 @@
 #include "prover/systems/groth16/prove.h"
 
 // Checks that a .zkey is intact, and that it belongs to an .r1cs.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // What is known about a circuit after its files have been checked.
 struct CircuitFacts {
@@ -47,4 +47,4 @@ base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1c
 base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey,
                                      const CircuitCheckOptions& options);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 
 #include "prover/systems/groth16/formats/json.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 using curve::G1Affine;
 using curve::G2Affine;
@@ -50,4 +50,4 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text) {
   return key;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

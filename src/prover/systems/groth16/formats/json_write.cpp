@@ -4,7 +4,7 @@
 #include "prover/curve/pairing.h"
 #include "prover/systems/groth16/formats/json.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using curve::G1Affine;
@@ -48,4 +48,4 @@ std::string write_verification_key_json(const VerifyingKey& key) {
   return formats::text_of(json);
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/systems/groth16/prove.h"
 
 // Reads a .zkey v1 for Groth16. Errors: see prover/formats/generic/container.h.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // `checks` applies to sections 3 to 9. The points of the header are always checked completely.
 base::Result<ProvingKey> read_zkey(base::ByteView file, formats::PointChecks checks);
@@ -16,4 +16,4 @@ base::Result<ProvingKeyView> view_zkey(base::ByteView file, formats::PointChecks
 base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView file);
 base::Result<KeySizes> read_zkey_sizes(base::ByteView file);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include "prover/formats/generic/json_stream.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using formats::JsonStream;
@@ -97,4 +97,4 @@ base::Status write_zkey_json(const ZkeyLayout& key, const base::Append& out) {
   return json.finish();
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

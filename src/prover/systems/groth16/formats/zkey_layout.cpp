@@ -6,7 +6,7 @@
 
 #include "prover/formats/generic/zkey_protocol.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using field::Fq;
@@ -162,4 +162,4 @@ base::Status ZkeyLayout::check_contributions() const {
   return {};
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

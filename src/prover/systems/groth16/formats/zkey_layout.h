@@ -6,7 +6,7 @@
 #include "prover/systems/groth16/keys.h"
 
 // The sections of a .zkey v1 for Groth16, and the numbers in its header.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 namespace zkey_section {
 inline constexpr std::uint32_t kProtocol = 1, kHeader = 2, kIc = 3, kCoefficients = 4, kA = 5,
@@ -60,4 +60,4 @@ struct ZkeyLayout {
   base::Status check_contributions() const;
 };
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using base::UnalignedSpan;
@@ -113,4 +113,4 @@ base::Result<KeySizes> read_zkey_sizes(base::ByteView bytes) {
                   layout.coefficient_count};
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

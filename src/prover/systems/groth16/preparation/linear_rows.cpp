@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 // A round takes up to a millisecond, however small it is. Poseidon needs about 130.
@@ -105,4 +105,4 @@ Elimination eliminate_wires(const circuit::SparseMatrix& c, const Structure& str
   return WireEliminator(c, structure, public_count).run();
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -3,7 +3,7 @@
 #include "prover/curve/scale.h"
 #include "prover/systems/groth16/preparation/structure.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // A linear constraint makes one wire a linear combination of other wires. The point of that wire
 // can therefore be added to their points, which removes the wire from the MSM of C.
@@ -18,4 +18,4 @@ struct Elimination {
 Elimination eliminate_wires(const circuit::SparseMatrix& c, const Structure& structure,
                             std::uint32_t public_count);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

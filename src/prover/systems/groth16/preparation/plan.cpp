@@ -3,7 +3,7 @@
 #include <bit>
 #include <limits>
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 // These costs were measured, in units of one addition in G1.
@@ -125,4 +125,4 @@ std::size_t multiplications_of(const Plan& plan, const Census& census) {
   return count;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -4,7 +4,7 @@
 
 // This cost model chooses how a key is prepared. It counts additions of G1 points, so its choice is
 // the same for all backends. docs/PREPARED_KEYS.md defines the points U and V.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // Counts the finite points of a sum by whether their scalars are expected to be long or short.
 struct PointCounts {
@@ -49,4 +49,4 @@ Plan choose_plan(const Census& census, std::uint64_t memory_bytes);
 // Returns the number of point multiplications in the plan, as curve::ScaleOptions reports them.
 std::size_t multiplications_of(const Plan& plan, const Census& census);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

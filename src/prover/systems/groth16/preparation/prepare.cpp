@@ -7,7 +7,7 @@
 #include "prover/poly/point_ntt.h"
 #include "prover/poly/roots.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using curve::AffinePoint;
@@ -218,4 +218,4 @@ base::Result<NewPreparedKey> prepare(const ProvingKeyView& key, const circuit::S
   return Preparer(key, c, structure).run(plan, job);
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 // arena. The result depends only on the arguments. They return `cancelled` after a stop request,
 // and data_loss if the key's file has changed.
 // REQUIRES: `c` is the matrix C of the key's circuit, or null if it is unknown.
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // Uses the plan that choose_plan() makes for this memory. It reports progress many times a second.
 base::Result<NewPreparedKey> prepare(const ProvingKeyView& key, const circuit::SparseMatrix* c,
@@ -19,4 +19,4 @@ base::Result<NewPreparedKey> prepare(const ProvingKeyView& key, const circuit::S
 base::Result<NewPreparedKey> prepare(const ProvingKeyView& key, const circuit::SparseMatrix* c,
                                      const Structure& structure, const Plan& plan, const Job& job);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 #include <numeric>
 #include <optional>
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 // A row of A or B.
@@ -145,4 +145,4 @@ base::Result<Structure> structure_of(const ProvingKeyView& key, const circuit::S
   return structure;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -4,7 +4,7 @@
 
 #include "prover/systems/groth16/keys.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // The facts about a circuit that a preparation needs, from the matrices and never from a witness.
 struct Structure {
@@ -25,4 +25,4 @@ struct Structure {
 // REQUIRES: `c` is the matrix C of the key's circuit, or null if it is unknown.
 base::Result<Structure> structure_of(const ProvingKeyView& key, const circuit::SparseMatrix* c);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

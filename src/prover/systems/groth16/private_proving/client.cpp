@@ -7,7 +7,7 @@
 #include "prover/systems/groth16/blinding.h"
 #include "prover/systems/groth16/verify.h"
 
-namespace zkp::prover::private_proving {
+namespace zkp::prover::private_proving::inline ZKP_CURVE {
 namespace {
 
 using base::ErrorCode;
@@ -117,4 +117,4 @@ base::Result<groth16::Proof> combine(const groth16::VerifyingKey& key,
   return proof;
 }
 
-}  // namespace zkp::prover::private_proving
+}  // namespace zkp::prover::private_proving::inline ZKP_CURVE

@@ -15,7 +15,7 @@
 //
 // A client that retries must call split() again and never send a share twice, because two shares of
 // one attempt reveal the witness. `random` must be base::SystemRandom, except in tests.
-namespace zkp::prover::private_proving {
+namespace zkp::prover::private_proving::inline ZKP_CURVE {
 
 inline constexpr std::size_t kOperators = PrivateProving::kOperators;
 
@@ -39,4 +39,4 @@ base::Result<groth16::Proof> combine(const groth16::VerifyingKey& key,
                                      const std::array<base::ByteView, kOperators>& answers,
                                      base::Random& random);
 
-}  // namespace zkp::prover::private_proving
+}  // namespace zkp::prover::private_proving::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace zkp::prover::private_proving {
+namespace zkp::prover::private_proving::inline ZKP_CURVE {
 namespace {
 
 using base::ByteView;
@@ -71,4 +71,4 @@ base::Result<Answer> read_answer(ByteView bytes) {
   return answer;
 }
 
-}  // namespace zkp::prover::private_proving
+}  // namespace zkp::prover::private_proving::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 // These functions serialize the shares and answers of private proving (docs/PRIVATE_PROVING.md).
 // All numbers are little-endian and in standard form. The length depends only on the circuit,
 // because the operators and the network can see it.
-namespace zkp::prover::private_proving {
+namespace zkp::prover::private_proving::inline ZKP_CURVE {
 
 using field::Fr;
 
@@ -29,4 +29,4 @@ base::SecretBytes write_answer(const Answer& answer);
 // Returns invalid_argument for a wrong size, a number >= q, or a point outside its group.
 base::Result<Answer> read_answer(base::ByteView bytes);
 
-}  // namespace zkp::prover::private_proving
+}  // namespace zkp::prover::private_proving::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 Verdict BatchVerifier::verify(std::span<const field::Fr> public_signals, const Proof& proof) {
   if (options_.batches == nullptr) return groth16::verify(key_, public_signals, proof);
@@ -46,4 +46,4 @@ std::vector<Verdict> BatchVerifier::verify_each(std::span<const Statement> batch
   return verdicts;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -9,7 +9,7 @@
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/system/groth16_system.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using safety::Findings;
@@ -94,4 +94,4 @@ base::Result<safety::Flaws> find_key_flaws(const safety::Evidence& evidence) {
   return std::move(findings).take();
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

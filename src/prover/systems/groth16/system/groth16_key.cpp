@@ -6,7 +6,7 @@
 #include "prover/systems/groth16/preparation/prepare.h"
 #include "prover/systems/groth16/private_proving/encoding.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 ProveOptions options_of(const Job& job, const PreparedKey* prepared) {
@@ -147,4 +147,4 @@ void Groth16Key::discard_cache(const std::shared_ptr<const Cached>& wrong) const
   cache_state_ = CacheState::refuted;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 #include "prover/systems/groth16/verify.h"
 #include "prover/systems/stepwise.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // A loaded Groth16 key, which proves with a cache of precomputed points if it has a correct one.
 class Groth16Key final : public StepwiseKey {
@@ -50,4 +50,4 @@ class Groth16Key final : public StepwiseKey {
   mutable std::optional<PreparedVerifyingKey> precomputed_;
 };
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

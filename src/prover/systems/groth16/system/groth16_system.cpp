@@ -11,7 +11,7 @@
 #include "prover/systems/groth16/system/groth16_key.h"
 #include "prover/systems/groth16/system/groth16_verifier.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 class Groth16PrivateProving final : public PrivateProving {
@@ -130,4 +130,4 @@ const ProofSystem& proof_system() {
   return only;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -2,7 +2,7 @@
 
 #include "prover/systems/proof_system.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // Returns Groth16, with the keys and proofs of snarkjs.
 const ProofSystem& proof_system();
@@ -10,4 +10,4 @@ const ProofSystem& proof_system();
 // Implements ProofSystem::find_flaws().
 base::Result<safety::Flaws> find_key_flaws(const safety::Evidence& evidence);
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

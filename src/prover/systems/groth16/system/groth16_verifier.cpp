@@ -2,7 +2,7 @@
 
 #include "prover/systems/groth16/formats/json.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 Groth16Verifier::Groth16Verifier(VerifyingKey key, const VerifierOptions& options)
     : key_(std::move(key)) {
@@ -25,4 +25,4 @@ ProofVerifier::Outcome Groth16Verifier::check(const statement::Proof& texts) con
                  signals->size());
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

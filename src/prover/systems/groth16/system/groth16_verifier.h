@@ -2,7 +2,7 @@
 
 #include "prover/systems/groth16/system/batch_verifier.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // Verifies Groth16 proofs that are given as JSON.
 class Groth16Verifier final : public ProofVerifier {
@@ -18,4 +18,4 @@ class Groth16Verifier final : public ProofVerifier {
   mutable std::optional<BatchVerifier> batches_;
 };
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

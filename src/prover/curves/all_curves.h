@@ -1,0 +1,28 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <span>
+#include <utility>
+
+// Lets code that is compiled once reach the code that is compiled for each curve.
+namespace zkp::prover {
+
+// The build defines ZKP_CURVE_LIST from ZKP_CURVES in CMakeLists.txt. The first curve is the default.
+enum class CurveId : std::uint8_t { ZKP_CURVE_LIST, count };
+
+// Returns one curve's implementation of an interface, such as Curve or CurveTools. The sources in
+// prover/per_curve define the specializations. A program links only those that it uses.
+template <class Interface, CurveId Id>
+const Interface& implementation();
+
+// Returns the implementations of all curves, in the order of CurveId.
+template <class Interface>
+std::span<const Interface* const> implementations() {
+  static const auto all = []<std::size_t... Index>(std::index_sequence<Index...>) {
+    return std::array{&implementation<Interface, static_cast<CurveId>(Index)>()...};
+  }(std::make_index_sequence<static_cast<std::size_t>(CurveId::count)>());
+  return all;
+}
+
+}  // namespace zkp::prover
