@@ -26,7 +26,7 @@ class UnalignedSpan {
     bytes_ = {reinterpret_cast<const std::uint8_t*>(elements.data()), elements.size_bytes()};
   }
   // REQUIRES: the size of `bytes` is a multiple of sizeof(T).
-  static UnalignedSpan of_bytes(ByteView bytes) {
+  static UnalignedSpan from_bytes(ByteView bytes) {
     ZKP_ASSERT(bytes.size() % sizeof(T) == 0);
     UnalignedSpan span;
     span.bytes_ = bytes;
@@ -50,7 +50,7 @@ class UnalignedSpan {
   }
   // REQUIRES: first + count <= size().
   [[nodiscard]] UnalignedSpan subspan(std::size_t first, std::size_t count) const {
-    return of_bytes(bytes_.subspan(first * sizeof(T), count * sizeof(T)));
+    return from_bytes(bytes_.subspan(first * sizeof(T), count * sizeof(T)));
   }
 
  private:

@@ -21,7 +21,7 @@ class UserFileTest : public testing::Test {
 TEST_F(UserFileTest, AnUnpackedKeyCanBeEvictedAndReadAgain) {
   save(piped_through("gzip", "zkey 1"));
   const UserFile file = UserFile::open(path_, Kind::zkey).value();
-  base::MappedFile::forget(file.bytes());
+  base::MappedFile::evict(file.bytes());
   EXPECT_EQ(file.text(), "zkey 1");
   EXPECT_EQ(kind_of_file(path_).value(), Kind::zkey);
 }

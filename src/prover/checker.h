@@ -71,7 +71,7 @@ struct CheckedInputs {
 struct CheckOptions {
   std::stop_token stop = {};
   // An optional callback for each part of a file that has been read, to release its memory.
-  std::function<void(base::ByteView part)> forget = {};
+  std::function<void(base::ByteView part)> evict = {};
 };
 
 // A family of circuits that comes with the network.

@@ -154,7 +154,7 @@ base::Status run(const Settings& settings) {
         rpc::CoordinatorLink::Options{
             .coordinators = settings.coordinators,
             .make_channel = rpc::open_channels(own, kPingTimeout),
-            .prepare_within = rpc::CoordinatorLink::Options::kPrepareWithin},
+            .preconnect_within = rpc::CoordinatorLink::Options::kPreconnectWithin},
         fleet);
     while (stand_ins.size() >= fleet.joined() + kMaxJoining) tick(std::chrono::milliseconds(10));
   }

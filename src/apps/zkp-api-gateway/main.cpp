@@ -218,7 +218,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
         {*store, std::move(unconverted), *artifacts, proofs, shared, seal, random},
         signals.token());
   }));
-  fingerprints.also_recognise(std::move(shared));
+  fingerprints.set_format_1_key(std::move(shared));
   const services::gateway::RemoteCluster cluster(
       {.coordinators = settings.coordinators,
        .make_channel = network::rpc::open_channels(certificates)},

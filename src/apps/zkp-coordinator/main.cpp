@@ -145,7 +145,7 @@ services::coordinator::CoordinatorOptions coordinator_options(
                         .poll = milliseconds(settings.poll_ms),
                         .retention = std::chrono::days(settings.retention_days),
                         .max_workers = settings.max_workers},
-          .watch = {.election_patience = milliseconds(std::max(5'000U, 10 * settings.election_ms)),
+          .watch = {.election_grace = milliseconds(std::max(5'000U, 10 * settings.election_ms)),
                     .own_addresses = fmt::format("{}/{}/{}", self.raft_address, self.worker_address,
                                                  self.http_address),
                     .store_has_had_leader = store_has_had_leader,

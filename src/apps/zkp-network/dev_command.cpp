@@ -120,7 +120,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   base::Random& random = environment.random;
   base::SystemClock clock;
   const prover::CircomChecker proofs({.kernels = environment.kernels, .random = random});
-  prover::parallel::share_cores(core_count());
+  prover::parallel::limit_total_threads(core_count());
   const prover::CircomProver prover(
       {.kernels = environment.kernels,
        .random = random,
@@ -143,7 +143,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   ZKP_CHECK(services::format_1::finish_conversion(
       {*store, std::move(unconverted), *artifacts, proofs, shared, seal, random},
       environment.stop));
-  fingerprints.also_recognise(std::move(shared));
+  fingerprints.set_format_1_key(std::move(shared));
   ZKP_TRY(const auto last_term, store->last_term());
   network::consensus::Solo consensus(
       {.node_id = kCoordinatorId, .address = kInProcess, .term = last_term.next().value});

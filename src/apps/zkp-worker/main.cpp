@@ -153,7 +153,7 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
   base::SystemRandom random;
   ZKP_TRY(const auto inputs, read_input_keys(settings));
   ZKP_TRY(const auto receipts, open_receipts(settings));
-  prover::parallel::share_cores(core_count());
+  prover::parallel::limit_total_threads(core_count());
   const prover::CircomProver prover(
       {.kernels = *kernels,
        .random = random,
@@ -179,8 +179,8 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
                                 .make_file_channel = network::rpc::open_file_channels(certificates),
                                 .storage = storage,
                                 .asks_for_protocol = certificates == nullptr,
-                                .prepare_within =
-                                    network::rpc::CoordinatorLink::Options::kPrepareWithin},
+                                .preconnect_within =
+                                    network::rpc::CoordinatorLink::Options::kPreconnectWithin},
                .on_drain = [&signals] { signals.request_stop(); }},
               {.prover = prover, .inputs = inputs, .random = random, .receipts = receipts.get()}));
   ZKP_TRY(const auto status_server,

@@ -123,7 +123,8 @@ base::Result<Json> bench_groth16(const BenchOptions& options, const prover::Job&
   // The proofs get as many threads as the user asks for, even if there are fewer cores.
   const auto measure = [&](base::ByteView zkey, const prover::circuit::Witness& witness,
                            std::optional<base::ArrayReader> cache) {
-    prover::parallel::share_cores(std::max(static_cast<unsigned>(options.threads), core_count()));
+    prover::parallel::limit_total_threads(
+        std::max(static_cast<unsigned>(options.threads), core_count()));
     return benchmarks().groth16(zkey, witness, cache, options, job);
   };
   prover::circuit::Witness witness;

@@ -65,7 +65,7 @@ base::Status PtauOutput::save(const std::function<base::Status(base::NewFile&)>&
   ZKP_TRY(const base::MappedFile mapped, made.map());
   return stream(made.size_bytes(), [&](std::uint64_t offset, std::span<std::uint8_t> piece) {
     std::ranges::copy(mapped.bytes().subspan(base::to_size(offset), piece.size()), piece.begin());
-    base::MappedFile::forget(mapped.bytes());
+    base::MappedFile::evict(mapped.bytes());
     return base::Status();
   });
 }

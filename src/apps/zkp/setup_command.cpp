@@ -130,7 +130,7 @@ base::Status set_up(const SetupArguments& arguments, const Environment& environm
   prover::SetupResult made;
   const auto write = [&](const base::Append& append) -> base::Status {
     ZKP_TRY(made,
-            setup.write_key({r1cs.bytes(), ptau.bytes(), base::MappedFile::forget},
+            setup.write_key({r1cs.bytes(), ptau.bytes(), base::MappedFile::evict},
                             arguments.memory_bytes(), append, watched_job(environment, progress)));
     return {};
   };
@@ -141,7 +141,7 @@ base::Status set_up(const SetupArguments& arguments, const Environment& environm
   if (!saved.ok()) say_why_powers_do_not_suit(setup, r1cs, ptau.bytes(), out.messages());
   ZKP_CHECK(saved);
 
-  base::MappedFile::forget(ptau.bytes());
+  base::MappedFile::evict(ptau.bytes());
   if (!arguments.has_ceremony) {
     warn_of(zkey, flaws_of(zkey, {.verification_key_json = made.verification_key_json,
                                   .ptau = ptau.bytes()}));

@@ -114,7 +114,7 @@ Result<json> parse_json(std::string_view text, JsonLimits limits) {
   return builder.take();
 }
 
-std::optional<std::string> whole_number(const json& value) {
+std::optional<std::string> integer_digits(const json& value) {
   if (value.is_number_unsigned()) return std::to_string(value.get<std::uint64_t>());
   if (value.is_number_integer()) return std::to_string(value.get<std::int64_t>());
   if (!value.is_binary()) return std::nullopt;
@@ -138,7 +138,7 @@ std::string text_of(const json& value) {
 
 // The recursion is bounded, because parse_json() limits the depth.
 void append_value(const json& value, Out& out) {
-  if (auto digits = whole_number(value)) return append(*std::move(digits), out);
+  if (auto digits = integer_digits(value)) return append(*std::move(digits), out);
   if (!value.is_structured()) return append(text_of(value), out);
   append(value.is_object() ? "{" : "[", out);
   bool first = true;

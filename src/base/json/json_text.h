@@ -17,13 +17,13 @@ struct JsonLimits {
 };
 
 // Parses a text. An integer of more than 64 bits becomes a `binary` value with its characters, so
-// read integers with whole_number(). Errors are invalid_argument, and never quote the text. They
+// read integers with integer_digits(). Errors are invalid_argument, and never quote the text. They
 // have a line and a column if the text is not JSON in UTF-8, or a pointer if a member is repeated
 // or a value is nested too deeply.
 Result<nlohmann::json> parse_json(std::string_view text, JsonLimits limits = {});
 
 // Returns the digits of an integer of any size, after '-' if negative, or nullopt for other values.
-std::optional<std::string> whole_number(const nlohmann::json& value);
+std::optional<std::string> integer_digits(const nlohmann::json& value);
 
 // Serializes a result of parse_json() with all digits of its integers.
 SecretBytes write_json(const nlohmann::json& value);

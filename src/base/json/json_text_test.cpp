@@ -32,18 +32,18 @@ TEST(ParseJson, KeepsEveryDigitOfAWholeNumber) {
         "21888242871839275222246405745257275088548364400416034343698204186575808495616"}) {
     const auto parsed = parse_json(std::string("[") + digits + "]");
     ASSERT_TRUE(parsed.ok()) << digits;
-    EXPECT_EQ(whole_number((*parsed)[0]), digits);
+    EXPECT_EQ(integer_digits((*parsed)[0]), digits);
   }
   EXPECT_TRUE(rc::check([](std::uint64_t high, std::uint64_t low) {
     const std::string digits = std::to_string(high | 1) + std::to_string(low);
-    RC_ASSERT(whole_number(parse_json(digits).value()) == digits);
+    RC_ASSERT(integer_digits(parse_json(digits).value()) == digits);
   }));
 }
 
 TEST(ParseJson, TellsWholeNumbersFromTheRest) {
   for (const char* text : {"1.0", "1e3", "1E3", "0.5", "18446744073709551616.0", "\"7\"", "null",
                            "true", "[1]", "{\"1\":1}"}) {
-    EXPECT_EQ(whole_number(parse_json(text).value()), std::nullopt) << text;
+    EXPECT_EQ(integer_digits(parse_json(text).value()), std::nullopt) << text;
   }
 }
 

@@ -65,7 +65,7 @@ class MappedFile {
 
   // Releases the memory of bytes that are not needed soon. The next access reads them from the file
   // again. REQUIRES: `bytes` is part of a MappedFile's bytes.
-  static void forget(ByteView bytes);
+  static void evict(ByteView bytes);
 
  private:
   explicit MappedFile(ByteView bytes) : bytes_(bytes) {}

@@ -68,7 +68,7 @@ TEST_F(FileTest, AMovedMappingIsUnmappedOnce) {
   ASSERT_TRUE(write_file(path("a"), as_bytes("content")).ok());
   MappedFile moved = MappedFile::open(path("a")).value();
   moved = MappedFile::open(path("a")).value();
-  MappedFile::forget(moved.bytes());
+  MappedFile::evict(moved.bytes());
   EXPECT_EQ(as_text(moved.bytes()), "content");
 }
 

@@ -25,7 +25,7 @@ MappedFile::~MappedFile() {
   ::munmap(const_cast<std::uint8_t*>(bytes_.data()), bytes_.size());
 }
 
-void MappedFile::forget(ByteView bytes) {
+void MappedFile::evict(ByteView bytes) {
   if (bytes.empty()) return;
   const auto page = static_cast<std::uintptr_t>(::sysconf(_SC_PAGESIZE));
   const std::uintptr_t before = reinterpret_cast<std::uintptr_t>(bytes.data()) % page;

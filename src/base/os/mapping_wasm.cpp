@@ -34,6 +34,6 @@ Result<MappedFile> MappedFile::map(const Descriptor& file, std::uint64_t size_by
 
 MappedFile::~MappedFile() { std::free(const_cast<std::uint8_t*>(bytes_.data())); }
 
-void MappedFile::forget(ByteView /*bytes*/) {}
+void MappedFile::evict(ByteView /*bytes*/) {}
 
 }  // namespace zkp::base

@@ -355,7 +355,7 @@ Task<base::Result<Response>> Connection::handle(const Router::Route& route, Requ
   if (auto accepted = body.limit(max_bytes); !accepted.ok()) co_return accepted.error();
   if (route.streamed) co_return co_await route.streamed(request, body);
 
-  const auto buffer = co_await read_whole(body, max_bytes);
+  const auto buffer = co_await read_buffered_body(body, max_bytes);
   if (!buffer.ok()) co_return buffer.error();
   request.body = base::as_text(buffer->reveal());
   co_return co_await route.handler(request);

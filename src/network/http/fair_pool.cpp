@@ -91,8 +91,8 @@ class FairPool::Threads {
     const auto now = Clock::now();
     const Activity& other = latest_.owner == &owner ? before_latest_ : latest_;
     const bool is_alone = other.owner == nullptr || now - other.at > options_.activity;
-    const bool is_in_debt = (owner.paid_at - now) * options_.cores_of_owner > options_.burst;
-    return is_alone || !is_in_debt ? options_.lanes[lane].max_of_owner : 1;
+    const bool is_in_debt = (owner.paid_at - now) * options_.cores_per_owner > options_.burst;
+    return is_alone || !is_in_debt ? options_.lanes[lane].max_threads_per_owner : 1;
   }
 
   // Returns the owner to serve next, or the end of the queue if no owner may begin a call.
@@ -109,8 +109,8 @@ class FairPool::Threads {
 
   void charge(Owner& owner, Seconds cost) {
     const auto now = Clock::now();
-    const Seconds debt = std::max(owner.paid_at, now) - now + cost / options_.cores_of_owner;
-    const Seconds max_debt = kMaxDebt + Seconds(options_.burst) / options_.cores_of_owner;
+    const Seconds debt = std::max(owner.paid_at, now) - now + cost / options_.cores_per_owner;
+    const Seconds max_debt = kMaxDebt + Seconds(options_.burst) / options_.cores_per_owner;
     owner.paid_at = now + std::chrono::duration_cast<Clock::duration>(std::min(debt, max_debt));
   }
 

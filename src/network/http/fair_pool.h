@@ -22,13 +22,13 @@ namespace zkp::network::http {
 class FairPool {
  public:
   struct Lane {
-    std::size_t threads = 1, max_of_owner = 1;
+    std::size_t threads = 1, max_threads_per_owner = 1;
     // If true, a call is charged elapsed time instead of CPU time, as the database works for it.
     bool charges_waiting = false;
   };
   struct Options {
     std::vector<Lane> lanes;
-    double cores_of_owner = 0.5;  // This is an owner's quota of processor time.
+    double cores_per_owner = 0.5;  // This is an owner's quota of processor time.
     // An owner may exceed its quota by this much at once.
     std::chrono::milliseconds burst{100};
     // An owner counts as active for this long after its last call.

@@ -28,7 +28,7 @@ class FairPoolTest : public testing::Test {
 };
 
 TEST_F(FairPoolTest, AnOwnerLeavesThreadsForOthers) {
-  FairPool pool({.lanes = {{.threads = 3, .max_of_owner = 2}}});
+  FairPool pool({.lanes = {{.threads = 3, .max_threads_per_owner = 2}}});
   std::latch goes_on(1);
   std::counting_semaphore<> began(0);
   std::vector<std::future<bool>> calls(10);

@@ -26,8 +26,8 @@ const std::string& Request::parameter(std::string_view name) const {
   return found->second;
 }
 
-Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t max_bytes) {
-  WholeBody buffer;
+Task<base::Result<BufferedBody>> read_buffered_body(BodySource& body, std::size_t max_bytes) {
+  BufferedBody buffer;
   while (true) {
     const auto piece = co_await body.next();
     if (!piece.ok()) co_return piece.error();

@@ -67,10 +67,10 @@ class BodySource {
   virtual base::Status keep(std::size_t bytes) = 0;
 };
 
-using WholeBody = base::GrowingSecret<std::uint8_t>;
+using BufferedBody = base::GrowingSecret<std::uint8_t>;
 // Reads a whole body. Reserves memory according to the bytes received and not to the announced
 // length. Returns the errors of next() and keep(), and too_large above `max_bytes`.
-Task<base::Result<WholeBody>> read_whole(BodySource& body, std::size_t max_bytes);
+Task<base::Result<BufferedBody>> read_buffered_body(BodySource& body, std::size_t max_bytes);
 
 // Sends a response of unknown length.
 class StreamWriter {

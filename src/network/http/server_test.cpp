@@ -416,7 +416,7 @@ TEST_F(ServerTest, RefusesAHostThatItDoesNotKnowExceptForProbes) {
   EXPECT_EQ(client.get("/nowhere", evil).status, 421U);
   EXPECT_EQ(client.get("/health", evil).status, 200U);
 
-  options_.sites = Sites::of_urls({"http://evil.example"}).value();
+  options_.sites = Sites::from_urls({"http://evil.example"}).value();
   server_.reset();
   start();
   EXPECT_EQ(this->client().get("/hello/a", evil).status, 200U);

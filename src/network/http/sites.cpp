@@ -69,8 +69,9 @@ Origin parse_origin(const std::string& url) {
 
 }  // namespace
 
-base::Result<Sites> Sites::of_urls(const std::vector<std::string>& public_urls,
-                                   const std::vector<std::string>& cors_origins, bool only_https) {
+base::Result<Sites> Sites::from_urls(const std::vector<std::string>& public_urls,
+                                     const std::vector<std::string>& cors_origins,
+                                     bool only_https) {
   Sites sites;
   sites.only_https_ = only_https;
   for (const std::string& url : public_urls) {

@@ -31,9 +31,9 @@ class Sites {
   // Each URL must be http://HOST[:PORT] or https://HOST[:PORT], and each origin must be written as
   // browsers send it: in lower case and without the default port. Anything else gives
   // `invalid_argument`. `only_https` says that the server uses TLS.
-  static base::Result<Sites> of_urls(const std::vector<std::string>& public_urls,
-                                     const std::vector<std::string>& cors_origins = {},
-                                     bool only_https = false);
+  static base::Result<Sites> from_urls(const std::vector<std::string>& public_urls,
+                                       const std::vector<std::string>& cors_origins = {},
+                                       bool only_https = false);
 
   // Returns an error response if the request has an unknown Host (421), or would change something
   // and comes from another website (403).

@@ -9,7 +9,7 @@ namespace zkp::network::http {
 namespace {
 
 Sites sites_with(const std::vector<std::string>& urls = {}) {
-  auto made = Sites::of_urls(urls);
+  auto made = Sites::from_urls(urls);
   EXPECT_TRUE(made.ok()) << made.error().message;
   return *std::move(made);
 }
@@ -94,7 +94,7 @@ TEST(Sites, RejectsMalformedPublicUrls) {
        {"", "proofs.example", "ftp://proofs.example", "https://", "https:///",
         "https://proofs.example/zkp", "https://a b", "https://user@proofs.example",
         "https://proofs.example:port", "https://[::1"}) {
-    const auto made = Sites::of_urls({url});
+    const auto made = Sites::from_urls({url});
     ASSERT_FALSE(made.ok()) << url;
     EXPECT_EQ(made.error().code, base::ErrorCode::invalid_argument) << url;
   }
@@ -104,7 +104,7 @@ TEST(Sites, RejectsMalformedPublicUrls) {
 }
 
 TEST(Sites, PagesOnTheCorsListMaySendRequestsAndReadResponses) {
-  const Sites sites = Sites::of_urls({}, {"https://shop.example"}).value();
+  const Sites sites = Sites::from_urls({}, {"https://shop.example"}).value();
   const auto request = [](const std::string& method, const std::string& origin) {
     return Request{
         .method = method,
@@ -135,7 +135,7 @@ TEST(Sites, PagesOnTheCorsListMaySendRequestsAndReadResponses) {
 }
 
 TEST(Sites, WithHttpsDistrustsPagesThatCameOverHttp) {
-  const Sites sites = Sites::of_urls({"https://proofs.example"}, {}, true).value();
+  const Sites sites = Sites::from_urls({"https://proofs.example"}, {}, true).value();
   for (const std::string host : {"proofs.example", "localhost:8080"}) {
     for (const auto& [scheme, status] : {std::pair{"http://", 403}, {"https://", 0}}) {
       const TestClient::Headers headers{{"Host", host}, {"Origin", scheme + host}};
@@ -155,9 +155,9 @@ TEST(Sites, WithHttpsDistrustsPagesThatCameOverHttp) {
 TEST(Sites, CorsOriginsAreAsBrowsersSendThem) {
   for (const char* origin : {"shop.example", "https://shop.example/", "https://Shop.example",
                              "https://shop.example:443", "*", "null", ""}) {
-    EXPECT_FALSE(Sites::of_urls({}, {origin}).ok()) << origin;
+    EXPECT_FALSE(Sites::from_urls({}, {origin}).ok()) << origin;
   }
-  EXPECT_TRUE(Sites::of_urls({}, {"http://localhost:3000"}).ok());
+  EXPECT_TRUE(Sites::from_urls({}, {"http://localhost:3000"}).ok());
 }
 
 }  // namespace

@@ -306,7 +306,7 @@ class GrpcLink final : public CoordinatorLink {
   // Connects, and returns when the stream has ended.
   void run_stream(const std::string& address, const std::stop_token& stop) {
     const auto channel =
-        options_.prepare_within ? channels_.connect(address) : options_.make_channel(address);
+        options_.preconnect_within ? channels_.connect(address) : options_.make_channel(address);
     if (channel == nullptr) return handler_.on_disconnected(address + " has not answered yet");
     if (options_.asks_for_protocol && !accept_protocol(ask_for_protocol(channel))) return;
     const std::shared_ptr<Stub> stub = v1::Coordinator::NewStub(channel);
@@ -330,8 +330,8 @@ class GrpcLink final : public CoordinatorLink {
     std::string reason;
     {
       const std::stop_callback cancel(stop, [&] { stream.cancel(); });
-      while (options_.prepare_within &&
-             !stream.ends_within(random_up_to(*options_.prepare_within))) {
+      while (options_.preconnect_within &&
+             !stream.ends_within(random_up_to(*options_.preconnect_within))) {
         channels_.preconnect(options_.coordinators);
       }
       reason = stream.wait();

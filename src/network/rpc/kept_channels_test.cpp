@@ -87,7 +87,8 @@ TEST_F(KeptChannelsTest, AWorkerReachesTheNextLeaderOverAnExistingConnection) {
     return channel;
   };
   const auto link = CoordinatorLink::start(
-      {.coordinators = addresses, .make_channel = open_and_tell, .prepare_within = 10ms}, worker);
+      {.coordinators = addresses, .make_channel = open_and_tell, .preconnect_within = 10ms},
+      worker);
   ASSERT_TRUE(worker.wait_for_instructions(1));
   ASSERT_TRUE(preconnected.get_future().get()->WaitForConnected(std::chrono::system_clock::now() +
                                                                 base::kTestTimeout));

@@ -82,7 +82,7 @@ void StateMachine::handle(Assigned& event) {
     // A restored store has reused the attempt's number. The leader must not wait for its delivery.
     send(scheduler::AttemptStarted{options_.id, event.ref});
   } else if (attempt.result) {
-    effects_.emplace_back(ForgetAttempt{event.ref});
+    effects_.emplace_back(DiscardAttempt{event.ref});
     if (attempt.phase == Phase::unacknowledged) send_result(event.ref, *attempt.result);
   }
 }
@@ -96,7 +96,7 @@ void StateMachine::handle(Cancelled& event) {
     std::erase(queue_, event.ref);
     attempts_.erase(event.ref);
     ++cancelled_;
-    effects_.emplace_back(ForgetAttempt{event.ref});
+    effects_.emplace_back(DiscardAttempt{event.ref});
   } else if (attempt->phase == Phase::running) {
     attempt->phase = Phase::stopping;
     effects_.emplace_back(StopAttempt{event.ref});

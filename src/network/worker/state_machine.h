@@ -104,7 +104,7 @@ struct StartAttempt {  // AttemptEnded answers it. A slot is free for the attemp
 struct StopAttempt {  // AttemptEnded still follows, as soon as possible.
   AttemptRef ref;
 };
-struct ForgetAttempt {  // The attempt will not start, so the shell may erase its inputs.
+struct DiscardAttempt {  // The attempt will not start, so the shell may erase its inputs.
   AttemptRef ref;
 };
 struct StoreResult {  // ResultStored answers it. Effects on the disk are carried out in order.
@@ -121,7 +121,7 @@ struct StopSetup {  // SetupEnded still follows, as soon as possible.
   CircuitId circuit;
 };
 
-using Effect = std::variant<Send, StartAttempt, StopAttempt, ForgetAttempt, StoreResult,
+using Effect = std::variant<Send, StartAttempt, StopAttempt, DiscardAttempt, StoreResult,
                             RemoveResult, StartSetup, StopSetup>;
 using Effects = std::vector<Effect>;
 

@@ -25,7 +25,7 @@ struct DescribeEffect {
   }
   std::string operator()(const StartAttempt& e) const { return "start " + name(e.ref); }
   std::string operator()(const StopAttempt& e) const { return "stop " + name(e.ref); }
-  std::string operator()(const ForgetAttempt& e) const { return "forget " + name(e.ref); }
+  std::string operator()(const DiscardAttempt& e) const { return "forget " + name(e.ref); }
   std::string operator()(const StoreResult& e) const { return "store " + name(e.ref); }
   std::string operator()(const RemoveResult& e) const { return "remove " + name(e.ref); }
   std::string operator()(const StartSetup& e) const { return "start " + e.circuit.to_string(); }
@@ -115,7 +115,7 @@ struct TestShell {
   void carry_out(const Send& e) { sent.push_back(e.message); }
   void carry_out(const StartAttempt& e) { in_slots.insert(e.ref); }
   void carry_out(const StopAttempt& e) { stopped.insert(e.ref); }
-  void carry_out(const ForgetAttempt& e) { inputs.erase(e.ref); }
+  void carry_out(const DiscardAttempt& e) { inputs.erase(e.ref); }
   void carry_out(const StoreResult& e) { disk_queue.emplace_back(e); }
   void carry_out(const RemoveResult& e) { disk_queue.emplace_back(e); }
   void carry_out(const StartSetup& e) { setup = e.circuit; }

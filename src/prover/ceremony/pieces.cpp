@@ -34,7 +34,7 @@ base::Status PieceReader::read_bytes(
 
 // This releases the whole file, because the system also maps the neighbours of a page.
 void PieceReader::release() const {
-  if (pieces_.inputs_are_mapped) base::MappedFile::forget(file_);
+  if (pieces_.inputs_are_mapped) base::MappedFile::evict(file_);
 }
 
 }  // namespace zkp::prover::ceremony::inline ZKP_CURVE

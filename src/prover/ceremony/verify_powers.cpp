@@ -148,7 +148,7 @@ class Verifier {
   [[nodiscard]] AffinePoint<Params> point_at(const PowersSection<Params>& section,
                                              std::size_t index) const {
     const base::ByteView bytes = layout_.file.section(section.id).value();
-    return base::UnalignedSpan<AffinePoint<Params>>::of_bytes(bytes)[index];
+    return base::UnalignedSpan<AffinePoint<Params>>::from_bytes(bytes)[index];
   }
 
   template <class Params>

@@ -42,7 +42,7 @@ struct ProgramFacts {
 // Workers can have a lower limit for the program's memory.
 Result<ProgramFacts> check_program(base::ByteView wasm, const CheckOptions& options) {
   const auto image = witness::read_image(wasm, {});
-  if (options.forget) options.forget(wasm);
+  if (options.evict) options.evict(wasm);
   if (!image.ok()) {
     Error error = image.error();
     error.code = ErrorCode::invalid_argument;
@@ -62,7 +62,7 @@ Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, Input
                                                 const CheckOptions& options) const {
   if (files.symbols) {
     auto named = witness::match_symbols(base::as_text(*files.symbols), std::move(inputs));
-    if (options.forget) options.forget(*files.symbols);
+    if (options.evict) options.evict(*files.symbols);
     if (!named.ok()) return in_file("/sym", about(base::Subject::sym, std::move(named).error()));
     inputs = *std::move(named);
   }
@@ -97,7 +97,7 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
   }
   const ProofSystem& system = engine::system_of_key(files.key);
   auto facts = system.check_key(
-      {.constraints = files.constraints, .key = files.key, .forget = options.forget},
+      {.constraints = files.constraints, .key = files.key, .evict = options.evict},
       {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
   const auto flaws = engine::find_flaws({.zkey = files.key});
   if (!facts.ok()) {

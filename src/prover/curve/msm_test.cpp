@@ -205,7 +205,7 @@ TYPED_TEST(MsmTest, ReadsPointsAtAnyAddressInChunks) {
     scalars.push_back({i % 5 < 2 ? 1 : random.next_u64() % 256, 0, 0, 0});
     want += Fr::from_standard(scalars.back()) * Fr::from_u64(multiple);
   }
-  const auto points = base::UnalignedSpan<Affine>::of_bytes(base::ByteView(bytes).subspan(1));
+  const auto points = base::UnalignedSpan<Affine>::from_bytes(base::ByteView(bytes).subspan(1));
   const auto sum = msm(points, scalars, backend::portable_kernels());
   ASSERT_TRUE(sum.ok());
   EXPECT_EQ(*sum, JacobianPoint<TypeParam>::from_affine(generator<TypeParam>()) * want);

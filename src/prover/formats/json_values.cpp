@@ -24,7 +24,7 @@ using nlohmann::ordered_json;
 
 base::Result<field::Integer> integer_of(const json& value) {
   if (value.is_string()) return field::integer_of_text(value.get_ref<const std::string&>());
-  if (const auto digits = base::whole_number(value)) return field::integer_of_text(*digits);
+  if (const auto digits = base::integer_digits(value)) return field::integer_of_text(*digits);
   if (value.is_number_float()) return field::integer_of_double(value.get<double>());
   return Error{ErrorCode::invalid_argument,
                fmt::format("want an integer, got {}", value.type_name())};

@@ -127,7 +127,7 @@ base::Result<std::vector<Point>> read_points(const Container& file, base::ByteVi
                                              PointChecks checks, std::string_view name,
                                              const backend::Kernels& kernels,
                                              std::size_t first_index) {
-  std::vector<Point> points = base::UnalignedSpan<Point>::of_bytes(bytes).copy();
+  std::vector<Point> points = base::UnalignedSpan<Point>::from_bytes(bytes).copy();
   const bool together = checks == PointChecks::subgroup && std::is_same_v<Point, G2Affine> &&
                         points.size() >= kManyPoints;
   ZKP_CHECK(

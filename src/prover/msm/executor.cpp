@@ -39,9 +39,9 @@ base::Result<curve::JacobianPoint<Params>> MsmExecutor::sum_of(base::ByteView re
   const base::ByteView scalar_bytes = body.last(header.term_count * sizeof(Uint256));
   const base::ByteView point_bytes = body.first(body.size() - scalar_bytes.size());
   if (point_bytes.size() % sizeof(Affine) != 0) return unexpected_request();
-  const auto points = base::UnalignedSpan<Affine>::of_bytes(point_bytes);
+  const auto points = base::UnalignedSpan<Affine>::from_bytes(point_bytes);
   const base::SecretVector<Uint256> scalars(
-      base::UnalignedSpan<Uint256>::of_bytes(scalar_bytes).copy());
+      base::UnalignedSpan<Uint256>::from_bytes(scalar_bytes).copy());
 
   if (header.window_bits == 0) {
     if (points.size() != scalars.size()) return unexpected_request();

@@ -13,7 +13,7 @@ namespace {
 // The cores that the running computations divide among themselves.
 struct Cores {
   std::mutex mutex;
-  std::size_t total = 0;  // This is 0 until share_cores() is called.
+  std::size_t total = 0;  // This is 0 until limit_total_threads() is called.
   std::size_t users = 0;
   std::optional<tbb::global_control> limit;  // This counts oneTBB's threads and one calling thread.
 
@@ -38,8 +38,8 @@ thread_local unsigned uncounted_scopes = 0;
 
 }  // namespace
 
-Aside::Aside() { ++uncounted_scopes; }
-Aside::~Aside() { --uncounted_scopes; }
+UncountedScope::UncountedScope() { ++uncounted_scopes; }
+UncountedScope::~UncountedScope() { --uncounted_scopes; }
 
 Threads::Threads(unsigned max) {
   const std::scoped_lock lock(cores().mutex);
@@ -63,7 +63,7 @@ Threads::~Threads() {
   cores().update_limit();
 }
 
-void share_cores(std::size_t cores_of_process) {
+void limit_total_threads(std::size_t cores_of_process) {
   const std::scoped_lock lock(cores().mutex);
   cores().total = cores_of_process;
   cores().update_limit();

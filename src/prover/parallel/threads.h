@@ -37,16 +37,16 @@ auto run_on(unsigned max_threads, const Work& work) -> decltype(work()) {
 // Limits all later computations together to this many threads, or to one each if there are more
 // computations. Without this, oneTBB adds its own threads to the threads that call it. The limit
 // affects every user of oneTBB in the process, so only main() may set it.
-void share_cores(std::size_t cores_of_process);
+void limit_total_threads(std::size_t cores_of_process);
 
-// Exempts the calling thread's computations from the count of share_cores() for the lifetime of the
+// Exempts the calling thread's computations from the count of limit_total_threads() for the lifetime of the
 // object. It is meant for single-threaded work that pauses whenever other work runs.
-class Aside {
+class UncountedScope {
  public:
-  Aside();
-  ~Aside();
-  Aside(const Aside&) = delete;
-  Aside& operator=(const Aside&) = delete;
+  UncountedScope();
+  ~UncountedScope();
+  UncountedScope(const UncountedScope&) = delete;
+  UncountedScope& operator=(const UncountedScope&) = delete;
 };
 
 }  // namespace zkp::prover::parallel

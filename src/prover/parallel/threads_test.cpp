@@ -16,7 +16,7 @@ std::size_t allowed() {
 }
 
 TEST(RunOn, DividesTheCoresAmongItsCallers) {
-  share_cores(4);
+  limit_total_threads(4);
   EXPECT_EQ(run_on(4, allowed), 4);
   for (const std::size_t callers : {2U, 3U, 4U, 6U}) {
     std::latch all_run(static_cast<std::ptrdiff_t>(callers)),

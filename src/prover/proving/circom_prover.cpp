@@ -259,7 +259,7 @@ Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
     preparation.constraints = built_in_r1cs;
     preparation.memory_bytes -= std::min<std::uint64_t>(task.memory_bytes, built_in_r1cs.size());
   }
-  const parallel::Aside aside;
+  const parallel::UncountedScope aside;
   return engine::prepare(*dynamic_cast<const Key&>(task.key).key, preparation, for_engine(options));
 }
 

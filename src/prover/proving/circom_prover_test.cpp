@@ -229,7 +229,7 @@ TEST_F(CircomProverCacheTest, AProofRefutesACacheOfForgedConstraints) {
 }
 
 TEST_F(CircomProverCacheTest, APausedPreparationLeavesAllThreadsToAProof) {
-  parallel::share_cores(4);
+  parallel::limit_total_threads(4);
   std::vector<std::size_t> allowed;
   const auto pause = [&](Stage, double) {
     const std::jthread proof([&] {

@@ -80,7 +80,7 @@ struct KeyFiles {
   std::optional<base::ByteView> constraints;  // This is the .r1cs.
   base::ByteView key;                         // This is the .zkey.
   // An optional callback for each part of a file that has been read, to release its memory.
-  std::function<void(base::ByteView part)> forget = {};
+  std::function<void(base::ByteView part)> evict = {};
 };
 
 // A proof system over one curve. Its setup and its ceremony are in tools/key_setup.h, so that libzkp

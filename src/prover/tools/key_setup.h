@@ -18,7 +18,7 @@ inline constexpr std::uint64_t kUsualSetupMemoryBytes = std::uint64_t{1} << 30;
 struct SetupFiles {
   base::ByteView r1cs, ptau;
   // An optional callback for the parts of both files that have been read, to release their pages.
-  std::function<void(base::ByteView)> forget = {};
+  std::function<void(base::ByteView)> evict = {};
 };
 
 // What a setup has made. A system with a ceremony sets only the hash, and others all but the hash.

@@ -31,7 +31,7 @@ class LeadershipWatch {
     Duration transfer_after{1'000};  // A leader may be unable to act for this long.
     Duration transfer_retry{2'000};  // The search for another leader is retried after this time.
     // MembershipWatch lets elections take this long, and uses the next two options for its advice.
-    Duration election_patience{5'000};
+    Duration election_grace{5'000};
     std::string own_addresses = "RAFT/WORKER/HTTP";
     bool store_has_had_leader = false;
     AskCoordinators ask_coordinators = ask_by_grpc(nullptr);

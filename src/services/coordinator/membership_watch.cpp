@@ -73,7 +73,7 @@ void MembershipWatch::watch() {
     last_healthy_at_ = loop_.now();
     log_problem("");
   }
-  if (loop_.now() - last_healthy_at_ <= options_.election_patience) {
+  if (loop_.now() - last_healthy_at_ <= options_.election_grace) {
     loop_.after(options_.poll_interval, [this] { watch(); });
     return;
   }

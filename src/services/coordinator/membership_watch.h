@@ -9,7 +9,7 @@ namespace zkp::services::coordinator {
 
 // Diagnoses why this coordinator is not a voter that has caught up with a leader, and logs each new
 // reason that persists. Elections and catching up only count as a problem once they take longer
-// than `election_patience`. Thread-safe.
+// than `election_grace`. Thread-safe.
 class MembershipWatch {
  public:
   // REQUIRES: the arguments outlive this object, and the loop is stopped before it is destroyed.

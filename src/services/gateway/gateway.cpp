@@ -136,8 +136,8 @@ class HttpGateway final : public Gateway {
     for (const auto& route : router.routes()) (void)operation_of(route.method, route.pattern);
     ZKP_ASSERT(router.routes().size() == operations().size());
     ZKP_TRY(const std::uint64_t memory_bytes, memory_for_requests(options_));
-    ZKP_TRY(auto sites, http::Sites::of_urls(options_.public_urls, options_.cors_origins,
-                                             options_.certificate.has_value()));
+    ZKP_TRY(auto sites, http::Sites::from_urls(options_.public_urls, options_.cors_origins,
+                                               options_.certificate.has_value()));
     http::Server::Options options{
         .listen = options_.listen,
         .listen_socket = options_.listen_socket,
@@ -200,7 +200,7 @@ class HttpGateway final : public Gateway {
                               http::BodySource& body) {
     if (!has_json_body(request)) co_return unsupported_media_type(request);
     const std::size_t max_bytes = caller_of(request).max_bytes(options_.max_body_bytes);
-    auto whole = co_await http::read_whole(body, max_bytes);
+    auto whole = co_await http::read_buffered_body(body, max_bytes);
     if (!whole.ok()) co_return whole.error();
     co_return co_await lanes_.run(Lane::heavy, request.owner, [&]() -> Reply {
       ZKP_CHECK(unpack_in_memory(*whole, {files::Kind::json, max_bytes}, body));

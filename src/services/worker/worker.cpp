@@ -168,7 +168,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   void carry_out(const machine::Send& effect) { link_->send(write_message(effect.message)); }
   void carry_out(const machine::StartAttempt& effect) { slots_.push(jobs_.at(effect.ref)); }
   void carry_out(const machine::StopAttempt& effect) { jobs_.at(effect.ref)->stop.request_stop(); }
-  void carry_out(const machine::ForgetAttempt& effect) { jobs_.erase(effect.ref); }
+  void carry_out(const machine::DiscardAttempt& effect) { jobs_.erase(effect.ref); }
   void carry_out(const machine::StoreResult& effect) { disk_.push(effect); }
   void carry_out(const machine::RemoveResult& effect) { disk_.push(effect); }
   void carry_out(const machine::StartSetup& effect) {

@@ -189,7 +189,7 @@ class SimulatedWorker {
     }
     feed(worker::AttemptEnded{ref, std::move(proof)});
   }
-  void carry_out(worker::ForgetAttempt& e) { assignments_.erase(e.ref); }
+  void carry_out(worker::DiscardAttempt& e) { assignments_.erase(e.ref); }
   void carry_out(worker::StoreResult& e) {
     later(disk_delay(), [this, e] {
       disk_[e.ref] = e.result;

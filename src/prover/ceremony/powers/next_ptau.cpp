@@ -71,7 +71,7 @@ base::Result<TranscriptHash> NextPtau::hash_points(const Job& job, const Pieces&
         rest.subspan(section_head(0, 0).size(), base::to_size(section.size_bytes()));
     rest = {points.end(), rest.end()};
     const auto add_piece = [&](base::ByteView piece, std::size_t) {
-      hash.add_points<Params>(base::UnalignedSpan<Point>::of_bytes(piece).copy());
+      hash.add_points<Params>(base::UnalignedSpan<Point>::from_bytes(piece).copy());
       meter.add(static_cast<double>(piece.size()), "next challenge");
       return base::Status();
     };

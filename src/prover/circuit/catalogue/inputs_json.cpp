@@ -18,7 +18,7 @@ class Reader {
  public:
   std::string element(const json& value, const std::string& place) {
     if (value.is_string()) return value.get<std::string>();
-    if (auto digits = base::whole_number(value); digits && digits->front() != '-') {
+    if (auto digits = base::integer_digits(value); digits && digits->front() != '-') {
       return *std::move(digits);
     }
     if (value.is_number_float()) {

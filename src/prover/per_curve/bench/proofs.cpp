@@ -84,7 +84,7 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
     for (auto& other : others) proofs.push_back(other.get());
   });
   const double peak_memory = peak_memory_mb();
-  const groth16::PreparedVerifyingKey key(proving_key.verifying);
+  const groth16::PrecomputedVerifyingKey key(proving_key.verifying);
   for (const auto& proof : proofs) {
     if (!proof.ok()) return proof.error();
     if (!groth16::verify(key, signals, *proof).valid) {

@@ -23,7 +23,7 @@ class PlonkishSetup final : public KeySetup {
   base::Result<SetupResult> write_key(const SetupFiles& files, std::uint64_t /*memory_bytes*/,
                                       const base::Append& out, const Job& job) const override {
     ZKP_TRY(const auto constraints, formats::read_r1cs(files.r1cs));
-    if (files.forget) files.forget(files.r1cs);
+    if (files.evict) files.evict(files.r1cs);
     ZKP_TRY(auto made, system_.setup(constraints, files.ptau, job, out));
     return SetupResult{made.gate_count, made.row_count, std::move(made.verification_key_json)};
   }
@@ -42,7 +42,7 @@ class PlonkishSetup final : public KeySetup {
     ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(ptau));
     ZKP_TRY(const auto key,
             plonkish::read_verification_key_json(verification_key_json, system_.dialect()));
-    const auto powers = base::UnalignedSpan<curve::G2Affine>::of_bytes(layout.tau_g2);
+    const auto powers = base::UnalignedSpan<curve::G2Affine>::from_bytes(layout.tau_g2);
     return powers.size() > 1 && powers[1] == key.tau;
   }
 

@@ -98,7 +98,7 @@ base::Status Findings::check_ptau(base::ByteView ptau, bool needs_alpha_and_beta
     ZKP_CHECK(take(layout.alpha_tau_g1, "alpha", G1Affine{}));
     ZKP_CHECK(take(layout.beta_g2, "beta", G2Affine{}));
   }
-  check_powers(base::UnalignedSpan<G1Affine>::of_bytes(layout.tau_g1));
+  check_powers(base::UnalignedSpan<G1Affine>::from_bytes(layout.tau_g1));
   ZKP_TRY(const CeremonyRecord record, read_phase_1_record(layout.contributions));
   check_record(Phase::powers_of_tau, record);
   return {};

@@ -135,14 +135,14 @@ void bench_verify_precomputed(benchmark::State& state) {
   base::SystemRandom random;
   const auto signals = *public_signals_of(f.key, f.witness);
   const Proof proof = *prove(f.key, f.witness, {.kernels = kernels(), .random = random});
-  const PreparedVerifyingKey key(f.key.verifying);
+  const PrecomputedVerifyingKey key(f.key.verifying);
   for (auto _ : state) benchmark::DoNotOptimize(verify(key, signals, proof));
 }
 BENCHMARK(bench_verify_precomputed)->Unit(benchmark::kMicrosecond);
 
 void bench_precompute_key(benchmark::State& state) {
   const Fixture& f = fixture(1000);
-  for (auto _ : state) benchmark::DoNotOptimize(PreparedVerifyingKey(f.key.verifying));
+  for (auto _ : state) benchmark::DoNotOptimize(PrecomputedVerifyingKey(f.key.verifying));
 }
 BENCHMARK(bench_precompute_key)->Unit(benchmark::kMicrosecond);
 
@@ -155,8 +155,9 @@ void bench_verify_batch(benchmark::State& state) {
   base::SystemRandom random;
   const auto signals = *public_signals_of(f.key, f.witness);
   const Proof proof = *prove(f.key, f.witness, {.kernels = kernels(), .random = random});
-  const PreparedVerifyingKey key(f.key.verifying);
-  const std::vector<Statement> batch(static_cast<std::size_t>(state.range(0)), {signals, &proof});
+  const PrecomputedVerifyingKey key(f.key.verifying);
+  const std::vector<ProofWithSignals> batch(static_cast<std::size_t>(state.range(0)),
+                                            {signals, &proof});
   for (auto _ : state) {
     benchmark::DoNotOptimize(verify_batch(key, batch, random, *backend));
   }

@@ -82,7 +82,7 @@ Verdict verify(const VerifyingKey& key, std::span<const Fr> public_signals, cons
   return verdict_of(curve::miller_loop(pairs), curve::Fq12::one());
 }
 
-PreparedVerifyingKey::PreparedVerifyingKey(VerifyingKey verifying_key)
+PrecomputedVerifyingKey::PrecomputedVerifyingKey(VerifyingKey verifying_key)
     : key(std::move(verifying_key)),
       alpha_beta(curve::pairing_product(std::array{curve::PointPair{key.alpha1, key.beta2}})),
       beta2(curve::precompute(key.beta2)),
@@ -91,7 +91,7 @@ PreparedVerifyingKey::PreparedVerifyingKey(VerifyingKey verifying_key)
       alpha1({&key.alpha1, 1}),
       ic(key.ic) {}
 
-Verdict verify(const PreparedVerifyingKey& key, std::span<const Fr> public_signals,
+Verdict verify(const PrecomputedVerifyingKey& key, std::span<const Fr> public_signals,
                const Proof& proof) {
   if (std::string fault = fault_of(key.key, public_signals, proof); !fault.empty()) {
     return {false, std::move(fault)};
@@ -106,13 +106,13 @@ Verdict verify(const PreparedVerifyingKey& key, std::span<const Fr> public_signa
 
 // Raises each pairing equation to a random power z and multiplies them all. Three of the four pairs
 // of an equation have the same G2 point in all proofs, so their G1 points are added first.
-bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> batch,
+bool verify_batch(const PrecomputedVerifyingKey& key, std::span<const ProofWithSignals> batch,
                   base::Random& random, const backend::Kernels& kernels) {
   if (batch.empty()) return true;
   std::vector<G1Affine> a, c;
   std::vector<curve::ShortScalar> z;
   std::vector<Fr> ic_factors(key.key.ic.size());
-  for (const Statement& entry : batch) {
+  for (const ProofWithSignals& entry : batch) {
     const Proof& proof = *entry.proof;
     if (!fault_of(key.key, entry.public_signals, proof).empty()) return false;
     z.push_back(curve::ShortScalar::random(random));
@@ -129,7 +129,7 @@ bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> ba
   G1 c_sum = G1::infinity();
   for (const G1& multiple : curve::multiply_batch(c, z, kernels)) c_sum = c_sum + multiple;
   std::vector<curve::PointPair> pairs;
-  for (const Statement& entry : batch) {
+  for (const ProofWithSignals& entry : batch) {
     pairs.push_back({multiples[pairs.size()], entry.proof->b});
   }
   const std::array<curve::PrecomputedPair, 3> precomputed = {

@@ -25,8 +25,8 @@ Verdict verify(const VerifyingKey& key, std::span<const Fr> public_signals, cons
 // A verifying key with at most 0.3 MiB of precomputed values that make verification faster.
 // Computing them takes as long as one verification with a plain key.
 // REQUIRES: The key's points are in G1 and G2.
-struct PreparedVerifyingKey {
-  explicit PreparedVerifyingKey(VerifyingKey verifying_key);
+struct PrecomputedVerifyingKey {
+  explicit PrecomputedVerifyingKey(VerifyingKey verifying_key);
 
   VerifyingKey key;
   curve::Fq12 alpha_beta;  // e(alpha, beta)
@@ -35,10 +35,10 @@ struct PreparedVerifyingKey {
 };
 
 // Returns the same verdict as with the plain key, in less time.
-Verdict verify(const PreparedVerifyingKey& key, std::span<const Fr> public_signals,
+Verdict verify(const PrecomputedVerifyingKey& key, std::span<const Fr> public_signals,
                const Proof& proof);
 
-struct Statement {
+struct ProofWithSignals {
   std::span<const Fr> public_signals;
   const Proof* proof;
 };
@@ -46,7 +46,7 @@ struct Statement {
 // Returns whether all proofs are valid, missing an invalid proof with a probability of 2^-128. It
 // checks a random linear combination of the n pairing equations, which takes one final
 // exponentiation and n + 3 Miller loops, three of them with precomputed lines.
-bool verify_batch(const PreparedVerifyingKey& key, std::span<const Statement> batch,
+bool verify_batch(const PrecomputedVerifyingKey& key, std::span<const ProofWithSignals> batch,
                   base::Random& random, const backend::Kernels& kernels);
 
 // Returns whether each point of the proof is in its group and is not infinity.

@@ -42,12 +42,12 @@ struct VerifyTest : Test {
   [[nodiscard]] std::string reason(const Proof& proof) const {
     const Verdict verdict = verify(key.verifying, signals, proof);
     EXPECT_EQ(verdict.valid, verdict.reason.empty());
-    const PreparedVerifyingKey precomputed(key.verifying);
+    const PrecomputedVerifyingKey precomputed(key.verifying);
     EXPECT_EQ(verify(precomputed, signals, proof).reason, verdict.reason);
     return verdict.reason;
   }
-  [[nodiscard]] bool accepts(std::span<const Statement> batch) {
-    const PreparedVerifyingKey precomputed(key.verifying);
+  [[nodiscard]] bool accepts(std::span<const ProofWithSignals> batch) {
+    const PrecomputedVerifyingKey precomputed(key.verifying);
     const bool accepted = verify_batch(precomputed, batch, random, backend::portable_kernels());
     for (const auto& [kernels, runs] : backend::all_kernels()) {
       if (!runs) continue;
@@ -116,12 +116,12 @@ TEST_F(VerifyTest, RefusesInfinity) {
 TEST_F(VerifyTest, RefusesAnEmptyKey) {
   key.verifying.ic.clear();
   EXPECT_FALSE(verify(key.verifying, {}, proofs[0]).valid);
-  const Statement entry{{}, &proofs[0]};
+  const ProofWithSignals entry{{}, &proofs[0]};
   EXPECT_FALSE(accepts({&entry, 1}));
 }
 
 TEST_F(VerifyTest, BatchAcceptsGoodSets) {
-  std::vector<Statement> batch;
+  std::vector<ProofWithSignals> batch;
   EXPECT_TRUE(accepts(batch));
   for (const Proof& proof : proofs) {
     batch.push_back({signals, &proof});
@@ -130,21 +130,21 @@ TEST_F(VerifyTest, BatchAcceptsGoodSets) {
 }
 
 TEST_F(VerifyTest, BatchRefusesASetWithOneBadProof) {
-  const std::vector<Statement> good = {
+  const std::vector<ProofWithSignals> good = {
       {signals, &proofs[0]}, {signals, &proofs[1]}, {signals, &proofs[2]}};
   std::vector<Fr> other_signals = signals;
   other_signals[1] += Fr::one();
   const Proof swapped{proofs[0].a, proofs[0].b, proofs[1].c};
   const Proof off{off_curve(proofs[0].a), proofs[0].b, proofs[0].c};
   const Proof outside{proofs[0].a, outside_of_subgroup(), proofs[0].c};
-  const std::vector<Statement> bad = {{other_signals, &proofs[0]},
-                                      {std::span(signals).first(2), &proofs[0]},
-                                      {signals, &swapped},
-                                      {signals, &off},
-                                      {signals, &outside}};
+  const std::vector<ProofWithSignals> bad = {{other_signals, &proofs[0]},
+                                             {std::span(signals).first(2), &proofs[0]},
+                                             {signals, &swapped},
+                                             {signals, &off},
+                                             {signals, &outside}};
   for (std::size_t place = 0; place < good.size(); ++place) {
-    for (const Statement& entry : bad) {
-      std::vector<Statement> set = good;
+    for (const ProofWithSignals& entry : bad) {
+      std::vector<ProofWithSignals> set = good;
       set[place] = entry;
       EXPECT_FALSE(accepts(set));
     }
@@ -153,15 +153,15 @@ TEST_F(VerifyTest, BatchRefusesASetWithOneBadProof) {
 
 // The batch has more proofs than a vector has lanes.
 TEST_F(VerifyTest, BatchRefusesOneForgedProofAtEachPlaceOfMany) {
-  std::vector<Statement> set;
+  std::vector<ProofWithSignals> set;
   for (std::size_t i = 0; i < 19; ++i) set.push_back({signals, &proofs.at(i % proofs.size())});
   EXPECT_TRUE(accepts(set));
   const Proof forged{proofs[0].a, proofs[0].b, proofs[1].c};
   const Proof outside{proofs[0].a, outside_of_subgroup(), proofs[0].c};
   // Some backends compute eight Miller loops at a time.
   for (const std::size_t place : {0U, 7U, 8U, 15U, 16U, 18U}) {
-    Statement& entry = set[place];
-    const Statement good = entry;
+    ProofWithSignals& entry = set[place];
+    const ProofWithSignals good = entry;
     for (const Proof* bad : {&forged, &outside}) {
       entry.proof = bad;
       EXPECT_FALSE(accepts(set));
@@ -174,13 +174,13 @@ TEST_F(VerifyTest, BatchRefusesOneForgedProofAtEachPlaceOfMany) {
 TEST_F(VerifyTest, BatchRefusesFaultsThatCancelOut) {
   const Proof first{proofs[0].a, proofs[0].b, proofs[1].c};
   const Proof second{proofs[1].a, proofs[1].b, proofs[0].c};
-  const std::array<Statement, 2> batch = {{{signals, &first}, {signals, &second}}};
+  const std::array<ProofWithSignals, 2> batch = {{{signals, &first}, {signals, &second}}};
   EXPECT_FALSE(accepts(batch));
 
   std::vector<Fr> more = signals, less = signals;
   more[0] += Fr::one();
   less[0] -= Fr::one();
-  const std::array<Statement, 2> shifted = {{{more, &proofs[0]}, {less, &proofs[0]}}};
+  const std::array<ProofWithSignals, 2> shifted = {{{more, &proofs[0]}, {less, &proofs[0]}}};
   EXPECT_FALSE(accepts(shifted));
 }
 

@@ -12,17 +12,17 @@
 namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
-using Forget = std::function<void(base::ByteView)>;
+using Evict = std::function<void(base::ByteView)>;
 
 // Each polynomial's values must be those of its coefficients. One random combination checks all.
-base::Status check_extensions(const Key& key, const Forget& forget, const Job& job) {
+base::Status check_extensions(const Key& key, const Evict& evict, const Job& job) {
   const poly::Domain extended(key.table().domain_log + 2, job.kernels);
   Polynomial coefficients(extended.size()), values(extended.size());
   for (const FixedPolynomial& polynomial : key.fixed) {
     const Fr factor = Fr::random(job.random);
     add_multiple(coefficients, polynomial.coefficients, factor, job.kernels);
     add_multiple(values, polynomial.values, factor, job.kernels);
-    forget(polynomial.values.bytes());
+    evict(polynomial.values.bytes());
   }
   ZKP_CHECK(extended.forward(coefficients.span(), job.stop));
   if (std::ranges::equal(coefficients.span(), values.span())) return {};
@@ -30,7 +30,7 @@ base::Status check_extensions(const Key& key, const Forget& forget, const Job& j
 }
 
 // Describes the first difference between a key and a circuit, or returns an empty text.
-std::string find_difference(const Key& key, FixedValues circuit, const Forget& forget) {
+std::string find_difference(const Key& key, FixedValues circuit, const Evict& evict) {
   const Gates& gates = circuit.gates;
   if (key.wire_count != gates.wire_count || key.table().public_count != gates.public_count ||
       key.gate_count() != gates.rows.size() || key.table().size() != circuit.table.size()) {
@@ -50,7 +50,7 @@ std::string find_difference(const Key& key, FixedValues circuit, const Forget& f
     for (std::size_t row = 0; row < wanted.size(); ++row) {
       if (values[kExtension * row] != wanted[row]) return fmt::format("gate {} differs", row);
     }
-    forget(values.bytes());
+    evict(values.bytes());
   }
   return {};
 }
@@ -70,26 +70,26 @@ std::uint64_t predicted_proof_bytes(const Key& key, const Dialect& dialect) {
 }  // namespace
 
 base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) const {
-  const Forget forget = files.forget ? files.forget : [](base::ByteView) {};
+  const Evict evict = files.evict ? files.evict : [](base::ByteView) {};
   ZKP_TRY(const Key key, Key::parse(files.key, dialect_));
-  ZKP_CHECK(key.check_elements(dialect_, forget));
+  ZKP_CHECK(key.check_elements(dialect_, evict));
   const std::uint64_t constraint_count =
       key.gate_count() - key.additions.size() - key.table().public_count;
   if (files.constraints) {
     ZKP_TRY(const auto constraints, formats::read_r1cs(*files.constraints));
-    forget(*files.constraints);
+    evict(*files.constraints);
     ZKP_TRY(FixedValues circuit, FixedValues::of(constraints, dialect_));
-    const std::string difference = find_difference(key, std::move(circuit), forget);
+    const std::string difference = find_difference(key, std::move(circuit), evict);
     if (!difference.empty()) {
       return key.file.error("the key was not made for this constraint system: " + difference,
                             base::Reason::mismatch);
     }
   }
-  ZKP_CHECK(check_extensions(key, forget, job));
+  ZKP_CHECK(check_extensions(key, evict, job));
   ZKP_TRY(const bool are_powers, are_powers_of_tau(key.srs(), job));
   if (!are_powers) return key.file.error("its points are not the powers of the tau of X_2");
   ZKP_TRY(const auto commitments, circuit_commitments(key.coefficients(), key.srs(), job));
-  forget(files.key);
+  evict(files.key);
   if (commitments != key.verifying.commitments) {
     return key.file.error("the commitments in its header do not fit its polynomials");
   }

@@ -21,7 +21,7 @@ base::Result<safety::Flaws> System::find_flaws(const safety::Evidence& evidence)
   }
   if (powers.size() == 0 && !evidence.ptau.empty()) {
     ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(evidence.ptau));
-    powers = base::UnalignedSpan<G1Affine>::of_bytes(layout.tau_g1);
+    powers = base::UnalignedSpan<G1Affine>::from_bytes(layout.tau_g1);
   }
   findings.guess_secret(safety::Phase::powers_of_tau, "tau", key.tau);
   findings.check_powers(powers);

@@ -103,7 +103,7 @@ template <class T>
 base::Result<base::UnalignedSpan<T>> list_of(const formats::Container& file, std::uint32_t section,
                                              std::uint64_t count) {
   ZKP_TRY(const base::ByteView bytes, file.section(section, count * sizeof(T)));
-  return base::UnalignedSpan<T>::of_bytes(bytes);
+  return base::UnalignedSpan<T>::from_bytes(bytes);
 }
 
 base::Status find_fixed(const Dialect& dialect, Key& key) {
@@ -171,13 +171,13 @@ base::Result<VerifyingKey> Key::read_excerpt(base::ByteView zkey, const Dialect&
 }
 
 base::Status Key::check_elements(const Dialect& dialect,
-                                 const std::function<void(base::ByteView)>& forget) const {
+                                 const std::function<void(base::ByteView)>& evict) const {
   ZKP_CHECK(check_wires(*this));
   for (const FixedPolynomial& polynomial : fixed) {
     if (!are_reduced(polynomial.coefficients) || !are_reduced(polynomial.values)) {
       return file.error("a polynomial has a number that is not below the prime");
     }
-    if (forget) forget(polynomial.values.bytes());
+    if (evict) evict(polynomial.values.bytes());
   }
   ZKP_CHECK(formats::check_points(file, powers, formats::PointChecks::curve, "powers of tau"));
   // A ceremony without contributions has tau = 1, which reveals only the first row. Tests use such

@@ -42,7 +42,7 @@ struct Key {
   // Validates each number and point on the threads of the calling oneTBB arena, and checks that
   // proofs will hide their witness. KeyFiles explains the callback. Errors are invalid_argument.
   [[nodiscard]] base::Status check_elements(
-      const Dialect& dialect, const std::function<void(base::ByteView)>& forget = {}) const;
+      const Dialect& dialect, const std::function<void(base::ByteView)>& evict = {}) const;
 
   [[nodiscard]] const Table& table() const { return verifying.table; }
   [[nodiscard]] ReferenceString srs() const { return {powers, verifying.tau}; }

@@ -24,7 +24,7 @@ base::ByteView bytes_of_value(const T& value) {
 base::Result<ReferenceString> read_reference_string(base::ByteView ptau, std::size_t count,
                                                     const FixedValues& circuit, const Job& job) {
   ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(ptau));
-  const auto all = base::UnalignedSpan<G1Affine>::of_bytes(layout.tau_g1);
+  const auto all = base::UnalignedSpan<G1Affine>::from_bytes(layout.tau_g1);
   if (all.size() < count) {  // A ceremony of 2^p has 2^(p + 1) - 1 powers.
     return layout.file.error(
         fmt::format("a ceremony of 2^{}, the circuit has {} gates and needs 2^{}", layout.power,

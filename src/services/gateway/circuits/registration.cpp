@@ -97,7 +97,7 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
     }
   }
   ZKP_TRY(auto key, ports_.proofs.check_key(files.to_check(upload),
-                                            {.stop = stop, .forget = &MappedFile::forget}));
+                                            {.stop = stop, .evict = &MappedFile::evict}));
   ZKP_CHECK(check_key_policy(key, upload.allow_insecure_setup));
   circuit.proof_system = std::move(key.proof_system);
   circuit.verification_key_json = std::move(key.verification_key_json);
@@ -227,7 +227,7 @@ base::Status Registry::store_file(const TemporaryFile& file, const std::stop_tok
     if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the gateway stops"};
     const base::ByteView piece = rest.first(std::min(rest.size(), kPieceBytes));
     ZKP_CHECK(upload->append(piece));
-    MappedFile::forget(piece);
+    MappedFile::evict(piece);
     rest = rest.subspan(piece.size());
   }
   ZKP_CHECK(upload->finish());

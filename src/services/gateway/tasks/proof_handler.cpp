@@ -70,14 +70,14 @@ http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
 http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_json(const Request& request,
                                                                            http::BodySource& body) {
   const Caller& caller = caller_of(request);
-  auto whole = co_await http::read_whole(body, caller.max_bytes(options_.max_body_bytes));
+  auto whole = co_await http::read_buffered_body(body, caller.max_bytes(options_.max_body_bytes));
   if (!whole.ok()) co_return whole.error();
   co_return co_await ports_.lanes.run(lane_for(whole->reveal(), files::Kind::json), request.owner,
                                       [&] { return submit_text(request, *whole, body); });
 }
 
 base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& request,
-                                                               http::WholeBody& text,
+                                                               http::BufferedBody& text,
                                                                http::BodySource& body) {
   const Caller& caller = caller_of(request);
   ZKP_CHECK(

@@ -67,7 +67,7 @@ class ProofHandler {
 
   network::http::Task<base::Result<Accepted>> submit_json(const Request& request,
                                                           network::http::BodySource& body);
-  base::Result<Accepted> submit_text(const Request& request, network::http::WholeBody& text,
+  base::Result<Accepted> submit_text(const Request& request, network::http::BufferedBody& text,
                                      network::http::BodySource& body);
   // Returns the task when it has ended, or when the timeout has expired.
   network::http::Task<Submitted> wait_for_end(const Caller& caller, const network::task::TaskId& id,

@@ -97,7 +97,7 @@ class BellmanWriter {
   // Converts points from the encoding of a .zkey.
   template <class Point>
   base::Status convert(const ZkeyLayout& key, ByteView bytes, std::string_view name) {
-    const auto all = base::UnalignedSpan<Point>::of_bytes(bytes);
+    const auto all = base::UnalignedSpan<Point>::from_bytes(bytes);
     for (std::size_t first = 0; first < all.size(); first += kBellmanPiece) {
       const auto some = all.subspan(first, std::min(kBellmanPiece, all.size() - first));
       ZKP_CHECK(formats::check_points(key.file, some, formats::PointChecks::curve, name, first));

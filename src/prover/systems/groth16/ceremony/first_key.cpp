@@ -30,9 +30,9 @@ constexpr std::size_t kListPiece = std::size_t{1} << 14;  // A piece has this ma
 // Follows a reader through a part of a file, and releases the memory behind it.
 class Trail {
  public:
-  Trail(ByteView bytes, const SetupFiles& files) : bytes_(bytes), forget_(files.forget) {}
+  Trail(ByteView bytes, const SetupFiles& files) : bytes_(bytes), evict_(files.evict) {}
   ~Trail() {
-    if (forget_) forget_(bytes_);
+    if (evict_) evict_(bytes_);
   }
   Trail(const Trail&) = delete;
   Trail& operator=(const Trail&) = delete;
@@ -40,15 +40,15 @@ class Trail {
   void reach(std::size_t offset) {
     // With a page, the system maps its neighbours, also those that were released already.
     constexpr std::size_t kStepBytes = std::size_t{512} << 10, kAgainBytes = std::size_t{2} << 20;
-    if (offset < released_ + kStepBytes || !forget_) return;
+    if (offset < released_ + kStepBytes || !evict_) return;
     const std::size_t from = released_ - std::min(released_, kAgainBytes);
     released_ = std::min(offset, bytes_.size());
-    forget_(bytes_.subspan(from, released_ - from));
+    evict_(bytes_.subspan(from, released_ - from));
   }
 
  private:
   const ByteView bytes_;
-  const std::function<void(ByteView)>& forget_;
+  const std::function<void(ByteView)>& evict_;
   std::size_t released_ = 0;
 };
 
@@ -175,7 +175,7 @@ class FirstKeyWriter {
     ZKP_TRY(key.verifying.alpha1, formats::take_point<G1Affine>(file, alpha1, kChecks, "alpha1"));
     ZKP_TRY(key.beta1, formats::take_point<G1Affine>(file, beta1, kChecks, "beta1"));
     ZKP_TRY(key.verifying.beta2, formats::take_point<G2Affine>(file, beta2, kChecks, "beta2"));
-    if (files_.forget) files_.forget(files_.ptau);
+    if (files_.evict) files_.evict(files_.ptau);
     return key;
   }
 
@@ -230,7 +230,7 @@ class FirstKeyWriter {
   // H has the points 1, 3, 5, ... of the basis for the domain of twice the size.
   base::Status write_h(std::uint32_t domain_log) {
     const std::size_t size = std::size_t{1} << domain_log;
-    const auto basis = base::UnalignedSpan<G1Affine>::of_bytes(
+    const auto basis = base::UnalignedSpan<G1Affine>::from_bytes(
         basis_in<G1Affine>(ptau_.lagrange_tau_g1, domain_log + 1));
     Trail trail(basis.bytes(), files_);
     ZKP_CHECK(file_.begin_section(zkey_section::kH, size * sizeof(G1Affine)));
@@ -292,7 +292,7 @@ class FirstKeyWriter {
       const ByteView basis = list.bases[matrix];
       if (basis.empty() || term.wire < list.first_wire || term.wire >= list.end_wire) return;
       sums.add(term.wire - list.first_wire, term.coefficient,
-               base::UnalignedSpan<Point>::of_bytes(basis)[row]);
+               base::UnalignedSpan<Point>::from_bytes(basis)[row]);
       unreported += work_of_term;
     };
     const auto end_row = [&](std::uint32_t row) {

@@ -128,8 +128,8 @@ class Groth16Setup final : public KeySetup {
                                     base::ByteView ptau) const override {
     ZKP_TRY(const auto powers, formats::PtauLayout::parse_powers(ptau));
     ZKP_TRY(const VerifyingKey key, read_verification_key_json(verification_key_json));
-    return key.alpha1 == base::UnalignedSpan<G1Affine>::of_bytes(powers.alpha_tau_g1)[0] &&
-           key.beta2 == base::UnalignedSpan<G2Affine>::of_bytes(powers.beta_g2)[0];
+    return key.alpha1 == base::UnalignedSpan<G1Affine>::from_bytes(powers.alpha_tau_g1)[0] &&
+           key.beta2 == base::UnalignedSpan<G2Affine>::from_bytes(powers.beta_g2)[0];
   }
 
   // Each public signal has one term in a row of its own. The key has no matrix C, but IC[i] is
@@ -143,7 +143,7 @@ class Groth16Setup final : public KeySetup {
       if (const std::uint32_t wire = layout.term(i).wire; wire < key.ic.size()) ++term_counts[wire];
     }
     WireUses uses{std::vector<bool>(key.ic.size()), layout.wire_count};
-    const auto a = base::UnalignedSpan<curve::G1Affine>::of_bytes(layout.a);
+    const auto a = base::UnalignedSpan<curve::G1Affine>::from_bytes(layout.a);
     for (std::uint32_t wire = 1; wire < key.ic.size(); ++wire) {
       if (term_counts[wire] > 1 ||
           !curve::same_ratio({a[wire], key.ic[wire]}, {key.gamma2, key.beta2})) {

@@ -20,7 +20,7 @@ using base::Error;
 using base::ErrorCode;
 using field::Fr;
 
-constexpr std::size_t kPieceBytes = 2 << 20;  // This much is read between calls of `forget`.
+constexpr std::size_t kPieceBytes = 2 << 20;  // This much is read between calls of `evict`.
 constexpr std::size_t kPointsAtOnce = 16'384;
 
 // Provides base^i for i < count. Two tables of at least 1024 and count / 1024 entries replace an
@@ -119,8 +119,8 @@ class Checker {
     if (!options_.stop.stop_requested()) return {};
     return Error{ErrorCode::cancelled, "the check was stopped"};
   }
-  void forget(base::ByteView part) const {
-    if (options_.forget) options_.forget(part);
+  void evict(base::ByteView part) const {
+    if (options_.evict) options_.evict(part);
   }
 
   // The last rows of A bind the public signals: row constraint_count + i contains 1 * wire i.
@@ -143,11 +143,11 @@ class Checker {
       }
       ZKP_CHECK(rows.next([](const formats::R1csTerm&) {}));  // This skips the row of C.
       if (read.size() - rows.rest().size() < kPieceBytes) continue;
-      forget(read.first(read.size() - rows.rest().size()));
+      evict(read.first(read.size() - rows.rest().size()));
       read = rows.rest();
       ZKP_CHECK(pause());
     }
-    forget(read);
+    evict(read);
     ZKP_CHECK(rows.finish());
     return sum;
   }
@@ -180,7 +180,7 @@ class Checker {
         ZKP_CHECK(zkey_.check_term(term, i));
         visit(term);
       }
-      forget(zkey_.coefficients.subspan(begin * kZkeyTermBytes, (end - begin) * kZkeyTermBytes));
+      evict(zkey_.coefficients.subspan(begin * kZkeyTermBytes, (end - begin) * kZkeyTermBytes));
     }
     return {};
   }
@@ -194,7 +194,7 @@ class Checker {
     const base::ByteView piece = left.first(std::min(left.size(), kPointsAtOnce * sizeof(Point)));
     auto points = formats::read_points<Point>(zkey_.file, piece, formats::PointChecks::subgroup,
                                               name, options_.kernels, begin);
-    forget(piece);
+    evict(piece);
     return points;
   }
 

@@ -24,7 +24,7 @@ struct CircuitCheckOptions {
   base::Random& random;
   std::stop_token stop = {};
   // An optional callback for each part of a file that has been read, to release its memory.
-  std::function<void(base::ByteView part)> forget = {};
+  std::function<void(base::ByteView part)> evict = {};
 };
 
 // Checks that the key is complete and belongs to the constraint system (.r1cs):

@@ -53,7 +53,7 @@ base::Status check_multiples(const formats::Container& file, const ProvingKeyHea
     is_sorted = is_sorted && term.row >= last_row;
     last_row = term.row;
   }
-  key.terms = UnalignedSpan<KeyTerm>::of_bytes(layout.coefficients);
+  key.terms = UnalignedSpan<KeyTerm>::from_bytes(layout.coefficients);
   if (is_sorted) return {};
   auto sorted = std::make_shared<std::vector<KeyTerm>>(key.terms.copy());
   parallel::sort(*sorted, [](const KeyTerm& a, const KeyTerm& b) {
@@ -73,7 +73,7 @@ base::Result<ProvingKeyView> view_zkey(base::ByteView bytes, formats::PointCheck
   ZKP_CHECK(find_terms(layout, key));
   const auto find_points = [&]<class Point>(base::ByteView section, std::string_view name,
                                             UnalignedSpan<Point>& list) {
-    list = UnalignedSpan<Point>::of_bytes(section);
+    list = UnalignedSpan<Point>::from_bytes(section);
     return formats::check_points(layout.file, list, checks, name);
   };
   ZKP_CHECK(find_points(layout.a, "A", key.a));

@@ -18,7 +18,7 @@ Verdict BatchVerifier::verify(std::span<const field::Fr> public_signals, const P
   busy_ = true;
   const std::vector<Waiting*> taken = std::exchange(waiting_, {});
   lock.unlock();
-  std::vector<Statement> batch;
+  std::vector<ProofWithSignals> batch;
   for (const Waiting* one : taken) batch.push_back(one->statement);
   std::vector<Verdict> verdicts = verify_each(batch);
   counters.waiting -= taken.size();
@@ -32,7 +32,7 @@ Verdict BatchVerifier::verify(std::span<const field::Fr> public_signals, const P
 }
 
 // A batch that fails is split into halves until the invalid proofs are found.
-std::vector<Verdict> BatchVerifier::verify_each(std::span<const Statement> batch) {
+std::vector<Verdict> BatchVerifier::verify_each(std::span<const ProofWithSignals> batch) {
   if (batch.size() == 1) {
     return {groth16::verify(key_, batch[0].public_signals, *batch[0].proof)};
   }

@@ -16,7 +16,7 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 // Without options.batches, each caller verifies its own proof.
 class BatchVerifier {
  public:
-  BatchVerifier(PreparedVerifyingKey key, const VerifierOptions& options)
+  BatchVerifier(PrecomputedVerifyingKey key, const VerifierOptions& options)
       : key_(std::move(key)), options_(options) {}
 
   // Blocks until this proof is verified. An invalid proof in a batch does not affect the verdicts
@@ -25,12 +25,12 @@ class BatchVerifier {
 
  private:
   struct Waiting {
-    Statement statement;
+    ProofWithSignals statement;
     std::optional<Verdict> verdict;
   };
-  std::vector<Verdict> verify_each(std::span<const Statement> batch);
+  std::vector<Verdict> verify_each(std::span<const ProofWithSignals> batch);
 
-  const PreparedVerifyingKey key_;
+  const PrecomputedVerifyingKey key_;
   const VerifierOptions options_;
 
   std::mutex mutex_;

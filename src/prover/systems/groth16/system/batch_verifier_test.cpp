@@ -29,7 +29,7 @@ TEST(BatchVerifier, AnInvalidProofDoesNotChangeTheVerdictOfTheOthers) {
   wrong_signals[0] = wrong_signals[0] + field::Fr::one();
 
   BatchCounters counters;
-  BatchVerifier verifier(PreparedVerifyingKey(key.verifying), {kernels, random, &counters});
+  BatchVerifier verifier(PrecomputedVerifyingKey(key.verifying), {kernels, random, &counters});
   const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
   std::atomic<int> mistakes = 0;
   {

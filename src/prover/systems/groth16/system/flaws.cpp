@@ -79,7 +79,7 @@ base::Status inspect_key(const safety::Evidence& evidence, Findings& findings) {
   ZKP_TRY(const auto header, layout.read_header(formats::PointChecks::curve));
   ZKP_CHECK(inspect_verification_key(header.verifying, layout.contributions, findings));
   // H holds Lagrange polynomials at tau. They are zero if tau is another point of their domain.
-  const auto h = base::UnalignedSpan<G1Affine>::of_bytes(layout.h);
+  const auto h = base::UnalignedSpan<G1Affine>::from_bytes(layout.h);
   if (h[0].is_infinity() || h[h.size() - 1].is_infinity()) findings.add_root_of_unity();
   return {};
 }

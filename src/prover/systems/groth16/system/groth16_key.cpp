@@ -42,7 +42,7 @@ std::string Groth16Key::verification_key_json() const {
 bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof) const {
   if (!has_verified_.exchange(true)) return verify(key_.verifying, public_signals, proof).valid;
   std::unique_lock lock(precomputed_mutex_);
-  const PreparedVerifyingKey& key =
+  const PrecomputedVerifyingKey& key =
       precomputed_ ? *precomputed_ : precomputed_.emplace(key_.verifying);
   lock.unlock();
   return verify(key, public_signals, proof).valid;

@@ -47,7 +47,7 @@ class Groth16Key final : public StepwiseKey {
   // The verifying key is precomputed for the second proof, because that does not pay for just one.
   mutable std::atomic<bool> has_verified_ = false;
   mutable std::mutex precomputed_mutex_;
-  mutable std::optional<PreparedVerifyingKey> precomputed_;
+  mutable std::optional<PrecomputedVerifyingKey> precomputed_;
 };
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

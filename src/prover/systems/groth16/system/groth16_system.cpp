@@ -64,7 +64,7 @@ class Groth16System final : public ProofSystem {
                                                           {.kernels = job.kernels,
                                                            .random = job.random,
                                                            .stop = job.stop,
-                                                           .forget = files.forget}));
+                                                           .evict = files.evict}));
     if (const base::Status usable = check_key_points(facts.verifying); !usable.ok()) {
       return fault_in(base::Subject::zkey, base::Reason::malformed, usable.error().message);
     }

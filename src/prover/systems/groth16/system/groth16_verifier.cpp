@@ -6,7 +6,7 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 Groth16Verifier::Groth16Verifier(VerifyingKey key, const VerifierOptions& options)
     : key_(std::move(key)) {
-  if (!options.is_for_one_proof) batches_.emplace(PreparedVerifyingKey(key_), options);
+  if (!options.is_for_one_proof) batches_.emplace(PrecomputedVerifyingKey(key_), options);
 }
 
 ProofVerifier::Outcome Groth16Verifier::check(const statement::Proof& texts) const {
