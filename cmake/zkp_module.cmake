@@ -8,7 +8,7 @@
 #   x_bench.cpp  one benchmark program, prover_field_bench
 #   x_fuzz.cpp   a fuzz target each, prover_field_x_fuzz; x_fuzz.seeds/ beside it is its first corpus
 # PER_CURVE: the module can use the types of a curve. Sources that mention ZKP_CURVE are compiled for each curve of ZKP_CURVES,
-# and the others only for the first one (src/prover/curves/this_curve.h). Tests of any module get the first curve.
+# and the others only for the first one (src/prover/curves/curve_constants.h). Tests of any module get the first curve.
 # WASM: only the sources with these names are compiled to WebAssembly.
 # TEST_DEPS: libraries of the tests and benchmarks alone.
 # In a release build the prover is compiled with -O3, and other modules with -O1. Tests and debug builds are compiled with -O1
@@ -90,7 +90,7 @@ function(zkp_compile_per_curve library module)
     endif()
     if(curve STREQUAL first_curve)
       target_sources(${library} PRIVATE ${own})
-      target_compile_definitions(${library} PUBLIC ${ZKP_FIRST_CURVE})
+      target_compile_definitions(${library} PRIVATE ${ZKP_FIRST_CURVE})
       continue()
     endif()
     foreach(source ${sources})
@@ -167,6 +167,7 @@ function(zkp_module module)
   if(tests)
     add_executable(${name}_test ${tests})
     target_link_libraries(${name}_test PRIVATE ${library} GTest::gmock GTest::gtest_main ${ZKP_RAPIDCHECK} ${test_dependencies})
+    target_compile_definitions(${name}_test PRIVATE ${ZKP_FIRST_CURVE})
     target_compile_options(${name}_test PRIVATE ${test_level} ${ZKP_TEST_LINES})
     zkp_precompile(${name}_test TEST)
     zkp_register_tests(${name}_test ${module})
@@ -176,6 +177,7 @@ function(zkp_module module)
     get_filename_component(stem ${source} NAME_WE)
     add_executable(${name}_${stem} EXCLUDE_FROM_ALL ${source})
     target_link_libraries(${name}_${stem} PRIVATE ${library} benchmark::benchmark ${test_dependencies})
+    target_compile_definitions(${name}_${stem} PRIVATE ${ZKP_FIRST_CURVE})
     target_compile_options(${name}_${stem} PRIVATE ${level})
     zkp_precompile(${name}_${stem})
     add_dependencies(benchmarks ${name}_${stem})
@@ -186,6 +188,7 @@ function(zkp_module module)
       get_filename_component(stem ${source} NAME_WE)
       add_executable(${name}_${stem} ${source})
       target_link_libraries(${name}_${stem} PRIVATE ${library} ${test_dependencies})
+      target_compile_definitions(${name}_${stem} PRIVATE ${ZKP_FIRST_CURVE})
       target_compile_options(${name}_${stem} PRIVATE ${level})
       zkp_precompile(${name}_${stem})
       target_link_options(${name}_${stem} PRIVATE -fsanitize=fuzzer)

@@ -1,4 +1,4 @@
-// zkp-coordinator: a node of the Raft cluster. The leader assigns tasks to workers.
+// zkp-coordinator is a node of the Raft cluster. The leader assigns tasks to workers.
 #include <algorithm>
 #include <future>
 #include <memory>
@@ -93,15 +93,14 @@ void declare(CLI::App& app, Settings& settings) {
       ->check(CLI::Range(1, 100));
   add_setting(app, "poll-ms", settings.poll_ms, "Interval of database polls in ms")->check(any_ms);
   add_retention_setting(app, settings.retention_days);
-  add_setting(app, "most-workers", settings.max_workers, "Maximum number of connected workers")
+  add_setting(app, "max-workers", settings.max_workers, "Maximum number of connected workers")
       ->check(CLI::Range(1, 100'000));
   add_certificate_settings(app, settings.certificates);
   add_log_settings(app, settings.log);
 }
 
-// The id and addresses of this coordinator: from --address, or from the
-// entry with its id in `members`.
-base::Result<network::consensus::Member> self_of(
+// Returns this coordinator's id and addresses, from --address or from its entry in `members`.
+base::Result<network::consensus::Member> find_own_member(
     const Settings& settings, const std::vector<network::consensus::Member>& members) {
   if (!settings.address.empty()) return parse_member(settings.id + "=" + settings.address);
   const auto found = std::ranges::find(members, settings.id, &network::consensus::Member::id);
@@ -125,7 +124,7 @@ base::Result<Addresses> read_addresses(const Settings& settings) {
   for (const std::string& text : settings.peers) {
     ZKP_TRY(addresses.peers.emplace_back(), parse_member(text));
   }
-  ZKP_TRY(addresses.self, self_of(settings, addresses.first_members));
+  ZKP_TRY(addresses.self, find_own_member(settings, addresses.first_members));
   const auto either = [](const std::string& first, const std::string& second) {
     return first.empty() ? second : first;
   };
@@ -146,7 +145,7 @@ services::coordinator::CoordinatorOptions coordinator_options(
                         .poll = milliseconds(settings.poll_ms),
                         .retention = std::chrono::days(settings.retention_days),
                         .max_workers = settings.max_workers},
-          .watch = {.election_patience = milliseconds(std::max(5'000U, 10 * settings.election_ms)),
+          .watch = {.election_grace = milliseconds(std::max(5'000U, 10 * settings.election_ms)),
                     .own_addresses = fmt::format("{}/{}/{}", self.raft_address, self.worker_address,
                                                  self.http_address),
                     .store_has_had_leader = store_has_had_leader,
@@ -158,8 +157,8 @@ services::coordinator::CoordinatorOptions coordinator_options(
           }};
 }
 
-// If this coordinator leads, another one takes over now, and not after an election timeout. Gives
-// up after `limit`, because there is no answer if all coordinators end at the same time.
+// If this coordinator is the leader, lets another one take over now, without an election timeout.
+// Gives up after `limit`, because there is no answer if all coordinators stop at the same time.
 void hand_over_leadership(network::consensus::Consensus& consensus, milliseconds limit) {
   const auto answered = std::make_shared<std::promise<void>>();
   consensus.transfer("", [answered](const base::Status& status) {
@@ -192,7 +191,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                 {.bucket = bucket, .program = settings.id, .is_coordinator = true});
           }));
   ZKP_TRY(const auto last_term, from_database(signals.token(), [&] { return store->last_term(); }));
-  // Those of Raft and of the server, which tells them to gateways.
+  // Raft and the server both record rejected connections here, and the server tells the gateways.
   const auto rejections = std::make_shared<network::certificates::RejectionLog>();
   network::consensus::Raft raft(
       {.self = addresses.self,

@@ -1,4 +1,4 @@
-// zkp cluster, zkp worker: ask the coordinators, and have the leader change something.
+// Implements `zkp cluster` and `zkp worker`, which query the coordinators and change the cluster.
 #include <fmt/format.h>
 
 #include "apps/zkp-network/commands.h"
@@ -27,7 +27,7 @@ struct ClusterOptions {
 };
 
 base::Result<AdministrationClient> connect(const ClusterOptions& options) {
-  ZKP_CHECK(start_logging({}, "zkp"));  // to standard error
+  ZKP_CHECK(start_logging({}, "zkp"));
   ZKP_CHECK(check_coordinators(options.coordinators, options.certificates));
   ZKP_TRY(const auto certificates,
           open_certificates(options.certificates.folder, network::certificates::Role::operator_));
@@ -42,14 +42,14 @@ void declare_coordinators(CLI::App& command, ClusterOptions& options) {
   add_certificate_settings(command, options.certificates);
 }
 
-void declare_question(CLI::App& command, ClusterOptions& options) {
+void declare_query(CLI::App& command, ClusterOptions& options) {
   declare_coordinators(command, options);
   add_answer_format(command, options.format);
   add_compatibility_setting(command, "print lines, not tables",
                             [&options] { options.format.as_release_1 = true; });
 }
 
-// What each coordinator says of itself.
+// Returns what each coordinator reports about itself.
 Json nodes_json(const std::vector<base::Result<v1::ClusterDescription>>& descriptions,
                 const std::vector<std::string>& addresses) {
   Json nodes = Json::array();
@@ -159,7 +159,7 @@ auto declare_name(const char* description) {
 void add_cluster_commands(CLI::App& app, Chosen& chosen) {
   CLI::App* cluster = add_command_group(app, kClusterCommand.name, kClusterCommand.description);
   add_command<ClusterOptions>(*cluster, chosen, "status", "Who leads, and who is a member",
-                              declare_question, show_status);
+                              declare_query, show_status);
   add_command<ClusterOptions>(
       *cluster, chosen, "add", "Make a coordinator that waits to be added a member",
       declare_name("ID=RAFT/WORKER/HTTP, with three HOST:PORT"), add_coordinator);
@@ -174,7 +174,7 @@ void add_cluster_commands(CLI::App& app, Chosen& chosen) {
       transfer);
 
   CLI::App* worker = add_command_group(app, kWorkerCommand.name, kWorkerCommand.description);
-  add_command<ClusterOptions>(*worker, chosen, "list", "List the workers", declare_question,
+  add_command<ClusterOptions>(*worker, chosen, "list", "List the workers", declare_query,
                               list_workers);
   add_command<ClusterOptions>(*worker, chosen, "drain", "Have a worker finish what it has, and end",
                               declare_name("Its id"), drain_worker);

@@ -1,4 +1,4 @@
-// zkp dev: the whole network in one process, with all data in one folder.
+// Implements `zkp dev`, which runs a gateway, a coordinator and a worker in one process.
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -7,7 +7,6 @@
 #include "base/time.h"
 #include "cli/certificates/key_file.h"
 #include "cli/command/network_commands.h"
-#include "cli/program/data_folder.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "cli/program/version.h"
@@ -46,11 +45,9 @@ struct DevOptions {
   unsigned slots = core_count();
   std::size_t max_pending = 10'000;
   unsigned retention_days = 30;
-  Compatibility compatibility = Compatibility::release_2;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
   WitnessSettings witness;
-  ApiExposure exposure;
-  std::vector<std::string> public_urls, cors_origins;
+  ApiSettings api;
   bool core_dumps = false;
   LogSettings log;
 };
@@ -73,14 +70,15 @@ services::worker::WorkerOptions worker_options(const DevOptions& options,
                            }}};
 }
 
-// The worker's key for receipts, and the CA that has certified it. The first start makes both. They are
-// valid for as long as the CA.
+// Opens the worker's key for signing receipts. The first start creates the key and a CA that
+// certifies it. The certificate is valid for as long as the CA.
 base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(
     const std::filesystem::path& folder) {
   using namespace network::certificates;
   std::error_code unknown;
   if (!std::filesystem::exists(folder / kCaFile, unknown)) {
-    std::filesystem::remove(folder / kCaKeyFile, unknown);  // of a start that was interrupted
+    // An interrupted start may have left it.
+    std::filesystem::remove(folder / kCaKeyFile, unknown);
     ZKP_CHECK(Authority::create(folder));
   }
   if (!std::filesystem::exists(folder / kReceiptCertificateFile, unknown)) {
@@ -98,10 +96,10 @@ base::Result<std::optional<services::SharedKey>> find_shared_key(
   return read_shared_key(std::filesystem::exists(file, unknown) ? file.string() : "");
 }
 
-// Asks the coordinator without gRPC, whose calls in one process leave memory behind (gRPC 1.51).
-class OwnCluster final : public services::gateway::ClusterView {
+// Queries the coordinator directly, because in-process calls leak memory in gRPC 1.51.
+class InProcessCluster final : public services::gateway::ClusterView {
  public:
-  explicit OwnCluster(network::rpc::AdministrationHandler& coordinator)
+  explicit InProcessCluster(network::rpc::AdministrationHandler& coordinator)
       : coordinator_(coordinator) {}
   [[nodiscard]] services::gateway::ClusterState cluster() const override {
     return services::gateway::merge_descriptions({coordinator_.describe()});
@@ -113,16 +111,16 @@ class OwnCluster final : public services::gateway::ClusterView {
 
 base::Status run_dev(const DevOptions& options, const Environment& environment) {
   begin_service(options.core_dumps);
-  ZKP_CHECK(check_api_exposure(options.listen, options.exposure));
+  ZKP_CHECK(check_api_exposure(options.listen, options.api));
   ZKP_CHECK(start_logging(options.log, "dev"));
-  // Without a public URL, only this machine uses the API.
-  const bool is_private = is_loopback(options.listen) && options.public_urls.empty();
-  const bool needs_keys = !is_private && !options.exposure.is_without_keys();
+  // On a loopback address and without a public URL, only this machine can use the API.
+  const bool is_private = is_loopback(options.listen) && options.api.public_urls.empty();
+  const bool needs_keys = !is_private && !options.api.is_without_keys();
   const std::filesystem::path folder = options.data_dir;
   base::Random& random = environment.random;
   base::SystemClock clock;
   const prover::CircomChecker proofs({.kernels = environment.kernels, .random = random});
-  prover::parallel::share_cores(core_count());
+  prover::parallel::limit_total_threads(core_count());
   const prover::CircomProver prover(
       {.kernels = environment.kernels,
        .random = random,
@@ -145,7 +143,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   ZKP_CHECK(services::format_1::finish_conversion(
       {*store, std::move(unconverted), *artifacts, proofs, shared, seal, random},
       environment.stop));
-  fingerprints.also_recognise(std::move(shared));
+  fingerprints.set_format_1_key(std::move(shared));
   ZKP_TRY(const auto last_term, store->last_term());
   network::consensus::Solo consensus(
       {.node_id = kCoordinatorId, .address = kInProcess, .term = last_term.next().value});
@@ -165,7 +163,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
           services::worker::Worker::start(
               worker_options(options, *server),
               {.prover = prover, .inputs = keys, .random = random, .receipts = receipts.get()}));
-  const OwnCluster cluster(coordinator->administration());
+  const InProcessCluster cluster(coordinator->administration());
   const auto all_metrics = [&] {
     services::status::Metrics metrics = services::status::process_metrics(
         {.version = version(), .data_folder = folder, .certificates = {}});
@@ -173,12 +171,14 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
     metrics.add(services::worker::metrics_of(worker->state()).families());
     return metrics;
   };
+  const auto compatibility =
+      options.api.as_release_1 ? Compatibility::release_1 : Compatibility::release_2;
   ZKP_TRY(const auto gateway,
           services::gateway::Gateway::start({.listen = options.listen,
-                                             .public_urls = options.public_urls,
-                                             .cors_origins = options.cors_origins,
+                                             .public_urls = options.api.public_urls,
+                                             .cors_origins = options.api.cors_origins,
                                              .version = version(),
-                                             .compatibility = options.compatibility,
+                                             .compatibility = compatibility,
                                              .max_pending = options.max_pending,
                                              .upload_folder = folder,
                                              .access = {.needs_api_keys = needs_keys},
@@ -199,7 +199,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   if (needs_keys) {
     fmt::print("zkp dev: clients need an API key: zkp keys create --role admin --data-dir {}\n",
                folder.string());
-  } else if (!options.cors_origins.empty()) {
+  } else if (!options.api.cors_origins.empty()) {
     fmt::print(
         "zkp dev: pages of other websites need a token, from the dashboard's page Access or from "
         "POST /api/v1/tokens\n");
@@ -208,7 +208,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   serve_until(environment.stop);
 
   gateway->stop();
-  (void)worker->drain(std::chrono::seconds(0));  // so that its tasks do not count it as lost
+  (void)worker->drain(std::chrono::seconds(0));  // Otherwise, its tasks would count it as lost.
   worker.reset();
   server->stop();
   coordinator->stop();
@@ -226,16 +226,12 @@ void add_dev_command(CLI::App& app, Chosen& chosen) {
                     "HOST:PORT for the HTTP API; port 0 selects a free one");
         add_setting(command, "slots", options.slots, "Number of concurrent proofs")
             ->check(CLI::Range(1, 256));
-        add_setting(command, "most-pending", options.max_pending,
+        add_setting(command, "max-pending", options.max_pending,
                     "Maximum number of waiting tasks; further ones get status 429");
         add_retention_setting(command, options.retention_days);
-        add_api_compatibility_setting(command,
-                                      [&] { options.compatibility = Compatibility::release_1; });
         add_prepare_setting(command, options.prepare_after);
         add_witness_settings(command, options.witness);
-        add_api_exposure_switches(command, options.exposure);
-        add_public_url_setting(command, options.public_urls);
-        add_cors_origin_setting(command, options.cors_origins);
+        add_api_settings(command, options.api);
         add_core_dumps_switch(command, options.core_dumps);
         add_log_settings(command, options.log);
       },

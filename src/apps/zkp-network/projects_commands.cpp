@@ -1,4 +1,5 @@
-// zkp projects: how projects share the workers.
+// Implements `zkp projects`, which shows and sets each project's weight and quota of workers'
+// slots.
 #include <optional>
 
 #include <fmt/format.h>
@@ -21,7 +22,7 @@ struct ProjectsOptions : StoreOptions {
   AnswerFormat format;
 };
 
-// A project exists if it has an API key or an allowance.
+// A project exists if it has an API key or an allowance (a weight and a limit on slots).
 base::Result<Allowances> read_projects(network::store::Store& store) {
   ZKP_TRY(Allowances projects, store.allowances());
   ZKP_TRY(const auto keys, store.api_keys(std::nullopt));
@@ -50,7 +51,7 @@ base::Status list_projects(const ProjectsOptions& options, const Environment& en
 base::Status set_project(const ProjectsOptions& options, const Environment& environment) {
   ZKP_TRY(const auto project, statement::ProjectId::parse(options.project));
   if (!options.weight && !options.max_slots) {
-    return base::Error{base::ErrorCode::invalid_argument, "want --weight or --most-slots"};
+    return base::Error{base::ErrorCode::invalid_argument, "want --weight or --max-slots"};
   }
   ZKP_TRY(const auto store, open_store(options, environment));
   ZKP_TRY(Allowances projects, read_projects(*store));
@@ -77,7 +78,7 @@ void declare_allowance(CLI::App& command, ProjectsOptions& options) {
                   "Busy projects get worker time in proportion to their weights. At first 1")
       ->check(CLI::Range(1, 1'000'000));
   command
-      .add_option("--most-slots", options.max_slots,
+      .add_option("--max-slots", options.max_slots,
                   "How many of its tasks may run at the same time. At first 0: no limit")
       ->check(CLI::Range(0, 1'000'000));
   declare_projects(command, options);

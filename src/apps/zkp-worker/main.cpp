@@ -1,4 +1,4 @@
-// zkp-worker: computes proofs for the leading coordinator.
+// zkp-worker computes the proofs that the leader of the coordinators assigns to it.
 #include <filesystem>
 
 #include <fmt/ranges.h>
@@ -82,7 +82,7 @@ void declare(CLI::App& app, Settings& settings) {
   add_log_settings(app, settings.log);
 }
 
-// All that this process may do with its machine. The kernel enforces it.
+// Returns everything that the sandbox must allow this process.
 Needs needs_of(const Settings& settings) {
   Needs needs{
       .folder = settings.data_dir, .peers = settings.coordinators, .listen = settings.http_listen};
@@ -106,7 +106,7 @@ base::Status prepare(const Settings& settings, Storage& storage) {
   return enter_sandbox(needs_of(settings));
 }
 
-// Coordinators name the leader, whose address need not be in --coordinators.
+// Warns about addresses that the sandbox forbids. The leader need not be in --coordinators.
 network::rpc::ChannelFactory open_channels(const Settings& settings,
                                            const network::rpc::Certificates& certificates) {
   return [&settings, open = network::rpc::open_channels(certificates)](const std::string& address) {
@@ -118,7 +118,7 @@ network::rpc::ChannelFactory open_channels(const Settings& settings,
   };
 }
 
-// Null if the worker has no key for receipts: its certificates are from before there were any.
+// Returns null if the worker has no key for receipts, as with certificates of an older release.
 base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(const Settings& settings) {
   std::unique_ptr<services::ReceiptSigner> none;
   if (settings.certificates.folder.empty()) {
@@ -153,7 +153,7 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
   base::SystemRandom random;
   ZKP_TRY(const auto inputs, read_input_keys(settings));
   ZKP_TRY(const auto receipts, open_receipts(settings));
-  prover::parallel::share_cores(core_count());
+  prover::parallel::limit_total_threads(core_count());
   const prover::CircomProver prover(
       {.kernels = *kernels,
        .random = random,
@@ -179,8 +179,8 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
                                 .make_file_channel = network::rpc::open_file_channels(certificates),
                                 .storage = storage,
                                 .asks_for_protocol = certificates == nullptr,
-                                .prepare_within =
-                                    network::rpc::CoordinatorLink::Options::kPrepareWithin},
+                                .preconnect_within =
+                                    network::rpc::CoordinatorLink::Options::kPreconnectWithin},
                .on_drain = [&signals] { signals.request_stop(); }},
               {.prover = prover, .inputs = inputs, .random = random, .receipts = receipts.get()}));
   ZKP_TRY(const auto status_server,
@@ -218,8 +218,8 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
 
 int main(int argc, char** argv) {
   zkp::apps::Settings settings;
-  zkp::apps::ReadyNotification ready;  // opens a socket, which the sandbox forbids
-  zkp::apps::Storage storage;          // loads libcurl, which it forbids too
+  zkp::apps::ReadyNotification ready;  // It opens a socket, which the sandbox would forbid.
+  zkp::apps::Storage storage;          // It loads libcurl, which the sandbox would forbid too.
   return zkp::apps::run_service(
       argc, argv, "zkp-worker", "Computes proofs for the leading coordinator",
       [&](CLI::App& app) { zkp::apps::declare(app, settings); },

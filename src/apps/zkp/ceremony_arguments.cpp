@@ -35,7 +35,20 @@ std::string read_as_parse_int(const std::string& argument) {
   return std::to_string(number);
 }
 
-void BeaconWords::declare(CLI::App& command) {
+void declare_entropy(CLI::App& command, std::string& entropy) {
+  command
+      .add_option("-e,--entropy", entropy,
+                  "Any text; hashed together with random bytes of the operating system")
+      ->envname("ZKP_ENTROPY");
+}
+
+base::Result<prover::ceremony::Seed> seed_for(const prover::ceremony::Parameters& parameters,
+                                              std::string_view entropy, const prover::Job& job) {
+  if (!parameters.beacon) return prover::ceremony::seed_of(job.random, entropy);
+  return prover::ceremony::seed_of(*parameters.beacon, job.stop, job.progress);
+}
+
+void BeaconOptions::declare(CLI::App& command) {
   using prover::ceremony::Beacon;
   command.add_option("value", value, "Random value (hexadecimal)")->required();
   command.add_option("iterations", iterations_log, "log2 of the number of hashes")
@@ -44,7 +57,7 @@ void BeaconWords::declare(CLI::App& command) {
       ->check(CLI::Range(Beacon::kMinIterationsLog, Beacon::kMaxIterationsLog));
 }
 
-base::Result<prover::ceremony::Beacon> BeaconWords::read() const {
+base::Result<prover::ceremony::Beacon> BeaconOptions::read() const {
   std::string_view digits = value;
   take_hex_prefix(digits);
   auto bytes = base::from_hex(digits);

@@ -1,4 +1,4 @@
-// zkp circuit list | show | add | use: a client of the HTTP API.
+// The commands `zkp circuit list`, `show`, `add` and `use`, which call the HTTP API.
 #include <algorithm>
 #include <climits>
 #include <map>
@@ -6,17 +6,16 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/network_names.h"
+#include "apps/zkp/streamed_output.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/client/uploads.h"
 #include "cli/output/progress_line.h"
 #include "cli/views/views.h"
-#include "prover/checking/universal_key.h"
-#include "prover/formats/r1cs.h"
-#include "prover/systems/groth16/ceremony/verify_key.h"
 #include "statement/statement.h"
 
 namespace zkp::apps {
@@ -25,13 +24,11 @@ namespace {
 struct CircuitOptions {
   ApiOptions api;
   std::string name;
-  // add
   std::string r1cs, wasm, zkey, sym, ptau, input;
   bool allow_insecure_setup = false;
   int timeout_s = 600;
-  // use
   bool force = false;
-  PageOptions page;  // list
+  PageOptions page;
   AnswerFormat format;
 };
 
@@ -41,7 +38,7 @@ base::Status list_circuits(const CircuitOptions& options, const Environment& env
     return api.call({.target = "/api/v1/circuits?" + page_query(page), .stop = environment.stop});
   };
   ZKP_TRY(Json answer, get(options.page));
-  while (options.format.as_release_1 && !text_at(answer, "next_cursor").empty()) {  // all pages
+  while (options.format.as_release_1 && !text_at(answer, "next_cursor").empty()) {
     Json circuits = list_at(answer, "circuits");
     ZKP_TRY(answer, get({options.page.limit, text_at(answer, "next_cursor")}));
     for (const Json& circuit : list_at(answer, "circuits")) circuits.push_back(circuit);
@@ -71,7 +68,7 @@ void declare_name(CLI::App& command, CircuitOptions& options, const char* descri
       ->required();
 }
 
-// By the names of their parts in the request.
+// The files to upload, by the names of their parts in the request.
 using Uploads = std::map<std::string, UserFile>;
 
 base::Result<Uploads> open_uploads(const CircuitOptions& options) {
@@ -103,7 +100,7 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
   }
   for (const auto& [name, file] : uploads) {
     request.parts.push_back({name, "application/octet-stream", file.text()});
-    // The network checks the files before it answers: ten times as fast as this, on an idle machine.
+    // This allows ten times the time that an idle network needs to check the file.
     const auto check_s = static_cast<int>(file.text().size() >> 21);
     request.timeout_s += std::min(check_s, INT_MAX - std::max(request.timeout_s, 0));
   }
@@ -114,41 +111,33 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
   return send_with_uploads(api, request, [&](const HttpRequest& sent) { return api.call(sent); });
 }
 
-// The network checks the rest: that the key follows from its tau and the circuit.
-base::Status check_tau(const CircuitOptions& options, const UserFile& zkey, const UserFile& ptau) {
-  const base::Status same = prover::check_same_tau(zkey.bytes(), ptau.bytes());
-  if (!same.ok()) return about_file(options.zkey, same.error());
-  fmt::print(stderr, "{}: made from these powers of tau\n", options.zkey);
-  return {};
-}
-
 // Verifies the ceremony before the upload. The network cannot do this, because it does not know
-// which powers of tau the user trusts. Returns whether these are unsafe.
+// which powers of tau the user trusts. Returns whether the powers are unsafe.
 base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& uploads,
                                   const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
   ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
-  const auto flaws = prover::judge::judge_key({.zkey = zkey.bytes(), .ptau = ptau.bytes()});
+  const auto flaws = prover::engine::find_flaws({.zkey = zkey.bytes(), .ptau = ptau.bytes()});
   if (flaws.ok()) warn_of(options.zkey, *flaws);
   const bool has_unsafe_powers =
-      flaws.ok() && std::ranges::count(*flaws, std::optional(prover::judge::Phase::powers_of_tau),
-                                       &prover::judge::Flaw::repaired_in) > 0;
-  if (prover::is_universal_key(zkey.bytes())) {
-    ZKP_CHECK(check_tau(options, zkey, ptau));
-    return has_unsafe_powers;
-  }
-  ZKP_TRY_FILE(const auto system, options.r1cs, prover::formats::read_r1cs(r1cs.bytes()));
+      flaws.ok() && std::ranges::count(*flaws, std::optional(prover::safety::Phase::powers_of_tau),
+                                       &prover::safety::Flaw::repaired_in) > 0;
+  const prover::KeySetup& setup = setup_of_key(zkey.bytes());
   ProgressLine progress("verify");
-  ZKP_TRY_FILE(const auto contributions, options.zkey,
-               prover::ceremony::verify_key(system, ptau.bytes(), zkey.bytes(),
-                                            {.kernels = environment.kernels,
-                                             .random = environment.random,
-                                             .stop = environment.stop,
-                                             .progress = progress.listener()}));
+  const auto contributions = setup.verify_origin(r1cs.bytes(), ptau.bytes(), zkey.bytes(),
+                                                 watched_job(environment, progress));
   progress.end();
-  fmt::print(stderr, "{}: {} of this circuit and these powers of tau, {} contributions\n",
-             options.zkey, flaws.ok() && flaws->empty() ? "valid key" : "unsafe key",
-             contributions.list.size());
+  if (!contributions.ok()) {
+    const bool is_about_r1cs = contributions.error().subject == base::Subject::r1cs;
+    return about_file(is_about_r1cs ? options.r1cs : options.zkey, contributions.error());
+  }
+  if (setup.ceremony() == nullptr) {  // The network checks that the key fits its tau and circuit.
+    fmt::print(stderr, "{}: made from these powers of tau\n", options.zkey);
+  } else {
+    fmt::print(stderr, "{}: {} of this circuit and these powers of tau, {} contributions\n",
+               options.zkey, flaws.ok() && flaws->empty() ? "valid key" : "unsafe key",
+               *contributions);
+  }
   return has_unsafe_powers;
 }
 
@@ -156,7 +145,10 @@ base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& 
 base::Status add(const CircuitOptions& options, const Environment& environment) {
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
   ZKP_TRY(const Uploads uploads, open_uploads(options));
-  if (!options.input.empty()) ZKP_CHECK(read_input_file(uploads.at("input"), options.input));
+  if (!options.input.empty()) {
+    const prover::Curve& curve = prover::engine::curve_of_file(uploads.at("zkey").bytes());
+    ZKP_CHECK(read_input_file(curve, uploads.at("input"), options.input));
+  }
   ZKP_TRY(const bool has_unsafe_powers, options.ptau.empty()
                                             ? base::Result<bool>(false)
                                             : check_ceremony(options, uploads, environment));
@@ -169,7 +161,7 @@ base::Status add(const CircuitOptions& options, const Environment& environment) 
   const std::string trial = text_at(answer, "trial_task");
   if (trial.empty()) return {};
 
-  ZKP_TRY(const Json task, wait_visibly(api, trial, options.timeout_s, environment.stop));
+  ZKP_TRY(const Json task, wait_with_progress(api, trial, options.timeout_s, environment.stop));
   if (text_at(task, "status") == "completed") {
     fmt::print(stderr, "{} is available\n", circuit);
     if (!flag_at(answer, "current") && text_at(answer, "setup") != "insecure") {

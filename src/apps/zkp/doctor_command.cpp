@@ -1,11 +1,11 @@
-// zkp doctor
+// The command `zkp doctor`, which checks this machine and the connection to a network.
 #include <algorithm>
 #include <iterator>
 
 #include "apps/zkp/commands.h"
 #include "cli/doctor/machine_checks.h"
 #include "cli/doctor/network_checks.h"
-#include "cli/program/data_folder.h"
+#include "cli/program/machine.h"
 
 namespace zkp::apps {
 namespace {

@@ -1,11 +1,11 @@
-// zkp file info
+// The command `zkp file info`, which lists the sections of a file.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "cli/output/table.h"
 #include "cli/output/voice.h"
-#include "prover/formats/outline.h"
+#include "prover/formats/generic/outline.h"
 
 namespace zkp::apps {
 namespace {

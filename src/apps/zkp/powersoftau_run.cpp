@@ -7,7 +7,6 @@
 
 #include "base/os/resources.h"
 #include "base/size.h"
-#include "cli/output/table.h"
 
 namespace zkp::apps {
 
@@ -32,24 +31,10 @@ MemoryPlan PowersLimits::plan() const {
           threads == 0 ? machine.cores : std::min(threads, machine.cores)};
 }
 
-base::Status check_curve_name(const std::string& name) {
-  std::string plain;
-  for (const char letter : name) {
-    const auto byte = static_cast<unsigned char>(letter);
-    if (std::isalnum(byte) != 0) plain += static_cast<char>(std::tolower(byte));
-  }
-  if (plain == "bn128" || plain == "bn254" || plain == "altbn128") return {};
-  return base::Error{
-      base::ErrorCode::invalid_argument,
-      fmt::format("only the curve BN254 (bn128) is supported, not \"{}\": use snarkjs for it",
-                  printable(name))}
-      .with(base::Reason::unsupported_curve);
-}
-
 base::Error about_input(const std::string& path, const base::Error& error) {
-  const bool is_of_content = error.code == base::ErrorCode::invalid_argument ||
-                             error.code == base::ErrorCode::failed_precondition;
-  return is_of_content ? about_file(path, error) : error;
+  const bool is_about_content = error.code == base::ErrorCode::invalid_argument ||
+                                error.code == base::ErrorCode::failed_precondition;
+  return is_about_content ? about_file(path, error) : error;
 }
 
 base::Result<PtauOutput> PtauOutput::open(const std::string& path,
@@ -80,7 +65,7 @@ base::Status PtauOutput::save(const std::function<base::Status(base::NewFile&)>&
   ZKP_TRY(const base::MappedFile mapped, made.map());
   return stream(made.size_bytes(), [&](std::uint64_t offset, std::span<std::uint8_t> piece) {
     std::ranges::copy(mapped.bytes().subspan(base::to_size(offset), piece.size()), piece.begin());
-    base::MappedFile::forget(mapped.bytes());
+    base::MappedFile::evict(mapped.bytes());
     return base::Status();
   });
 }

@@ -9,7 +9,7 @@
 namespace zkp::base::hpke_test {
 namespace {
 
-// Returns these bytes.
+// This generator always returns the bytes that it was constructed with.
 class FixedRandom final : public Random {
  public:
   explicit FixedRandom(Bytes bytes) : bytes_(std::move(bytes)) {}
@@ -24,12 +24,12 @@ class FixedRandom final : public Random {
 
 SecretBytes key_of(std::uint8_t byte) { return SecretBytes(Bytes(kHpkeKeyBytes, byte)); }
 
-void expect_closed(const Result<SecretBytes>& opened) {
+void expect_rejected(const Result<SecretBytes>& opened) {
   ASSERT_FALSE(opened.ok());
   EXPECT_EQ(opened.error().code, ErrorCode::data_loss);
 }
 
-// RFC 9180, appendix A.2.1: base mode, sequence number 0.
+// The values are from RFC 9180, appendix A.2.1: base mode, sequence number 0.
 TEST(Hpke, KnownAnswer) {
   const HpkeContext context{.info = "Ode on a Grecian Urn", .associated = "Count-0"};
   const std::string plain = "Beauty is truth, truth beauty";
@@ -49,7 +49,7 @@ TEST(Hpke, KnownAnswer) {
   EXPECT_EQ(as_text(opened->reveal()), plain);
 }
 
-// RFC 9180, appendix A.2.1.2.
+// The values are from RFC 9180, appendix A.2.1.2.
 TEST(Hpke, ExportsTheRfcsSecrets) {
   const SecretBytes recipient(
       *from_hex("8057991eef8f1f1af18f4a9491d16a1ce333f695d4db8e38da75975c4478e0fb"));
@@ -74,8 +74,8 @@ TEST(Hpke, ExportsTheRfcsSecrets) {
   }
 }
 
-// The vector of RFC 9458 uses AES. This one was calculated with the Python package `cryptography`, for
-// the last of the secrets above.
+// The test vector of RFC 9458 uses AES. This vector was computed with the Python package
+// `cryptography`, for the last of the secrets above.
 TEST(HpkeReply, KnownAnswer) {
   HpkeReplyKey key;
   std::ranges::copy(*from_hex("1afa08d3dec047a643885163f1180476fa7ddb54c6a8029ea33f95796bf2ac4a"),
@@ -92,7 +92,7 @@ TEST(HpkeReply, KnownAnswer) {
   EXPECT_EQ(as_text(hpke_open_reply(key, sealed).value().reveal()), plain);
 }
 
-TEST(HpkeReply, EveryBitAndTheKeyCount) {
+TEST(HpkeReply, RejectsEveryFlippedBitAndOtherKeys) {
   SeededRandom random(1);
   const HpkeContext context{"test", "task 7", "reply"};
   const HpkePublicKey recipient = hpke_public_key(key_of(1));
@@ -103,19 +103,19 @@ TEST(HpkeReply, EveryBitAndTheKeyCount) {
   const Bytes sealed = hpke_seal_reply(key, as_bytes("private"), random);
   EXPECT_EQ(sealed.size(), 7U + 48U);
   ASSERT_TRUE(hpke_open_reply(key, sealed).ok());
-  expect_closed(hpke_open_reply(other_message, sealed));
-  expect_closed(hpke_open_reply(other_application, sealed));
+  expect_rejected(hpke_open_reply(other_message, sealed));
+  expect_rejected(hpke_open_reply(other_application, sealed));
   for (std::size_t i = 0; i < sealed.size(); ++i) {
-    expect_closed(hpke_open_reply(key, ByteView(sealed).first(i)));
+    expect_rejected(hpke_open_reply(key, ByteView(sealed).first(i)));
     for (int bit = 0; bit < 8; ++bit) {
       Bytes damaged = sealed;
       damaged[i] ^= static_cast<std::uint8_t>(1 << bit);
-      expect_closed(hpke_open_reply(key, damaged));
+      expect_rejected(hpke_open_reply(key, damaged));
     }
   }
 }
 
-TEST(Hpke, OpensWhatItClosed) {
+TEST(Hpke, OpensWhatItSealed) {
   SeededRandom random(1);
   for (const std::size_t size : {0U, 1U, 15U, 16U, 17U, 1000U}) {
     const Bytes plain(size, 0x5a);
@@ -129,7 +129,7 @@ TEST(Hpke, OpensWhatItClosed) {
   }
 }
 
-TEST(Hpke, EveryBitCounts) {
+TEST(Hpke, RejectsEveryFlippedBit) {
   SeededRandom random(1);
   const HpkeContext context{"test", "task 7"};
   const Bytes sealed =
@@ -137,34 +137,34 @@ TEST(Hpke, EveryBitCounts) {
   for (std::size_t bit = 0; bit < 8 * sealed.size(); ++bit) {
     Bytes damaged = sealed;
     damaged[bit / 8] ^= static_cast<std::uint8_t>(1 << (bit % 8));
-    expect_closed(hpke_open(key_of(1), damaged, context));
+    expect_rejected(hpke_open(key_of(1), damaged, context));
   }
 }
 
-TEST(Hpke, KeyContextAndLengthCount) {
+TEST(Hpke, RejectsAnotherKeyContextOrLength) {
   SeededRandom random(1);
   const HpkeContext context{"test", "task 7"};
   const Bytes sealed =
       hpke_seal(hpke_public_key(key_of(1)), as_bytes("private"), context, random).value();
-  expect_closed(hpke_open(key_of(2), sealed, context));
-  expect_closed(hpke_open(key_of(1), sealed, {"test", "task 8"}));
-  expect_closed(hpke_open(key_of(1), sealed, {"text", "task 7"}));
-  expect_closed(hpke_open(key_of(1), sealed, {"test", ""}));
+  expect_rejected(hpke_open(key_of(2), sealed, context));
+  expect_rejected(hpke_open(key_of(1), sealed, {"test", "task 8"}));
+  expect_rejected(hpke_open(key_of(1), sealed, {"text", "task 7"}));
+  expect_rejected(hpke_open(key_of(1), sealed, {"test", ""}));
   for (std::size_t size = 0; size < sealed.size(); ++size) {
-    expect_closed(hpke_open(key_of(1), ByteView(sealed).first(size), context));
+    expect_rejected(hpke_open(key_of(1), ByteView(sealed).first(size), context));
   }
   Bytes longer = sealed;
   longer.push_back(0);
-  expect_closed(hpke_open(key_of(1), longer, context));
+  expect_rejected(hpke_open(key_of(1), longer, context));
 }
 
-// With such a key, everybody could calculate the shared secret.
+// With such a key, anyone could compute the shared secret.
 TEST(Hpke, RefusesPublicKeysOfSmallOrder) {
   SeededRandom random(1);
   const auto sealed = hpke_seal(HpkePublicKey{}, as_bytes("private"), {}, random);
   ASSERT_FALSE(sealed.ok());
   EXPECT_EQ(sealed.error().code, ErrorCode::invalid_argument);
-  expect_closed(hpke_open(key_of(1), Bytes(48), {}));
+  expect_rejected(hpke_open(key_of(1), Bytes(48), {}));
 }
 
 }  // namespace

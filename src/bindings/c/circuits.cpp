@@ -1,4 +1,4 @@
-// zkp.h: keys, witness programs and verifiers
+// Implements the functions of zkp.h for keys, witness programs and verifiers.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -28,9 +28,9 @@ Loaded<zkp_key> load_key(HeldFile file, const zkp_job* job) {
 Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
   ZKP_CHECK(options_of(job));
   auto background = std::make_unique<base::BackgroundThread>();
-  // Not after the first witness: a host that needs only one would pay for nothing.
+  // Translation starts with the second witness, because a host that needs only one gains nothing.
   ZKP_TRY(auto program,
-          prover::engine::Program::read(
+          prover::engine::read_program(
               file.bytes(), {.limits = job == nullptr ? prover::witness::Limits{} : job->limits,
                              .background = background.get(),
                              .unroll_after = 2}));
@@ -43,21 +43,23 @@ Loaded<zkp_verifier> load_verifier(HeldFile file, const zkp_job* job) {
   ZKP_TRY(auto verifier,
           prover::engine::system_of_json(file.text())
               .verifier(file.text(), {.kernels = options.kernels, .random = options.random}));
-  ZKP_TRY(auto flaws, prover::judge::judge_key({.verification_key_json = file.text()}));
+  ZKP_TRY(auto flaws, prover::engine::find_flaws({.verification_key_json = file.text()}));
   return std::make_unique<zkp_verifier>(zkp_verifier{std::move(verifier), std::move(flaws)});
 }
 
-// `flaws` is null if the handle `name` is.
-zkp_error* error_for(const prover::judge::Flaws* flaws, const char* name, base::Subject subject) {
-  namespace judge = prover::judge;
-  const auto is_development = [](const judge::Flaw& flaw) {
-    return flaw.kind == judge::Flaw::Kind::development;
+// Returns the flaws as an error, or null if there are none. `flaws` is null if the caller has
+// passed null for the handle, whose parameter is called `name`.
+zkp_error* flaws_to_error(const prover::safety::Flaws* flaws, const char* name,
+                          base::Subject subject) {
+  namespace safety = prover::safety;
+  const auto is_development = [](const safety::Flaw& flaw) {
+    return flaw.kind == safety::Flaw::Kind::development;
   };
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(require(flaws, name));
     if (flaws->empty()) return {};
     return base::Error{base::ErrorCode::failed_precondition,
-                       fmt::format("{}", fmt::join(judge::texts_of(*flaws), "\n"))}
+                       fmt::format("{}", fmt::join(safety::texts_of(*flaws), "\n"))}
         .with(base::Reason::unsafe_key, subject);
   };
   const bool is_unsafe = flaws != nullptr && !std::ranges::all_of(*flaws, is_development);
@@ -70,8 +72,8 @@ base::Subject subject_of_handle(Kind kind) {
 }
 
 template <class Handle>
-zkp_error* from_path(const char* path, Kind kind, Load<Handle> load, const zkp_job* job,
-                     Handle** handle) {
+zkp_error* load_from_path(const char* path, Kind kind, Load<Handle> load, const zkp_job* job,
+                          Handle** handle) {
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(require(path, "path"));
     ZKP_TRY(HeldFile file, about(subject_of_handle(kind), HeldFile::read(path, kind)));
@@ -82,7 +84,7 @@ zkp_error* from_path(const char* path, Kind kind, Load<Handle> load, const zkp_j
   return call(ZKP_INVALID_ARGUMENT, work, handle);
 }
 
-struct InMemory {
+struct MemorySource {
   const void* data;
   std::size_t size_bytes;
   Kind kind;
@@ -90,8 +92,8 @@ struct InMemory {
 };
 
 template <class Handle>
-zkp_error* from_memory(const InMemory& source, Load<Handle> load, const zkp_job* job,
-                       Handle** handle) {
+zkp_error* load_from_memory(const MemorySource& source, Load<Handle> load, const zkp_job* job,
+                            Handle** handle) {
   const auto work = [&]() -> base::Status {
     ZKP_CHECK(require(source.data, "the pointer to the file"));
     ZKP_TRY(HeldFile file,
@@ -122,11 +124,11 @@ zkp_error* zkp_key_open(const char* path, const zkp_job* job, zkp_key** key) {
 }
 
 zkp_error* zkp_key_from_memory(const void* zkey, size_t size, const zkp_job* job, zkp_key** key) {
-  return from_memory({zkey, size, Kind::zkey, HeldFile::copy}, load_key, job, key);
+  return load_from_memory({zkey, size, Kind::zkey, HeldFile::copy}, load_key, job, key);
 }
 
 zkp_error* zkp_key_borrow(const void* zkey, size_t size, const zkp_job* job, zkp_key** key) {
-  return from_memory({zkey, size, Kind::zkey}, load_key, job, key);
+  return load_from_memory({zkey, size, Kind::zkey}, load_key, job, key);
 }
 
 zkp_error* zkp_key_export_verification_key(const zkp_key* key, zkp_buffer** json) {
@@ -139,7 +141,8 @@ zkp_error* zkp_key_export_verification_key(const zkp_key* key, zkp_buffer** json
 }
 
 zkp_error* zkp_key_check_safety(const zkp_key* key) {
-  return error_for(key == nullptr ? nullptr : &key->held.flaws, "key", zkp::base::Subject::zkey);
+  return flaws_to_error(key == nullptr ? nullptr : &key->held.flaws, "key",
+                        zkp::base::Subject::zkey);
 }
 
 uint64_t zkp_key_memory_bytes(const zkp_key* key) {
@@ -149,31 +152,31 @@ uint64_t zkp_key_memory_bytes(const zkp_key* key) {
 void zkp_key_free(zkp_key* key) { delete key; }
 
 zkp_error* zkp_program_open(const char* path, const zkp_job* job, zkp_program** program) {
-  return from_path(path, Kind::wasm, load_program, job, program);
+  return load_from_path(path, Kind::wasm, load_program, job, program);
 }
 
 zkp_error* zkp_program_from_memory(const void* wasm, size_t size, const zkp_job* job,
                                    zkp_program** program) {
-  return from_memory({wasm, size, Kind::wasm}, load_program, job, program);
+  return load_from_memory({wasm, size, Kind::wasm}, load_program, job, program);
 }
 
 uint64_t zkp_program_memory_bytes(const zkp_program* program) {
-  return program == nullptr ? 0 : program->program.code().memory_bytes();
+  return program == nullptr ? 0 : program->program->memory_bytes();
 }
 
 void zkp_program_free(zkp_program* program) { delete program; }
 
 zkp_error* zkp_verifier_open(const char* path, zkp_verifier** verifier) {
-  return from_path(path, Kind::json, load_verifier, nullptr, verifier);
+  return load_from_path(path, Kind::json, load_verifier, nullptr, verifier);
 }
 
 zkp_error* zkp_verifier_from_memory(const char* json, size_t size, zkp_verifier** verifier) {
-  return from_memory({json, size, Kind::json}, load_verifier, nullptr, verifier);
+  return load_from_memory({json, size, Kind::json}, load_verifier, nullptr, verifier);
 }
 
 zkp_error* zkp_verifier_check_safety(const zkp_verifier* verifier) {
-  return error_for(verifier == nullptr ? nullptr : &verifier->flaws, "verifier",
-                   zkp::base::Subject::verification_key);
+  return flaws_to_error(verifier == nullptr ? nullptr : &verifier->flaws, "verifier",
+                        zkp::base::Subject::verification_key);
 }
 
 void zkp_verifier_free(zkp_verifier* verifier) { delete verifier; }

@@ -1,4 +1,4 @@
-// zkp.h: prepared keys
+// Implements the functions of zkp.h for prepared keys.
 #include <optional>
 
 #include <fmt/format.h>
@@ -18,14 +18,15 @@ base::Result<std::shared_ptr<const KeyCache::InUse>> cache_of(const zkp_key* key
   return key->held.cache->in_use();
 }
 
-// The path of a key differs from that of its cache only by a suffix, which is easy to forget.
+// Refuses to overwrite a circuit's file. The paths of a key and its cache differ only by a suffix,
+// which is easy to leave out.
 base::Status check_replaceable(const char* path) {
   using files::Kind;
   const auto file = base::File::open(path);
   if (!file.ok()) {
     return file.error().code == base::ErrorCode::not_found ? base::Status{} : file.error();
   }
-  std::vector<std::uint8_t> head(std::size_t{1} << 20);  // bzip2 unpacks only whole blocks
+  std::vector<std::uint8_t> head(std::size_t{1} << 20);  // bzip2 needs a complete block.
   ZKP_TRY(const std::size_t size_bytes, file->read(0, head));
   const Kind kind = files::kind_of_content({head.data(), size_bytes});
   if (kind != Kind::zkey && kind != Kind::r1cs && kind != Kind::wasm && kind != Kind::ptau) {
@@ -51,7 +52,7 @@ zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
       ZKP_TRY(constraints, borrow(r1cs, r1cs_size, zkp::files::Kind::r1cs, "r1cs"));
       preparation.constraints = constraints->bytes();
     }
-    if (program != nullptr) preparation.program = &program->program;
+    if (program != nullptr) preparation.program = program->program.get();
     if (job != nullptr && job->preparation_memory_bytes != 0) {
       preparation.memory_bytes = job->preparation_memory_bytes;
     }
@@ -99,7 +100,7 @@ zkp_error* zkp_key_check_cache(const zkp_key* key) {
 zkp_error* zkp_key_export_cache(const zkp_key* key, zkp_buffer** cache) {
   const auto work = [&]() -> zkp::base::Status {
     ZKP_TRY(const auto in_use, cache_of(key));
-    *cache = buffer_of(in_use->file.bytes).release();
+    *cache = buffer_of(in_use->cache.bytes()).release();
     return {};
   };
   return call(ZKP_INVALID_ARGUMENT, work, cache);
@@ -111,7 +112,7 @@ zkp_error* zkp_key_save_cache(const zkp_key* key, const char* path) {
     ZKP_TRY(const auto in_use, cache_of(key));
     ZKP_CHECK(check_replaceable(path));
     ZKP_TRY(auto file, zkp::base::NewFile::create_unlisted(path, zkp::base::kPublicFileMode));
-    ZKP_CHECK(file.append(in_use->file.bytes));
+    ZKP_CHECK(file.append(in_use->cache.bytes()));
     return file.save();
   };
   return call(ZKP_INVALID_ARGUMENT, work);

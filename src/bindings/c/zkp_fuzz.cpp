@@ -2,7 +2,8 @@
 #include <cstdlib>
 #include <string_view>
 #include <vector>
-#include <zkp.h>
+
+#include "bindings/c/for_javascript.h"
 
 namespace {
 
@@ -10,7 +11,8 @@ void require(bool condition) {
   if (!condition) std::abort();
 }
 
-// Frees the error, which must have a code and a message.
+// Returns whether a call has succeeded. Otherwise frees its error, which needs a code and a
+// message.
 bool succeeds(zkp_error* error) {
   const bool failed = error != nullptr;
   require(failed == (zkp_error_code(error) != ZKP_OK));
@@ -43,7 +45,9 @@ void prove(std::string_view zkey, std::string_view wtns, const zkp_job* job) {
     require(succeeds(zkp_verify(verifier, zkp_buffer_data(proof), zkp_buffer_size(proof),
                                 zkp_buffer_data(signals), zkp_buffer_size(signals))));
   }
-  for (zkp_buffer* buffer : {proof, signals, json}) zkp_buffer_free(buffer);
+  zkp_buffer* excerpt_json = nullptr;
+  succeeds(zkp_js_verification_key(zkey.data(), zkey.size(), &excerpt_json));
+  for (zkp_buffer* buffer : {proof, signals, json, excerpt_json}) zkp_buffer_free(buffer);
   zkp_verifier_free(verifier);
   zkp_key_free(key);
 }
@@ -68,8 +72,8 @@ void verify(std::string_view key, std::string_view proof, std::string_view signa
 
 }  // namespace
 
-// The input is files with "<next>" between them: a key and a witness, a program and its inputs, or
-// a verification key, a proof and its public signals.
+// Fuzzes libzkp. The input consists of files that are separated by "<next>": a key and a witness, a
+// program and its inputs, or a verification key, a proof and its public signals.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto files = split({reinterpret_cast<const char*>(data), size});
   zkp_job* job = nullptr;

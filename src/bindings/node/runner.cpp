@@ -12,10 +12,11 @@
 
 namespace zkp::bindings::node {
 
-// Runs one call at a time. It signals once for each line, and then once for the outcome.
+// A thread that runs one call at a time. It signals the JavaScript thread once for each line of log
+// or progress, and then once for the outcome.
 class Runner::Thread {
  public:
-  // Only the thread of JavaScript uses these.
+  // Only the JavaScript thread uses these two members.
   napi_deferred promise = nullptr;
   napi_ref listener = nullptr;
 
@@ -33,18 +34,18 @@ class Runner::Thread {
     stop_ = options.stop;
     sends_progress_ = options.listens_to_progress;
     sent_percent_ = -1;
-    change([&] { work_ = std::move(work); });
+    update_and_notify([&] { work_ = std::move(work); });
   }
 
   void cancel() {
     stop_.request_stop();
-    change([&] { cancelled_ = true; });
+    update_and_notify([&] { cancelled_ = true; });
   }
 
-  // Null if there is none.
+  // Returns the oldest line, or null if there is none.
   std::unique_ptr<Bytes> take_line() {
     std::unique_ptr<Bytes> line;
-    change([&] {
+    update_and_notify([&] {
       if (lines_.empty()) return;
       line = std::move(lines_.front());
       lines_.pop_front();
@@ -52,13 +53,13 @@ class Runner::Thread {
     return line;
   }
 
-  // REQUIRES: its signal has arrived.
+  // REQUIRES: the signal for the outcome has arrived.
   Outcome take_outcome() { return std::exchange(outcome_, false); }
 
  private:
   using Job = std::unique_ptr<zkp_job, decltype(&zkp_job_free)>;
 
-  // A circuit that logs more waits for JavaScript.
+  // When this many lines are queued, the circuit's log() blocks until JavaScript has taken one.
   static constexpr std::size_t kMaxLines = 256;
 
   static Job new_job() {
@@ -68,7 +69,7 @@ class Runner::Thread {
     return {job, zkp_job_free};
   }
 
-  void change(const auto& action) {
+  void update_and_notify(const auto& action) {
     {
       const std::lock_guard lock(mutex_);
       action();
@@ -105,7 +106,7 @@ class Runner::Thread {
       zkp_job_set_threads(job.get(), 1);
       return work(job.get());
     }
-    const Busy busy;
+    const BusyScope busy;
     return work(job.get());
   }
 
@@ -137,19 +138,19 @@ class Runner::Thread {
 
   napi_threadsafe_function signal_;
 
-  // Of the current call.
+  // The state of the current call.
   std::stop_source stop_;
   bool sends_progress_ = false;
   int sent_percent_ = -1;
   Outcome outcome_;
 
-  std::mutex mutex_;  // for the next three
+  std::mutex mutex_;  // The mutex guards the next three members.
   Work work_;
   std::deque<std::unique_ptr<Bytes>> lines_;
   bool cancelled_ = false;
   std::condition_variable changed_;
 
-  std::thread thread_;  // last, because it uses the others
+  std::thread thread_;  // This comes last, because the thread uses the other members.
 };
 
 Runner::Runner(napi_env env) : env_(env) {}
@@ -161,13 +162,13 @@ bool Runner::install(napi_env env) {
   if (napi_set_instance_data(env, owned.get(), destroy, nullptr) != napi_ok) return false;
   Runner* runner = owned.release();
 
-  const auto on_signal = [](napi_env living, napi_value, void* self, void* thread) {
-    if (living == nullptr || static_cast<Runner*>(self)->stopped_) return;
+  const auto on_signal = [](napi_env current_env, napi_value, void* self, void* thread) {
+    if (current_env == nullptr || static_cast<Runner*>(self)->stopped_) return;
     static_cast<Runner*>(self)->receive(*static_cast<Thread*>(thread));
   };
   const auto on_end = [](void* self) { static_cast<Runner*>(self)->stop(); };
   napi_value name = nullptr;
-  // Hooks run in reverse order, so the threads end before Node closes the function that they call.
+  // Cleanup hooks run in reverse order, so the threads end before Node closes `signal_`.
   return napi_create_string_utf8(env, "zkp", NAPI_AUTO_LENGTH, &name) == napi_ok &&
          napi_create_threadsafe_function(env, nullptr, nullptr, name, 0, 1, nullptr, nullptr,
                                          runner, on_signal, &runner->signal_) == napi_ok &&
@@ -175,7 +176,7 @@ bool Runner::install(napi_env env) {
          napi_add_env_cleanup_hook(env, on_end, runner) == napi_ok;
 }
 
-Runner& Runner::of(napi_env env) {
+Runner& Runner::for_env(napi_env env) {
   void* runner = nullptr;
   napi_get_instance_data(env, &runner);
   return *static_cast<Runner*>(runner);
@@ -183,25 +184,25 @@ Runner& Runner::of(napi_env env) {
 
 napi_value Runner::run(Work work, const CallOptions& options) {
   if (stopped_) return nullptr;
-  std::vector<Thread*>& free = unused(options.in_idle_time);
-  if (free.empty()) {
-    free.reserve(threads_.size() + 1);  // so that receive() cannot fail to put it back
-    free.push_back(
+  std::vector<Thread*>& available = pool(options.in_idle_time);
+  if (available.empty()) {
+    available.reserve(threads_.size() + 1);  // Then receive() never has to allocate.
+    available.push_back(
         threads_.emplace_back(std::make_unique<Thread>(signal_, options.in_idle_time)).get());
   }
-  Thread& thread = *free.back();
+  Thread& thread = *available.back();
   napi_value promise = nullptr;
   if (napi_create_promise(env_, &thread.promise, &promise) != napi_ok) return nullptr;
   if (options.listener != nullptr) {
     napi_create_reference(env_, options.listener, 1, &thread.listener);
   }
   if (!options.in_idle_time && ++awaited_ == 1) napi_ref_threadsafe_function(env_, signal_);
-  free.pop_back();
+  available.pop_back();
   thread.start(std::move(work), options);
   return promise;
 }
 
-// In a worker that is being terminated, functions of Node-API fail. Nobody waits for them then.
+// Node-API calls fail while a worker thread terminates. Nothing awaits the results then.
 void Runner::receive(Thread& thread) {
   if (const auto line = thread.take_line()) {
     napi_value listener = nullptr;
@@ -219,14 +220,14 @@ void Runner::receive(Thread& thread) {
   if (thread.listener != nullptr) {
     napi_delete_reference(env_, std::exchange(thread.listener, nullptr));
   }
-  unused(thread.is_for_idle_time).push_back(&thread);
+  pool(thread.is_for_idle_time).push_back(&thread);
   if (!thread.is_for_idle_time && --awaited_ == 0) napi_unref_threadsafe_function(env_, signal_);
 }
 
 void Runner::stop() {
   stopped_ = true;
   for (const auto& thread : threads_) thread->cancel();
-  for (auto& stack : unused_) stack.clear();
+  for (auto& stack : pools_) stack.clear();
   threads_.clear();
 }
 

@@ -14,7 +14,7 @@ struct Process {
   rlimit files{};
 };
 
-// Starts a service in a child process and reports the limits that it runs with.
+// Runs a service in this process, and returns the limits that it ran with.
 Process run(std::vector<const char*> arguments) {
   Process process;
   arguments.insert(arguments.begin(), "service");
@@ -35,6 +35,16 @@ TEST(Service, PreventsCoreDumpsUnlessAllowed) {
   EXPECT_EQ(run({"--core-dumps"}).dumpable, 1);
   EXPECT_EQ(run({}).dumpable, 0);
   prctl(PR_SET_DUMPABLE, 1);
+}
+
+TEST(Service, ReadsTheSettingsFileThatAVariableNames) {
+  const base::TemporaryFolder folder;
+  const std::filesystem::path file = folder.path() / "settings";
+  ASSERT_TRUE(base::write_file(file, base::as_bytes("core-dumps = true")).ok());
+  setenv("ZKP_CONFIG", file.c_str(), 1);
+  prctl(PR_SET_DUMPABLE, 1);
+  EXPECT_EQ(run({}).dumpable, 1);
+  unsetenv("ZKP_CONFIG");
 }
 
 TEST(Service, RaisesTheLimitOnOpenFiles) {

@@ -21,14 +21,14 @@ class FairPoolTest : public testing::Test {
                                           }),
                                  boost::asio::use_future);
   }
-  // Returns when the pool has all calls that run() was given.
+  // Returns once all calls that were passed to run() are queued in the pool.
   void settle() { boost::asio::post(callers_, boost::asio::use_future).get(); }
 
   boost::asio::thread_pool callers_{1};
 };
 
 TEST_F(FairPoolTest, AnOwnerLeavesThreadsForOthers) {
-  FairPool pool({.lanes = {{.threads = 3, .max_of_owner = 2}}});
+  FairPool pool({.lanes = {{.threads = 3, .max_threads_per_owner = 2}}});
   std::latch goes_on(1);
   std::counting_semaphore<> began(0);
   std::vector<std::future<bool>> calls(10);

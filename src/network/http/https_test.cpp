@@ -4,10 +4,11 @@
 
 #include "base/os/system_random.h"
 #include "base/os/test_files.h"
+#include "base/test_timeout.h"
 #include "network/certificates/test_certificates.h"
 #include "network/http/server.h"
 
-// The server's TLS, with curl and openssl as independent clients.
+// Tests the server's TLS, with curl and openssl as independent clients.
 namespace zkp::network::http::https_test {
 namespace {
 
@@ -36,7 +37,7 @@ class Https : public testing::Test {
             .value();
   }
 
-  // Makes a certificate for 127.0.0.1, which is its own CA.
+  // Makes a self-signed certificate for 127.0.0.1.
   void make_certificate(const std::string& name) {
     const std::string made = openssl(fmt::format(
         "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN={} -days 1 "
@@ -48,9 +49,9 @@ class Https : public testing::Test {
   }
   // Returns the response, and curl's exit status as the last line.
   [[nodiscard]] std::string curl(const std::string& target, const std::string& options = "") const {
-    return certificates::run(fmt::format("curl -sS --max-time 20 --cacert {} {} https://{}{}",
-                                         files_.certificate.native(), options, server_->address(),
-                                         target));
+    return certificates::run(fmt::format("curl -sS --max-time {} --cacert {} {} https://{}{}",
+                                         base::kTestTimeout.count(), files_.certificate.native(),
+                                         options, server_->address(), target));
   }
   [[nodiscard]] const path& folder() const { return temporary_.path(); }
 
@@ -62,7 +63,7 @@ class Https : public testing::Test {
 
 TEST_F(Https, CurlGetsResponsesOfAllKinds) {
   EXPECT_EQ(curl("/hello"), "hello\nstatus 0");
-  // Two requests on one connection.
+  // curl sends two requests on one connection.
   EXPECT_EQ(
       curl("/hello", fmt::format("-w '%{{num_connects}}' https://{}/hello", server_->address())),
       "hello1hello0\nstatus 0");
@@ -70,12 +71,13 @@ TEST_F(Https, CurlGetsResponsesOfAllKinds) {
   ASSERT_TRUE(base::write_file(folder() / "body", base::Bytes(3'000'000, 'x')).ok());
   const std::string body = "--data-binary @" + (folder() / "body").native();
   EXPECT_EQ(curl("/size", body), "3000000\nstatus 0");
-  // Is rejected before the whole body has arrived.
+  // This request is rejected before the whole body has arrived.
   EXPECT_THAT(curl("/none", body), HasSubstr("no such path"));
 }
 
 TEST_F(Https, ClientsWithoutTlsOrWithAnOldVersionGetNoResponse) {
-  EXPECT_THAT(certificates::run("curl -sS --max-time 20 http://" + server_->address() + "/hello"),
+  EXPECT_THAT(certificates::run(fmt::format("curl -sS --max-time {} http://{}/hello",
+                                            base::kTestTimeout.count(), server_->address())),
               testing::Not(HasSubstr("hello\n")));
   EXPECT_THAT(curl("/hello", "--tls-max 1.2"), HasSubstr("hello\nstatus 0"));
   EXPECT_THAT(openssl(fmt::format("s_client -connect {} -tls1_1 -cipher ALL:@SECLEVEL=0 </dev/null",
@@ -86,7 +88,7 @@ TEST_F(Https, ClientsWithoutTlsOrWithAnOldVersionGetNoResponse) {
 TEST_F(Https, NewConnectionsUseANewCertificate) {
   EXPECT_EQ(curl("/hello"), "hello\nstatus 0");
   make_certificate("second");
-  EXPECT_EQ(curl("/hello"), "hello\nstatus 0");  // trusts only the new one
+  EXPECT_EQ(curl("/hello"), "hello\nstatus 0");  // curl trusts only the new certificate.
 }
 
 TEST_F(Https, TheKeyMustFitTheCertificate) {

@@ -1,6 +1,7 @@
 #include "network/rpc/administration_client.h"
 
 #include <algorithm>
+#include <functional>
 #include <future>
 #include <thread>
 
@@ -17,17 +18,24 @@ using base::Error;
 using base::ErrorCode;
 using Description = base::Result<v1::ClusterDescription>;
 
-void limit(grpc::ClientContext& context, std::chrono::milliseconds timeout) {
+void set_timeout(grpc::ClientContext& context, std::chrono::milliseconds timeout) {
   context.set_deadline(std::chrono::system_clock::now() + timeout);
 }
 
-// The code failed_precondition means that the coordinator that was asked no longer leads.
-bool may_pass(const Error& error) {
+// Returns whether a retry may succeed. `failed_precondition` means that the leader has changed.
+bool is_retryable(const Error& error) {
   return error.code == ErrorCode::unavailable || error.code == ErrorCode::deadline_exceeded ||
          error.code == ErrorCode::failed_precondition;
 }
 
 using AdministrationStub = v1::Administration::Stub;
+
+template <class Request>
+Request request_for(const std::string& id) {
+  Request request;
+  request.set_id(id);
+  return request;
+}
 
 // A Describe call in progress.
 struct PendingDescription {
@@ -49,7 +57,7 @@ std::vector<Description> AdministrationClient::describe_each() const {
   for (std::size_t i = 0; i < calls.size(); ++i) {
     PendingDescription& call = calls[i];
     call.stub = v1::Administration::NewStub(options_.make_channel(options_.coordinators[i]));
-    limit(call.context, options_.describe_timeout);
+    set_timeout(call.context, options_.describe_timeout);
     call.stub->async()->Describe(
         &call.context, &call.request, &call.description,
         [&call](const grpc::Status& status) { call.done.set_value(status); });
@@ -78,13 +86,13 @@ const v1::ClusterDescription* leaders_description(const std::vector<Description>
 base::Result<v1::ClusterDescription> AdministrationClient::describe() const {
   const auto descriptions = describe_each();
   if (const v1::ClusterDescription* leader = leaders_description(descriptions)) return *leader;
-  std::string said;
+  std::string replies;
   for (std::size_t i = 0; i < descriptions.size(); ++i) {
-    const Description& one = descriptions[i];
-    said += fmt::format("{}{}: {}", said.empty() ? "" : "; ", options_.coordinators[i],
-                        one.ok() ? "is a " + one->role() : one.error().message);
+    const Description& reply = descriptions[i];
+    replies += fmt::format("{}{}: {}", replies.empty() ? "" : "; ", options_.coordinators[i],
+                           reply.ok() ? "is a " + reply->role() : reply.error().message);
   }
-  return Error{ErrorCode::unavailable, fmt::format("no coordinator leads ({})", said)};
+  return Error{ErrorCode::unavailable, fmt::format("no coordinator leads ({})", replies)};
 }
 
 base::Result<std::string> AdministrationClient::find_leader() const {
@@ -98,33 +106,29 @@ base::Result<std::string> AdministrationClient::find_leader() const {
   return Error{ErrorCode::unavailable, "no coordinator leads at present; try again"};
 }
 
-// call(AdministrationStub&, ClientContext&, Done&) -> grpc::Status
-template <class Call>
-base::Status AdministrationClient::ask_leader(Call call) const {
+// Calls a method of AdministrationStub on the leader.
+template <class Method, class Request>
+base::Status AdministrationClient::ask_leader(Method method, const Request& request) const {
   ZKP_TRY(const std::string leader, find_leader());
   const auto stub = v1::Administration::NewStub(options_.make_channel(leader));
   grpc::ClientContext context;
-  limit(context, options_.change_timeout);
+  set_timeout(context, options_.change_timeout);
   v1::Done done;
-  const grpc::Status status = call(*stub, context, done);
+  const grpc::Status status = std::invoke(method, *stub, &context, request, &done);
   if (!status.ok()) return from_grpc(status);
   return {};
 }
 
 base::Status AdministrationClient::add_coordinator(
     const v1::CoordinatorAddress& coordinator) const {
-  const auto add = [&] {
-    return ask_leader([&](auto& stub, auto& context, auto& done) {
-      return stub.AddCoordinator(&context, coordinator, &done);
-    });
-  };
-  const auto end = std::chrono::steady_clock::now() + options_.add_patience;
+  const auto add = [&] { return ask_leader(&AdministrationStub::AddCoordinator, coordinator); };
+  const auto end = std::chrono::steady_clock::now() + options_.add_retry_timeout;
   base::Status status = add();
-  if (status.ok() || !may_pass(status.error())) return status;
+  if (status.ok() || !is_retryable(status.error())) return status;
   if (std::ranges::none_of(describe_each(), &Description::ok)) return status;
   base::log_info("{} is not added yet, and attempts continue for up to {} s", coordinator.id(),
-                 std::chrono::ceil<std::chrono::seconds>(options_.add_patience).count());
-  while (!status.ok() && may_pass(status.error()) && std::chrono::steady_clock::now() < end) {
+                 std::chrono::ceil<std::chrono::seconds>(options_.add_retry_timeout).count());
+  while (!status.ok() && is_retryable(status.error()) && std::chrono::steady_clock::now() < end) {
     std::this_thread::sleep_for(options_.add_pause);
     status = add();
   }
@@ -132,35 +136,21 @@ base::Status AdministrationClient::add_coordinator(
 }
 
 base::Status AdministrationClient::remove_coordinator(const std::string& id) const {
-  v1::RemoveCoordinatorRequest request;
-  request.set_id(id);
-  return ask_leader([&](auto& stub, auto& context, auto& done) {
-    return stub.RemoveCoordinator(&context, request, &done);
-  });
+  return ask_leader(&AdministrationStub::RemoveCoordinator,
+                    request_for<v1::RemoveCoordinatorRequest>(id));
 }
 
 base::Status AdministrationClient::transfer_leadership(const std::string& id) const {
-  v1::TransferLeadershipRequest request;
-  request.set_id(id);
-  return ask_leader([&](auto& stub, auto& context, auto& done) {
-    return stub.TransferLeadership(&context, request, &done);
-  });
+  return ask_leader(&AdministrationStub::TransferLeadership,
+                    request_for<v1::TransferLeadershipRequest>(id));
 }
 
 base::Status AdministrationClient::drain_worker(const std::string& id) const {
-  v1::DrainWorkerRequest request;
-  request.set_id(id);
-  return ask_leader([&](auto& stub, auto& context, auto& done) {
-    return stub.DrainWorker(&context, request, &done);
-  });
+  return ask_leader(&AdministrationStub::DrainWorker, request_for<v1::DrainWorkerRequest>(id));
 }
 
 base::Status AdministrationClient::release_worker(const std::string& id) const {
-  v1::ReleaseWorkerRequest request;
-  request.set_id(id);
-  return ask_leader([&](auto& stub, auto& context, auto& done) {
-    return stub.ReleaseWorker(&context, request, &done);
-  });
+  return ask_leader(&AdministrationStub::ReleaseWorker, request_for<v1::ReleaseWorkerRequest>(id));
 }
 
 }  // namespace zkp::network::rpc

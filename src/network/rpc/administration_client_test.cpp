@@ -17,6 +17,7 @@
 #include "base/test_timeout.h"
 #include "network/rpc/administration.h"
 #include "network/rpc/channel.h"
+#include "network/rpc/test_peers.h"
 
 namespace zkp::network::rpc {
 namespace {
@@ -36,7 +37,7 @@ class NameServer {
     thread_ = std::thread([this] { serve(); });
   }
   ~NameServer() {
-    ::shutdown(socket_, SHUT_RDWR);  // wakes recvfrom()
+    ::shutdown(socket_, SHUT_RDWR);  // This wakes recvfrom().
     thread_.join();
     ::close(socket_);
   }
@@ -44,7 +45,7 @@ class NameServer {
   NameServer& operator=(const NameServer&) = delete;
 
   void point_to(const char* address) { address_ = ::inet_addr(address); }
-  // A target for which gRPC queries this server.
+  // Returns a target that gRPC resolves through this server.
   [[nodiscard]] std::string target(int port) const {
     return fmt::format("dns://127.0.0.1:{}/zkp-coordinator-1:{}", port_, port);
   }
@@ -66,8 +67,8 @@ class NameServer {
     }
   }
 
-  // RFC 1035, section 4: header, the original question, and an answer if it asks for an IPv4
-  // address.
+  // Builds a reply as in RFC 1035, section 4: the header, the original question, and an answer if
+  // the question asks for an IPv4 address.
   [[nodiscard]] std::string answer(const std::uint8_t* query) const {
     const std::size_t name = std::strlen(reinterpret_cast<const char*>(query) + kHeader) + 1;
     const std::string question(reinterpret_cast<const char*>(query) + kHeader, name + 4);
@@ -89,11 +90,13 @@ class NameServer {
   std::thread thread_;
 };
 
-// A leader that returns its name, and refuses additions as it is told. Port 0: any free one.
-class NamedCoordinator final : AdministrationHandler {
+// A leader that reports its name, and refuses additions when told to. Port 0 means any free port.
+class NamedCoordinator final : FakeAdministration {
  public:
-  NamedCoordinator(std::string id, const std::string& host, int port)
-      : id_(std::move(id)), service_(serve_administration(*this)) {
+  NamedCoordinator(const std::string& id, const std::string& host, int port)
+      : service_(serve_administration(*this)) {
+    description.set_coordinator_id(id);
+    description.set_role("leader");
     grpc::ServerBuilder builder;
     builder.AddListeningPort(fmt::format("{}:{}", host, port), grpc::InsecureServerCredentials(),
                              &port_);
@@ -107,12 +110,6 @@ class NamedCoordinator final : AdministrationHandler {
     refusals_ = std::move(codes);
   }
 
-  v1::ClusterDescription describe() override {
-    v1::ClusterDescription description;
-    description.set_coordinator_id(id_);
-    description.set_role("leader");
-    return description;
-  }
   void add_coordinator(const v1::CoordinatorAddress& /*address*/, Done done) override {
     std::unique_lock lock(mutex_);
     base::Status status;
@@ -123,13 +120,8 @@ class NamedCoordinator final : AdministrationHandler {
     lock.unlock();
     done(status);
   }
-  void remove_coordinator(const std::string& /*id*/, Done done) override { done({}); }
-  void transfer_leadership(const std::string& /*id*/, Done done) override { done({}); }
-  void drain_worker(const std::string& /*id*/, Done done) override { done({}); }
-  void release_worker(const std::string& /*id*/, Done done) override { done({}); }
 
  private:
-  const std::string id_;
   std::mutex mutex_;
   std::deque<base::ErrorCode> refusals_;
   const std::unique_ptr<grpc::Service> service_;
@@ -138,13 +130,13 @@ class NamedCoordinator final : AdministrationHandler {
 };
 
 // Restarted containers may get each other's addresses.
-TEST(AdministrationClient, AsksWhoHasTheNameAndNotWhoHasItsOldAddress) {
+TEST(AdministrationClient, ResolvesTheNameForEachCall) {
   const NamedCoordinator one("one", "127.0.0.1", 0);
   const NamedCoordinator two("two", "127.0.0.2", one.port());
   NameServer names("127.0.0.1");
   const AdministrationClient client({.coordinators = {names.target(one.port())},
                                      .make_channel = open_channels(nullptr),
-                                     .describe_timeout = std::chrono::seconds(30)});
+                                     .describe_timeout = base::kTestTimeout});
   EXPECT_EQ(client.describe_each()[0].value().coordinator_id(), "one");
   names.point_to("127.0.0.2");
   EXPECT_EQ(client.describe_each()[0].value().coordinator_id(), "two");
@@ -162,7 +154,7 @@ TEST(AdministrationClient, RepeatsAnAdditionThatMaySucceedLater) {
   EXPECT_TRUE(AdministrationClient(options).add_coordinator({}).ok());
   leader.refuse_additions({unavailable, conflict});
   EXPECT_EQ(AdministrationClient(options).add_coordinator({}).error().code, conflict);
-  options.add_patience = {};
+  options.add_retry_timeout = {};
   leader.refuse_additions({unavailable});
   EXPECT_EQ(AdministrationClient(options).add_coordinator({}).error().code, unavailable);
 }

@@ -28,8 +28,8 @@ using testing::HasSubstr;
 
 constexpr std::chrono::days kExpired{-1};
 
-// A client that presents the certificate in a folder, and checks neither that nor the server's.
-std::shared_ptr<grpc::Channel> careless_channel(const path& folder, const std::string& address) {
+// Returns a channel that presents the certificate in a folder, and checks no certificate at all.
+std::shared_ptr<grpc::Channel> unverified_channel(const path& folder, const std::string& address) {
   const auto text = [&](const char* name) { return base::read_file(folder / name).value(); };
   grpc::experimental::TlsChannelCredentialsOptions options;
   options.set_certificate_provider(
@@ -48,7 +48,7 @@ std::shared_ptr<grpc::Channel> careless_channel(const path& folder, const std::s
 class Tls : public testing::Test {
  protected:
   Tls() {
-    testing::internal::CaptureStdout();  // the log
+    testing::internal::CaptureStdout();  // This captures the log.
     administrators_.description.set_coordinator_id("coordinator-1");
     administrators_.description.set_role("leader");
     server_ = start(server_folder_);
@@ -63,17 +63,16 @@ class Tls : public testing::Test {
                                     {leader_, administrators_, *artifacts_})
         .value();
   }
-  // What was logged. Can be called once.
+  // Returns what was logged. It may be called only once.
   std::string log() {
     log_read_ = true;
     std::string text = testing::internal::GetCapturedStdout();
-    std::cout << text;  // it has the reasons of failures too
+    std::cout << text;  // The log also explains failures of the test.
     return text;
   }
   [[nodiscard]] std::string address() const { return fmt::format("127.0.0.1:{}", server_->port()); }
 
-  // Connects as the worker "worker-1" with a certificate, and returns why that fails; empty if it
-  // is welcome.
+  // Connects as "worker-1", and returns why that fails, or an empty string if it is welcomed.
   std::string work_as(const ChannelFactory& make_channel) {
     Worker worker;
     const auto link =
@@ -89,8 +88,9 @@ class Tls : public testing::Test {
         certificates::CredentialsFolder::open(cluster_.issue(identity), identity.role).value());
   }
   [[nodiscard]] AdministrationClient client(const ChannelFactory& make_channel) const {
-    return AdministrationClient(
-        {.coordinators = {address()}, .make_channel = make_channel, .describe_timeout = 30s});
+    return AdministrationClient({.coordinators = {address()},
+                                 .make_channel = make_channel,
+                                 .describe_timeout = base::kTestTimeout});
   }
 
   const base::TemporaryFolder temporary_;
@@ -98,7 +98,7 @@ class Tls : public testing::Test {
   Cluster other_{temporary_.path() / "other"};
   const path server_folder_ = cluster_.issue(certificates::kCoordinator);
   Leader leader_;
-  Administrators administrators_;
+  FakeAdministration administrators_;
   const Artifacts artifacts_ = store::make_memory_artifacts();
   std::unique_ptr<CoordinatorServer> server_;
   bool log_read_ = false;
@@ -117,7 +117,7 @@ TEST_F(Tls, EachRoleMayMakeOnlyItsOwnCalls) {
   const auto may_describe = [&](const Identity& identity) {
     return client(channels(identity)).describe_each()[0].ok();
   };
-  // Not with AdministrationClient, which first asks who leads.
+  // This avoids AdministrationClient, which would first ask for the leader.
   const auto may_drain = [&](const Identity& identity) {
     const auto stub = v1::Administration::NewStub(channels(identity)(address()));
     grpc::ClientContext context;
@@ -149,7 +149,7 @@ TEST_F(Tls, EachRoleMayMakeOnlyItsOwnCalls) {
 
 TEST_F(Tls, TheServerRejectsOtherCertificatesAndLogsWhy) {
   const auto connects = [&](const path& folder) {
-    return client([&](const std::string& to) { return careless_channel(folder, to); })
+    return client([&](const std::string& to) { return unverified_channel(folder, to); })
         .describe_each()[0]
         .ok();
   };
@@ -167,7 +167,7 @@ TEST_F(Tls, TheServerRejectsOtherCertificatesAndLogsWhy) {
   EXPECT_THAT(log, HasSubstr("Rejected: zkp://operator/bob: the certificate has expired"));
 }
 
-TEST_F(Tls, TheClientRejectsServersThatAreNoCoordinatorOfItsCluster) {
+TEST_F(Tls, TheClientRejectsAServerOfAnotherCluster) {
   const auto folder = other_.issue(kOperator);
   const auto other =
       open_channels(certificates::CredentialsFolder::open(folder, Role::operator_).value());
@@ -208,7 +208,7 @@ TEST_F(Tls, ARenewedCertificateIsUsedWithoutARestart) {
   EXPECT_THAT(before, HasSubstr("Fingerprint="));
   ASSERT_TRUE(
       cluster_.authority().renew(server_folder_, certificates::valid_for(kNodeLifetime)).ok());
-  const auto until = std::chrono::steady_clock::now() + 20s;
+  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
   while (fingerprint() == before && std::chrono::steady_clock::now() < until) {
   }
   const auto renewed = certificates::read_credentials(server_folder_).value();

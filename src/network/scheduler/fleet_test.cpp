@@ -5,7 +5,7 @@
 
 #include "network/scheduler/test_world.h"
 
-// Many workers, and many tasks at once.
+// Tests the scheduler with many workers and many tasks at once.
 namespace zkp::network::scheduler::fleet_test {
 namespace {
 
@@ -17,7 +17,7 @@ std::ptrdiff_t count_calls(const TestWorld& world) {
       world.calls, [](const Effect& call) { return std::holds_alternative<Call>(call); });
 }
 
-// Carries out all calls of the store but those of one kind.
+// Carries out all calls of the store except those of type Call.
 template <class Call>
 void settle_all_but(TestWorld& world) {
   for (std::size_t place = 0; place < world.calls.size();) {
@@ -35,14 +35,14 @@ void add_tasks(TestWorld& world, int count) {
   }
 }
 
-TEST(Fleet, WorkersWithEverNewNamesFillNothingAndLiftNoQuarantine) {
+TEST(Fleet, ChangingWorkerNamesNeitherFillTheTableNorEvictAQuarantine) {
   TestWorld world({.max_workers = 4});
   world.take_over();
   world.tell(TestWorld::hello("liar"));
   const int task = world.submit();
   world.tell(AttemptSucceeded{{"liar"}, TestWorld::ref(task, 1), {.proof_json = "wrong"}});
   world.cancel(task);
-  world.beating.clear();
+  world.heartbeating.clear();
   world.pass(10s);
 
   for (int round = 0; round < 20; ++round) {
@@ -69,7 +69,7 @@ TEST(Fleet, TheQueuesAreReadAgainWhenMostClaimsAreAnswered) {
   world.feed(TestWorld::hello("w1", 600));
   settle_all_but<Claim>(world);
   EXPECT_EQ(count_calls<Claim>(world), 256);
-  world.settle();  // no time passes
+  world.settle();  // No time passes.
   EXPECT_EQ(world.scheduler().counters().tasks_assigned, 600U);
 }
 
@@ -90,7 +90,7 @@ TEST(Fleet, WorkersGetNoTasksWhileTooManyProofsWaitForTheirVerdict) {
   world.take_over();
   add_tasks(world, 1024);
   world.tell(TestWorld::hello("w1", 1024));
-  for (const auto& [worker, refs] : std::exchange(world.beating, {})) {
+  for (const auto& [worker, refs] : std::exchange(world.heartbeating, {})) {
     for (const AttemptRef& ref : refs) world.feed(AttemptSucceeded{worker, ref, {}});
   }
   add_tasks(world, 1025);

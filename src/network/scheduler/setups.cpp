@@ -13,7 +13,8 @@ bool contains(const std::vector<CircuitId>& circuits, const CircuitId& circuit) 
 
 }  // namespace
 
-void Setups::want(const std::vector<CircuitId>& circuits, LeaseTime not_before, Effects& effects) {
+void Setups::set_wanted(const std::vector<CircuitId>& circuits, LeaseTime not_before,
+                        Effects& effects) {
   const std::set<CircuitId> wanted(circuits.begin(), circuits.end());
   std::erase_if(jobs_, [&](const auto& entry) {
     const auto& [circuit, job] = entry;
@@ -72,7 +73,7 @@ void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects
     const WorkerId* worker = workers.choose_for_setup(avoided, lease_now);
     const std::vector<WorkerId> tried(job.failed_on.begin(), job.failed_on.end());
     if (worker == nullptr && workers.choose_for_setup(tried, lease_now) != nullptr) {
-      job.not_before = lease_now + options_.lease;  // the busy worker may have more memory
+      job.not_before = lease_now + options_.lease;  // The busy worker may have more memory.
       continue;
     }
     if (worker == nullptr) worker = any;
@@ -110,17 +111,15 @@ void Setups::on_joined(const WorkerJoined& event, LeaseTime lease_now, Effects& 
   for (auto& [circuit, job] : jobs_) {
     if (job.state == Job::State::running && job.worker == event.worker &&
         !contains(event.setups_running, circuit)) {
-      lose_once(circuit, job, effects);
+      count_loss(circuit, job, effects);
     }
   }
 }
 
 void Setups::on_heartbeat(const Heartbeat& event, LeaseTime lease_now, Effects& effects) {
   for (const CircuitId& circuit : event.setups) {
-    const auto found = jobs_.find(circuit);
-    if (found != jobs_.end() && found->second.state == Job::State::running &&
-        found->second.worker == event.worker) {
-      found->second.lease_until = lease_now + options_.lease;
+    if (Job* job = find_at_worker(circuit, event.worker)) {
+      job->lease_until = lease_now + options_.lease;
     } else {
       effects.push_back(SendCancelSetup{event.worker, circuit});
     }
@@ -129,11 +128,11 @@ void Setups::on_heartbeat(const Heartbeat& event, LeaseTime lease_now, Effects& 
 
 void Setups::on_lost(const WorkerId& worker, Effects& effects) {
   for (auto& [circuit, job] : jobs_) {
-    if (job.state == Job::State::running && job.worker == worker) lose_once(circuit, job, effects);
+    if (job.state == Job::State::running && job.worker == worker) count_loss(circuit, job, effects);
   }
 }
 
-void Setups::lose_once(const CircuitId& circuit, Job& job, Effects& effects) {
+void Setups::count_loss(const CircuitId& circuit, Job& job, Effects& effects) {
   job.state = Job::State::waiting;
   if (++job.losses < task::kMaxLosses) return;
   job.state = Job::State::failing;
@@ -166,7 +165,7 @@ void Setups::on_succeeded(const SetupSucceeded& event, Effects& effects) {
 
 void Setups::on_failed(const SetupFailed& event, Effects& effects) {
   Job* job = find_at_worker(event.circuit, event.worker);
-  if (job != nullptr) fail_once(event.circuit, *job, event.worker, event.message, effects);
+  if (job != nullptr) count_failure(event.circuit, *job, event.worker, event.message, effects);
 }
 
 bool Setups::on_checked(const SetupChecked& event, Effects& effects) {
@@ -176,12 +175,12 @@ bool Setups::on_checked(const SetupChecked& event, Effects& effects) {
     jobs_.erase(found);
     return true;
   }
-  fail_once(event.circuit, found->second, event.worker, event.problem, effects);
+  count_failure(event.circuit, found->second, event.worker, event.problem, effects);
   return false;
 }
 
-void Setups::fail_once(const CircuitId& circuit, Job& job, const WorkerId& worker,
-                       const std::string& message, Effects& effects) {
+void Setups::count_failure(const CircuitId& circuit, Job& job, const WorkerId& worker,
+                           const std::string& message, Effects& effects) {
   job.failed_on.insert(worker);
   job.failures += 1;
   job.state = Job::State::waiting;

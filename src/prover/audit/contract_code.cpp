@@ -3,12 +3,14 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
-#include "prover/judge/judge_key.h"
+#include "prover/formats/prime.h"
+#include "prover/safety/flaws.h"
 #include "prover/solidity/contract.h"
 #include "prover/solidity/tokens.h"
 
-namespace zkp::prover::audit {
+namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
 
 using solidity::Tokens;
@@ -20,7 +22,7 @@ bool omits_range_check(const Key& key, const Tokens& code) {
   if (code.has("mstore(add(input, 64), signal)")) {
     return !code.has("lt(signal, r)") && !code.has("lt(signal, R)");
   }
-  // Releases 1 and 2 used this one.
+  // Releases 1 and 2 used this loop.
   if (code.has("calldataload(add(signals, i))")) {
     return !code.has("lt(calldataload(add(signals, i)), R)");
   }
@@ -41,12 +43,11 @@ bool omits_range_check(const Key& key, const Tokens& code) {
 // The verifier calculates modulo r, so x + r passes for x. A contract that stores x as a nullifier
 // then takes it for a new one.
 void audit_range_of_groth16_signals(const Key& key, const Tokens& code, Report& report) {
-  constexpr const char* kOrder =
-      "21888242871839275222246405745257275088548364400416034343698204186575808495617";
-  constexpr const char* kOrderInHex =
-      "0x30644e72e131a029b85045b68181585d2833e84879b9709143e1f593f0000001";
+  const std::string order = formats::decimal_modulus<field::Fr>();
+  const std::string order_in_hex = fmt::format(
+      "0x{:016x}", fmt::join(field::Fr::kModulus.rbegin(), field::Fr::kModulus.rend(), ""));
   if (key.public_count() == 0) return;
-  if ((!code.has(kOrder) && !code.has(kOrderInHex)) || omits_range_check(key, code)) {
+  if ((!code.has(order) && !code.has(order_in_hex)) || omits_range_check(key, code)) {
     report.error(
         "aliased_signals", key.file,
         fmt::format("it does not check that each public signal is below r, so a nullifier can be "
@@ -82,14 +83,15 @@ void audit_plonkish_code(const Key& key, const Tokens& code, Report& report) {
   }
 }
 
-// The export has seen the .zkey, which shows more flaws than the numbers in the contract.
+// Repeats the contract's own warnings. Its export saw the .zkey, which shows more flaws than the
+// numbers in the contract.
 void audit_exported_warnings(const File& contract, Report& report) {
   constexpr std::string_view kMark = "// WARNING: ";
   std::string_view text = base::as_text(contract.bytes);
   for (auto at = text.find(kMark); at != std::string_view::npos; at = text.find(kMark)) {
     text.remove_prefix(at + kMark.size());
     const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
-    if (judge::tells_of_flaw(line)) {
+    if (safety::mentions_flaw(line)) {
       report.error("exported_warning", contract, fmt::format("it says: {}", line));
     }
     text.remove_prefix(line.size());
@@ -113,7 +115,7 @@ void audit_contract_code(const Key& contract, bool is_strict, Report& report) {
                                "other proofs. {}, or review it",
                                kExportAgain));
   }
-  if (contract.universal_system() == nullptr) {
+  if (contract.is_groth16()) {
     audit_range_of_groth16_signals(contract, code, report);
   } else {
     audit_plonkish_code(contract, code, report);
@@ -124,4 +126,4 @@ void audit_contract_code(const Key& contract, bool is_strict, Report& report) {
                   contract.file.name));
 }
 
-}  // namespace zkp::prover::audit
+}  // namespace zkp::prover::audit::inline ZKP_CURVE

@@ -5,7 +5,7 @@
 
 #include "prover/backend/scalar_kernels.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 constexpr Word kZero = 0;  // This operand is in memory, because all registers are in use.
@@ -192,9 +192,11 @@ template <class Modulus>
 
 }  // namespace
 
-const FieldKernels<field::Fr> kAdxFr = Operations<field::Fr, Prime<this_curve::FrParams>>::kTable;
-const FieldKernels<field::Fq> kAdxFq = Operations<field::Fq, Prime<this_curve::FqParams>>::kTable;
+const FieldKernels<field::Fr> kAdxFr =
+    Operations<field::Fr, Prime<curve_constants::FrParams>>::kTable;
+const FieldKernels<field::Fq> kAdxFq =
+    Operations<field::Fq, Prime<curve_constants::FqParams>>::kTable;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

@@ -7,7 +7,7 @@
 
 #include "prover/backend/scalar_kernels.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 // Holds the constants in registers. The empty assembly statement hides their values from the
@@ -246,9 +246,11 @@ template <class Modulus>
 
 }  // namespace
 
-const FieldKernels<field::Fr> kArm64Fr = Operations<field::Fr, Prime<this_curve::FrParams>>::kTable;
-const FieldKernels<field::Fq> kArm64Fq = Operations<field::Fq, Prime<this_curve::FqParams>>::kTable;
+const FieldKernels<field::Fr> kArm64Fr =
+    Operations<field::Fr, Prime<curve_constants::FrParams>>::kTable;
+const FieldKernels<field::Fq> kArm64Fq =
+    Operations<field::Fq, Prime<curve_constants::FqParams>>::kTable;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

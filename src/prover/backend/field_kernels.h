@@ -2,7 +2,7 @@
 
 #include <cstddef>
 
-#include "prover/curves/this_curve.h"
+#include "prover/curves/curve_constants.h"
 
 // These kernels do arithmetic on arrays of field elements.
 //
@@ -15,13 +15,13 @@ template <class Params>
 struct PrimeField;
 
 inline namespace ZKP_CURVE {
-using Fr = PrimeField<this_curve::FrParams>;
-using Fq = PrimeField<this_curve::FqParams>;
+using Fr = PrimeField<curve_constants::FrParams>;
+using Fq = PrimeField<curve_constants::FqParams>;
 }  // namespace ZKP_CURVE
 
 }  // namespace zkp::prover::field
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 
 // Every function works on arrays of `count` elements. Inputs and outputs are fully reduced. `out`
 // may equal an input, but must not overlap one partially.
@@ -49,4 +49,4 @@ extern const FieldKernels<field::Fr> kPortableFr, kArm64Fr, kAdxFr, kAvx2FmaFr, 
 extern const FieldKernels<field::Fq> kPortableFq, kArm64Fq, kAdxFq, kAvx2FmaFq, kAvx512IfmaFq,
     kSimd128Fq, kRelaxedFq;
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -5,10 +5,10 @@
 
 // This header has the arithmetic of an NTT's values and twiddle factors. The include restriction of
 // lanes.h applies. test/bounds proves the bounds of the products, reduced() and cross().
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
-using Fr = Modulus<this_curve::FrParams>;
+using Fr = Modulus<curve_constants::FrParams>;
 
 // An integer modulo 2^260, whose carries are not yet propagated. With IFMA, limbs may be negative.
 // Invariant: the value mod 2^260 is less than kMaxBound * p.
@@ -221,4 +221,4 @@ ZKP_LANES void cross(Value& a, Value& b) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

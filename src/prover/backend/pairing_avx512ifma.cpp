@@ -6,11 +6,11 @@
 #include "prover/backend/miller_steps.h"
 #include "prover/backend/pairing_kernels.h"
 
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 static_assert(kLanes == kPairingLanes);
-static_assert(this_curve::kNonResidueRealPart == 9, "this Miller loop is that of BN254");
+static_assert(curve_constants::kNonResidueRealPart == 9, "this Miller loop is that of BN254");
 
 // test/bounds proves lowered() for values below this many p.
 constexpr unsigned kMaxLoweredBound = 19;
@@ -243,6 +243,6 @@ void multiply(const std::uint64_t* beta, LaneMultiplication* multiplications) {
 
 const PairingKernel kAvx512IfmaPairing = {miller_loop, multiply};
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
 
 #endif

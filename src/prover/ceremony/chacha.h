@@ -6,7 +6,7 @@
 
 #include "prover/curve/point.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // The random generator of ceremonies: ChaCha20 (Bernstein 2008) with nonce 0 and a 128-bit counter.
 // Field elements and points equal those of ffjavascript bit for bit, because every verifier must
@@ -23,11 +23,11 @@ class ChaCha {
   ~ChaCha();
 
   std::uint32_t next_u32();
-  std::uint64_t next_u64();  // the upper half is drawn first
+  std::uint64_t next_u64();  // The upper half is drawn first.
 
-  // Uniformly distributed (rejection sampling).
+  // Draws a uniformly distributed scalar by rejection sampling.
   field::Fr draw_scalar();
-  // A random point of the subgroup. Nobody knows its discrete logarithm.
+  // These draw a point of the subgroup whose discrete logarithm nobody knows.
   curve::G1Affine draw_g1();
   curve::G2Affine draw_g2();
 
@@ -35,7 +35,7 @@ class ChaCha {
   void refill();
 
   std::array<std::uint32_t, 16> state_, block_;
-  std::size_t used_ = 16;  // words of block_ that were returned
+  std::size_t used_ = 16;  // This many words of block_ have been returned.
 };
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

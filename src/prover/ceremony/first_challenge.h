@@ -2,14 +2,12 @@
 
 #include <cstdint>
 
-#include "prover/ceremony/transcript.h"
+#include "prover/tools/powers_of_tau.h"
 
 namespace zkp::prover::ceremony {
 
-inline constexpr std::uint32_t kMaxPower = 28;
-
-// The hash of the initial powers of a ceremony, which are all generators.
-// REQUIRES: 1 <= power <= kMaxPower.
+// Returns the hash of the initial powers of a ceremony, which are all generators. REQUIRES: 1 <=
+// power <= kMaxPower.
 TranscriptHash first_challenge(std::uint32_t power);
 
 }  // namespace zkp::prover::ceremony

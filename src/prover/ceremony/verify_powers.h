@@ -4,16 +4,7 @@
 #include "prover/ceremony/powers_contributions.h"
 #include "prover/job/job.h"
 
-namespace zkp::prover::ceremony {
-
-struct PowersReport {
-  std::uint32_t power = 0;
-  std::uint32_t ceremony_power = 0;  // if larger than `power`: truncated, not covered by a hash
-  bool is_prepared = false;          // for phase 2
-  TranscriptHash first_challenge{};
-  TranscriptHash next_challenge{};  // computed from the points in the file
-  std::vector<PowersContribution> contributions;
-};
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Checks that a file is the result of a powers-of-tau ceremony:
 //   - Each contribution continues from the previous one, the first from the initial challenge, and
@@ -22,10 +13,10 @@ struct PowersReport {
 //   - The points are powers of the last contribution's tau, alpha and beta, and their Lagrange
 //     bases. This uses random linear combinations, which miss a wrong point with a probability
 //     below 2^-128. The largest basis of section 12 is checked only up to one direction: as in
-//     snarkjs, adding w^i G to each point i is not noticed. No quotient of a proof uses that direction.
+//     snarkjs, adding w^i G to each point i is not noticed. No proof uses that direction.
 // Errors: invalid_argument for a damaged file, failed_precondition for a ceremony that must not be
-// used, cancelled. Uses the threads of the calling tbb arena.
-base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& options,
+// used, cancelled. Uses the threads of the calling TBB arena.
+base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,
                                          const Pieces& pieces = {});
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -1,8 +1,9 @@
 #include "base/os/file.h"
 #include "base/test_source_path.h"
 #include "prover/engine/prepared.h"
+#include "prover/per_curve/circom_program.h"
 
-using namespace zkp;                  // NOLINT: the entry point stands outside of it
+using namespace zkp;                  // NOLINT: The entry point cannot be in a namespace.
 using namespace zkp::prover::engine;  // NOLINT
 
 namespace {
@@ -13,8 +14,8 @@ base::MappedFile test_file(const char* name) {
 
 }  // namespace
 
-// Forges a cache: each three bytes of the input are a position and a byte, and then the checksum is
-// corrected. Whatever is accepted gives the proof of the right statement.
+// Forges a cache: each three bytes of the input give a position and a new byte, and then the
+// checksum is corrected. Every accepted cache must lead to a proof of the right statement.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   constexpr std::size_t kChecksumAt = 16, kCheckedAt = 32;
   static const auto kZkey = test_file("product.zkey"), kWasm = test_file("product.wasm");
@@ -22,9 +23,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static const auto kKey = load_key(kZkey.bytes()).value();
   base::SeededRandom random(1);
   const Options options{**prover::backend::choose_kernels(), random, 1};
-  const Program program = Program::read(kWasm.bytes(), {}).value();
+  const CircomProgram program = CircomProgram::read(kWasm.bytes(), {}).value();
   static const auto kRight = full_prove(*kKey, program, kInputs, options).value();
-  static const auto kCache =  // small, so that many positions are in its program
+  static const auto kCache =  // It is small, so that many positions are in its program.
       prepare(*kKey, {.program = &program, .memory_bytes = 40'000}, options).value();
 
   const auto file = std::make_shared<base::Bytes>(kCache.bytes.begin(), kCache.bytes.end());

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "prover/engine/systems.h"
 #include "prover/parallel/threads.h"
 
 namespace zkp::prover::engine {
@@ -28,7 +27,7 @@ Job job_of(const Options& options) {
           .progress = report};
 }
 
-Result<circuit::Witness> calculate(const Program& program, const witness::Inputs& inputs,
+Result<circuit::Witness> calculate(const WitnessProgram& program, const witness::Inputs& inputs,
                                    const Options& options, bool is_verified) {
   ZKP_CHECK(enter(Stage::witness, options));
   return program.calculate(inputs, {.limits = {.time = options.witness_time},
@@ -43,16 +42,16 @@ std::string words_for_length(const LoadedKey& key, std::size_t values) {
                      values);
 }
 
-// The caller has given inputs, and no witness.
-Result<statement::Proof> blaming_inputs(Result<statement::Proof> proof) {
+// Attributes an error about the witness to the inputs, because those are what the caller gave.
+Result<statement::Proof> attribute_to_inputs(Result<statement::Proof> proof) {
   if (proof.ok() || proof.error().subject != base::Subject::wtns) return proof;
   return proof.error().with(proof.error().reason, base::Subject::inputs);
 }
 
 }  // namespace
 
-base::Status check_one_circuit(const LoadedKey& key, const Program& program) {
-  const std::uint32_t wires = program.code().witness_size();
+base::Status check_one_circuit(const LoadedKey& key, const WitnessProgram& program) {
+  const std::uint32_t wires = program.wire_count();
   if (wires == key.wire_count()) return {};
   return Error{
       ErrorCode::conflict,
@@ -74,8 +73,8 @@ Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned 
                parallel::run_on(threads, [&] { return system_of_key(zkey).load_key(zkey); }));
 }
 
-Result<circuit::Witness> calculate_witness(const Program& program, const witness::Inputs& inputs,
-                                           const Options& options) {
+Result<circuit::Witness> calculate_witness(const WitnessProgram& program,
+                                           const witness::Inputs& inputs, const Options& options) {
   return calculate(program, inputs, options, false);
 }
 
@@ -102,30 +101,31 @@ Error with_reason_of_proof(const Error& error) {
   }
 }
 
-Result<statement::Proof> full_prove(const LoadedKey& key, const Program& program,
+Result<statement::Proof> full_prove(const LoadedKey& key, const WitnessProgram& program,
                                     const witness::Inputs& inputs, const Options& options) {
-  ZKP_CHECK(check_one_circuit(key, program));  // before memory is allocated for so many values
+  // This comes first, because a wrong program may allocate a huge witness.
+  ZKP_CHECK(check_one_circuit(key, program));
   return full_prove([&] { return Result<const LoadedKey*>(&key); }, program, inputs, options);
 }
 
-Result<statement::Proof> full_prove(const AwaitKey& await_key, const Program& program,
+Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
                                     const witness::Inputs& inputs, const Options& options) {
-  const bool was_unrolled = program.code().unrolled().steps != nullptr;
+  const bool was_unrolled = program.mode() == WitnessProgram::Mode::unrolled;
   ZKP_TRY(const circuit::Witness witness, calculate(program, inputs, options, true));
   ZKP_TRY(const LoadedKey* key, await_key());
   ZKP_CHECK(check_one_circuit(*key, program));
-  auto proof = blaming_inputs(prove(*key, witness, options));
+  auto proof = attribute_to_inputs(prove(*key, witness, options));
   if (proof.ok() || proof.error().code != ErrorCode::failed_precondition || !was_unrolled) {
     return proof;
   }
-  // In case the unrolled program is wrong, this witness and all later ones are the interpreter's.
-  program.code().refute();
+  // The unrolled program may be wrong, so the interpreter calculates this and all later witnesses.
+  program.refute();
   Options again = options;
   again.progress = nullptr;
   again.log = nullptr;
   ZKP_TRY(const circuit::Witness interpreted, calculate_witness(program, inputs, again));
   if (std::ranges::equal(interpreted.reveal(), witness.reveal())) return proof;
-  return blaming_inputs(prove(*key, interpreted, again));
+  return attribute_to_inputs(prove(*key, interpreted, again));
 }
 
 Result<base::SecretBytes> prove_share(const LoadedKey& key, base::ByteView share,

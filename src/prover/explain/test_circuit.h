@@ -5,17 +5,18 @@
 
 #include "base/os/file.h"
 #include "base/test_source_path.h"
+#include "prover/formats/generic/sym.h"
 #include "prover/formats/r1cs.h"
-#include "prover/formats/sym.h"
 #include "prover/witness/program.h"
 
+// Loads the circuits in witness/testdata for the tests and fuzz targets of this folder.
 namespace zkp::prover::explain {
 
 inline std::string test_file(const std::string& name) {
   return base::read_file(base::source_path("src/prover/witness/testdata/" + name)).value();
 }
 
-// Tests and fuzz targets use this circuit. It must not be moved, because the symbols point into `sym`.
+// The files of one circuit. The object must not be moved, because `symbols` points into `sym`.
 struct TestCircuit {
   TestCircuit(const std::string& wasm_name, const std::string& sym_name,
               const std::string& r1cs_name)

@@ -2,7 +2,7 @@
 
 #include "prover/field/field.h"
 
-namespace zkp::prover::field {
+namespace zkp::prover::field::inline ZKP_CURVE {
 
 // An element c0 + c1 u of Fq2 = Fq[u] / (u^2 + 1), with the member functions of PrimeField.
 struct Fq2 {
@@ -46,9 +46,9 @@ struct Fq2 {
   }
   // Multiplies by xi = k + u, the non-residue that defines Fq6. k is a small number.
   [[nodiscard]] constexpr Fq2 times_non_residue() const {
-    const Fq2 multiple = times<this_curve::kNonResidueRealPart>();
+    const Fq2 multiple = times<curve_constants::kNonResidueRealPart>();
     return {multiple.c0 - c1, multiple.c1 + c0};
   }
 };
 
-}  // namespace zkp::prover::field
+}  // namespace zkp::prover::field::inline ZKP_CURVE

@@ -8,7 +8,7 @@
 #include "base/result.h"
 #include "prover/backend/tables.h"
 
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 
 using field::Fr;
 
@@ -18,7 +18,7 @@ using field::Fr;
 // a stop request they return `cancelled`, and the values are then undefined.
 class Domain {
  public:
-  static constexpr std::size_t kMaxLog = this_curve::FrParams::kTwoAdicity;
+  static constexpr std::size_t kMaxLog = curve_constants::FrParams::kTwoAdicity;
 
   // The twiddle factors take the memory of about 2^log_size field elements. With a vector backend
   // and log_size >= 19, they take less than half of that. REQUIRES: log_size <= kMaxLog.
@@ -54,4 +54,4 @@ class Domain {
   std::unique_ptr<const Tables> tables_;
 };
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

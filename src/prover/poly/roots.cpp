@@ -5,10 +5,10 @@
 
 #include "prover/poly/chunks.h"
 
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::inline ZKP_CURVE {
 namespace {
 
-using this_curve::FrParams;
+using curve_constants::FrParams;
 
 // Reverses the bits of a word. Only Clang has a builtin for this.
 std::uint64_t reversed_word(std::uint64_t word) {
@@ -102,4 +102,4 @@ void negate_indices(std::span<Fr> values) {
   });
 }
 
-}  // namespace zkp::prover::poly
+}  // namespace zkp::prover::poly::inline ZKP_CURVE

@@ -14,6 +14,8 @@
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/parallel/threads.h"
+#include "prover/per_curve/circom_program.h"
+#include "prover/per_curve/this_curve.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/setup.h"
 #include "prover/witness/saved/steps_file.h"
@@ -29,12 +31,12 @@ using statement::InputKind;
 using statement::Shape;
 using statement::Statement;
 
-// Disk space for unrolled programs: about 100 bytes for each wire of a circuit.
+// The disk space for unrolled programs, which take about 100 bytes for each wire.
 constexpr std::uint64_t kMaxProgramBytes = std::uint64_t{2} << 30;
 // With Poseidon, the constraint system, the key and the files of both take about this much.
 constexpr std::uint64_t kSetupBytesPerWire = 2000;
 
-// A file that load() made of the kind that T stands for.
+// Gets a file from `get_file`. REQUIRES: T is the type that load() makes for this kind.
 template <class T>
 Result<std::shared_ptr<const T>> get(const GetFile& get_file, FileKind kind,
                                      const std::stop_token& stop) {
@@ -47,8 +49,8 @@ Result<Witness> solve(const Shape& shape, base::ByteView inputs_json) {
   return circuit::solve(shape, inputs);
 }
 
-// A proof contains the values of the key's public wires. With too many of them, it would show private
-// values.
+// A proof contains the values of the key's public wires. With too many of them, it would show
+// private values.
 base::Status check_public_count(const LoadedKey& key, const Shape& shape) {
   ZKP_CHECK(circuit::check_shape(shape));
   const std::size_t count = circuit::public_signal_count(shape);
@@ -74,8 +76,8 @@ Error as_fault_of_files(Error error) {
 }  // namespace
 
 struct CircomProver::Key final : LoadedFile {
-  Key(base::MappedFile zkey, std::unique_ptr<const LoadedKey> its_key)
-      : file(std::move(zkey)), key(std::move(its_key)) {}
+  Key(base::MappedFile zkey, std::unique_ptr<const LoadedKey> new_key)
+      : file(std::move(zkey)), key(std::move(new_key)) {}
 
   [[nodiscard]] std::uint64_t memory_bytes() const override { return key->memory_bytes(); }
   [[nodiscard]] bool can_have_cache() const override {
@@ -90,16 +92,17 @@ struct CircomProver::Key final : LoadedFile {
 };
 
 struct CircomProver::Program final : LoadedFile {
-  Program(engine::Program its_program, const base::Sha256Digest& its_digest)
-      : program(std::move(its_program)), digest(its_digest) {}
+  Program(CircomProgram given_program, const base::Sha256Digest& new_digest)
+      : program(std::move(given_program)), digest(new_digest) {}
 
   [[nodiscard]] std::uint64_t memory_bytes() const override {
     return program.code().memory_bytes();
   }
 
-  engine::Program program;
-  base::Sha256Digest digest;                   // of the .wasm
-  mutable std::atomic<bool> is_saved = false;  // or will be
+  CircomProgram program;
+  base::Sha256Digest digest;  // This is the digest of the .wasm.
+  // Whether the unrolled program has been saved, or is about to be.
+  mutable std::atomic<bool> is_saved = false;
 };
 
 CircomProver::CircomProver(const Options& options) : options_(options) {
@@ -111,12 +114,12 @@ CircomProver::CircomProver(const Options& options) : options_(options) {
 
 statement::ProofSystems CircomProver::proof_systems() const {
   statement::ProofSystems names;
-  for (const ProofSystem* system : engine::proof_systems()) names.emplace(system->name());
+  for (const ProofSystem* system : this_curve().proof_systems()) names.emplace(system->name());
   return names;
 }
 
-// Others have checked the key, but a worker does not trust them with private inputs: load_key()
-// refuses a key whose proofs would not hide them.
+// The network has checked the key, but a worker does not rely on that for private inputs:
+// load_key() refuses a key whose proofs would not hide them.
 Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) const {
   if (kind == FileKind::key) {
     ZKP_TRY(auto key, engine::load_key(file.bytes()));
@@ -126,10 +129,10 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
     base::log_info("A witness program remains interpreted: {}", reason.message);
   };
   auto program =
-      engine::Program::read(file.bytes(), {.limits = options_.witness_limits,
-                                           .background = &background_,
-                                           .on_not_unrolled = explain,
-                                           .max_unrolling_bytes = options_.memory_bytes / 2});
+      CircomProgram::read(file.bytes(), {.limits = options_.witness_limits,
+                                         .background = &background_,
+                                         .on_not_unrolled = explain,
+                                         .max_unrolling_bytes = options_.memory_bytes / 2});
   if (program.ok()) {
     const auto loaded = std::make_shared<Program>(*std::move(program), base::sha256(file.bytes()));
     if (options_.programs_folder.empty()) return LoadedFileRef(loaded);
@@ -249,14 +252,14 @@ Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
                                                    const ProveOptions& options) const {
   engine::Preparation preparation{.constraints = task.constraints,
                                   .memory_bytes = task.memory_bytes};
-  base::Bytes of_catalogue;
+  base::Bytes built_in_r1cs;
   if (task.built_in) {
     ZKP_TRY(const auto system, circuit::build(*task.built_in));
-    of_catalogue = formats::write_r1cs(system);
-    preparation.constraints = of_catalogue;
-    preparation.memory_bytes -= std::min<std::uint64_t>(task.memory_bytes, of_catalogue.size());
+    built_in_r1cs = formats::write_r1cs(system);
+    preparation.constraints = built_in_r1cs;
+    preparation.memory_bytes -= std::min<std::uint64_t>(task.memory_bytes, built_in_r1cs.size());
   }
-  const parallel::Aside aside;
+  const parallel::UncountedScope aside;
   return engine::prepare(*dynamic_cast<const Key&>(task.key).key, preparation, for_engine(options));
 }
 

@@ -10,13 +10,13 @@ namespace {
 
 using Words = std::vector<std::string_view>;
 
-bool is_of_word(unsigned char letter) {
+bool is_word_character(unsigned char letter) {
   return std::isalnum(letter) != 0 || letter == '_' || letter == '$';
 }
 
 bool is_number(std::string_view token) { return token[0] >= '0' && token[0] <= '9'; }
 
-// The size of the space, comment or string with which the text begins, or 0.
+// Returns the size of the space, comment or string with which the text begins, or 0.
 std::size_t ignored_size(std::string_view text) {
   const auto through = [&](std::string_view end, std::size_t from) {
     const std::size_t at = text.find(end, from);
@@ -38,7 +38,8 @@ Words split(std::string_view text) {
     std::size_t size = ignored_size(text);
     if (size == 0) {
       size = std::max<std::size_t>(
-          1, static_cast<std::size_t>(std::ranges::find_if_not(text, is_of_word) - text.begin()));
+          1, static_cast<std::size_t>(std::ranges::find_if_not(text, is_word_character) -
+                                      text.begin()));
       tokens.push_back(text.substr(0, size));
     }
     text.remove_prefix(size);
@@ -65,7 +66,8 @@ std::optional<Tokens::Match> match(std::span<const std::string_view> tokens, con
   return found;
 }
 
-// In assembly, `pragma` and `contract` are ordinary names, so they count only outside of all braces.
+// Removes pragmas and the names of contracts. In assembly, `pragma` and `contract` are ordinary
+// names, so they count as keywords only outside of all braces.
 Words code_in(const Words& tokens) {
   Words code;
   std::ptrdiff_t depth = 0;

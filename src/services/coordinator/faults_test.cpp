@@ -5,7 +5,7 @@
 #include "services/coordinator/test_cluster.h"
 #include "testing/store/random_faults.h"
 
-// Leaders that stop at the worst moment, workers that misbehave, and lost answers of the store.
+// Tests leaders that stop at the worst moment, workers that misbehave, and lost store answers.
 namespace zkp::services::coordinator {
 namespace {
 
@@ -24,12 +24,12 @@ class FaultsTest : public CoordinatorTest {
     *again.add_finished() = ref;
     return again;
   }
-  static void beat(Coordinator& coordinator, const WorkerPtr& worker) {
+  static void send_heartbeat(Coordinator& coordinator, const WorkerPtr& worker) {
     v1::WorkerEvent event;
     event.mutable_heartbeat();
-    say(coordinator, worker, std::move(event));
+    send_event(coordinator, worker, std::move(event));
   }
-  // "worker-1 completed; worker-2 superseded": who made which attempt, and how it ended.
+  // Returns the worker and the outcome of each attempt: "worker-1 completed; worker-2 superseded".
   std::string history(const network::task::TaskId& id) {
     std::string text;
     const auto records = store_->attempts_of(id);
@@ -44,11 +44,11 @@ class FaultsTest : public CoordinatorTest {
   void complete_tasks(std::size_t count, network::store::FaultRates rates,
                       const CoordinatorOptions& options);
 
-  CoordinatorOptions quick_;                                  // leases end soon
-  const network::task::Proof proof_ = prove(inputs_of("7"));  // made before a lease begins
+  CoordinatorOptions quick_;  // With these options, leases expire soon.
+  const network::task::Proof proof_ = prove(inputs_of("7"));  // It is made before any lease begins.
 };
 
-// --- a leader that ends between a worker's Succeeded and its Ack --------------------------------
+// --- A leader that stops between a worker's Succeeded and its own Ack ---------------------------
 
 TEST_F(FaultsTest, AProofThatNoLeaderStoredIsNotMadeAgain) {
   auto first = lead(1);
@@ -57,7 +57,7 @@ TEST_F(FaultsTest, AProofThatNoLeaderStoredIsNotMadeAgain) {
   const v1::AttemptRef ref = next_assignment(before);
   start(*first, before, ref);
   wait_for(id, Status::running);
-  first->stop();  // so the proof reaches no leader
+  first->stop();  // The proof therefore reaches no leader.
 
   const auto second = lead(2);
   const WorkerPtr idle = join(*second, hello("worker-2"));
@@ -78,7 +78,7 @@ TEST_F(FaultsTest, AProofThatItsLeaderStoredAndDidNotAcknowledgeIsNotMadeAgain) 
   const v1::AttemptRef ref = next_assignment(before);
   succeed(*first, before, ref, proof_);
   const std::string stored = wait_for(id, Status::completed).proof->proof_json;
-  first->stop();  // the Ack is lost
+  first->stop();  // The Ack is lost.
 
   const auto second = lead(2);
   const WorkerPtr after = join(*second, hello_with_finished("worker-1", ref));
@@ -88,15 +88,15 @@ TEST_F(FaultsTest, AProofThatItsLeaderStoredAndDidNotAcknowledgeIsNotMadeAgain) 
   EXPECT_EQ(history(id), "worker-1 completed");
 }
 
-// --- workers ------------------------------------------------------------------------------------
+// --- Misbehaving workers ------------------------------------------------------------------------
 
-TEST_F(FaultsTest, AProofOfAWorkerThatWasGivenUpCompletesItsTask) {
+TEST_F(FaultsTest, AProofFromAWorkerDeclaredDeadCompletesItsTask) {
   const auto coordinator = lead(1, quick_);
   const WorkerPtr silent = join(*coordinator, hello("silent"));
   const auto id = submit("7");
   const v1::AttemptRef ref = next_assignment(silent);
   start(*coordinator, silent, ref);
-  silent->wait_until_closed();  // because it sent no heartbeat
+  silent->wait_until_closed();  // It has sent no heartbeat.
 
   const WorkerPtr other = join(*coordinator, hello("other"));
   const v1::AttemptRef again = next_assignment(other);
@@ -117,11 +117,11 @@ TEST_F(FaultsTest, AnAttemptThatNoHeartbeatNamesGoesElsewhere) {
   start(*coordinator, forgetful, next_assignment(forgetful));
   wait_for(id, Status::running);
   const WorkerPtr other = join(*coordinator, hello("other"));
-  // It sends heartbeats without the attempt.
+  // The first worker's heartbeats do not mention its attempt.
   const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
   while (find(id).status == Status::running && std::chrono::steady_clock::now() < until) {
-    beat(*coordinator, forgetful);
-    beat(*coordinator, other);
+    send_heartbeat(*coordinator, forgetful);
+    send_heartbeat(*coordinator, other);
     std::unique_lock lock(mutex_);
     store_changed_.wait_for(lock, milliseconds(20));
   }
@@ -136,13 +136,13 @@ TEST_F(FaultsTest, AWorkerThatAnswersGarbageIsCutOff) {
   no_attempt.mutable_failed()->mutable_ref()->set_task_id("01932c07-21e8-7cc3-98c4-dc0c0c07398f");
   no_circuit.mutable_setup_succeeded()->set_circuit_id("../../etc/passwd\n");
   CoordinatorOptions patient;
-  patient.scheduler.heartbeat = std::chrono::hours(1);  // so that silence closes no connection
+  patient.scheduler.heartbeat = std::chrono::hours(1);  // Silence then closes no connection.
   const auto coordinator = lead(1, patient);
   for (const v1::WorkerEvent& garbage : {no_id, no_attempt, no_circuit, nothing}) {
-    const WorkerPtr mad = join(*coordinator, hello("mad"));
-    say(*coordinator, mad, garbage);
-    mad->wait_until_closed();
-    coordinator->sessions().on_closed(mad);
+    const WorkerPtr faulty = join(*coordinator, hello("mad"));
+    send_event(*coordinator, faulty, garbage);
+    faulty->wait_until_closed();
+    coordinator->sessions().on_closed(faulty);
   }
   const WorkerPtr other = join(*coordinator, hello("other"));
   const auto id = submit("7");
@@ -173,13 +173,13 @@ TEST_F(FaultsTest, AnotherTasksProofQuarantinesItsWorkerAndBothTasksGoElsewhere)
   EXPECT_EQ(wait_for(second, Status::completed).worker.value, "honest");
   EXPECT_EQ(find(second).failures, 0) << "it only had the wrong neighbour";
 
-  // After it has connected again, it is still quarantined and gets no task.
+  // After the liar has reconnected, it is still quarantined and gets no task.
   const WorkerPtr again = join(*coordinator, hello("liar", 2));
   const auto third = submit("9");
   EXPECT_EQ(next_assignment(honest).task_id(), third.to_string());
 }
 
-// --- answers of the store that are lost ---------------------------------------------------------
+// --- Lost answers of the store ------------------------------------------------------------------
 
 TEST_F(FaultsTest, ATaskWhoseAssignmentWasRecordedWithoutAnAnswerReachesItsWorker) {
   using Fault = network::store::FaultyStore::Fault;
@@ -194,14 +194,14 @@ TEST_F(FaultsTest, ATaskWhoseAssignmentWasRecordedWithoutAnAnswerReachesItsWorke
   EXPECT_EQ(ref.attempt(), 1U);
 }
 
-// Answers each assignment at once, with the same proof.
+// A fake worker that answers each assignment at once, always with the same proof.
 class QuickWorker final : public network::rpc::Session,
                           public std::enable_shared_from_this<QuickWorker> {
  public:
   QuickWorker(Coordinator& coordinator, network::task::Proof proof)
       : coordinator_(coordinator), proof_(std::move(proof)) {}
 
-  void say(v1::WorkerEvent event) {
+  void send_event(v1::WorkerEvent event) {
     coordinator_.sessions().on_event(shared_from_this(), std::move(event));
   }
   void send(v1::Instruction instruction) override {
@@ -212,8 +212,8 @@ class QuickWorker final : public network::rpc::Session,
     *succeeded.mutable_succeeded()->mutable_ref() = ref;
     succeeded.mutable_succeeded()->set_proof_json(proof_.proof_json);
     succeeded.mutable_succeeded()->set_public_signals_json(proof_.public_signals_json);
-    say(std::move(started));
-    say(std::move(succeeded));
+    send_event(std::move(started));
+    send_event(std::move(succeeded));
   }
   void close() override { closed_ = true; }
   [[nodiscard]] std::string peer() const override { return "test"; }
@@ -225,7 +225,7 @@ class QuickWorker final : public network::rpc::Session,
   std::atomic<bool> closed_ = false;
 };
 
-// Every task must be completed once.
+// Runs `count` tasks while the store has faults, and expects each to be completed exactly once.
 void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates rates,
                                 const CoordinatorOptions& options) {
   constexpr std::size_t kAtATime = 500;
@@ -236,7 +236,7 @@ void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates ra
     workers.push_back(std::make_shared<QuickWorker>(*coordinator, proof_));
     v1::WorkerEvent event;
     *event.mutable_hello() = hello(fmt::format("worker-{}", i), 8);
-    workers.back()->say(std::move(event));
+    workers.back()->send_event(std::move(event));
   }
   using Clock = std::chrono::steady_clock;
   std::vector<network::task::TaskId> ids;
@@ -254,7 +254,7 @@ void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates ra
       ASSERT_FALSE(worker->closed());
       v1::WorkerEvent event;
       event.mutable_heartbeat();
-      worker->say(std::move(event));
+      worker->send_event(std::move(event));
     }
     std::unique_lock lock(mutex_);
     store_changed_.wait_for(lock, milliseconds(100));
@@ -269,8 +269,8 @@ void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates ra
 }
 
 TEST_F(FaultsTest, OneLostAnswerInFiftyStrandsNoTask) {
-  // The leader would find a stranded task when a lease ends, when it compares its attempts with the
-  // store's, and after a lost claim. None of these happens here.
+  // The leader would find a stranded task when a lease expires, when it compares its attempts with
+  // the store's, and after a lost claim. This test rules out all three.
   CoordinatorOptions options;
   options.scheduler.heartbeat = std::chrono::hours(1);
   options.scheduler.compare = std::chrono::hours(1);

@@ -7,6 +7,8 @@
 namespace zkp::services::coordinator {
 namespace {
 
+// Tests LeaderWork directly, without an event loop.
+
 class ClockOfTomorrow final : public base::Clock {
  public:
   [[nodiscard]] base::Time now() const override {
@@ -16,7 +18,7 @@ class ClockOfTomorrow final : public base::Clock {
 
 TEST_F(CoordinatorTest, FilesWithoutACircuitAreRemovedAfterADay) {
   publish_key();
-  const auto used = ok(store_->files_of_circuits());
+  const auto used = store_->files_of_circuits().value();
   ASSERT_EQ(used.size(), 2U);
   const std::string unused = upload({1, 2, 3});
 
@@ -47,8 +49,8 @@ TEST_F(CoordinatorTest, MeasuresTheStagesOfATaskAndPassesItsTraceOn) {
           ->at(0));
   EXPECT_NE(task.trace, base::Trace());
   EXPECT_EQ(claimed.instruction->assign().ref().traceparent(), task.trace.to_string());
-  const auto checks = work.prepare({{{"worker-1"}, ref, prove(inputs_of("7"))}});
-  ASSERT_TRUE(work.settle(kTerm, {work.check(checks->at(0))}).ok());
+  const auto checks = work.begin_checks({{{"worker-1"}, ref, prove(inputs_of("7"))}});
+  ASSERT_TRUE(work.store_verdicts(kTerm, {work.check(checks->at(0))}).ok());
   EXPECT_EQ(find(id).status, network::task::Status::completed);
 
   status::Metrics metrics;

@@ -9,7 +9,7 @@
 
 #include "base/crypto/sha256.h"
 #include "base/os/test_files.h"
-#include "base/test_timeout.h"
+#include "services/test_wait.h"
 #include "services/worker/circuit_cache.h"
 
 namespace zkp::services::worker {
@@ -20,20 +20,11 @@ using testing::IsEmpty;
 
 constexpr std::uint64_t kKeyBytes = 1000;
 
-template <class Condition>
-bool happens(const Condition& condition) {
-  const auto end = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (!condition() && std::chrono::steady_clock::now() < end) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
-  }
-  return condition();
-}
-
-// A key is a text. Its cache is that text, and the constraints that it was made from.
+// A fake prover whose keys are strings. A key's cache is that string, followed by its constraints.
 class TextProver final : public prover::Prover {
  public:
   struct Key final : prover::LoadedFile {
-    explicit Key(std::string_view its_text) : text(its_text) {}
+    explicit Key(std::string_view content) : text(content) {}
     [[nodiscard]] std::uint64_t memory_bytes() const override { return kKeyBytes + cache_bytes; }
     [[nodiscard]] bool can_have_cache() const override { return text != "plonk"; }
     [[nodiscard]] bool has_refuted_cache() const override { return is_refuted; }
@@ -67,7 +58,7 @@ class TextProver final : public prover::Prover {
       if (options.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "stop"};
       ++steps;
       std::this_thread::yield();
-    } while (goes_on);
+    } while (keeps_running);
     std::string cache = dynamic_cast<const Key&>(task.key).text + ":";
     if (task.built_in) cache += task.built_in->id();
     if (task.constraints) cache += base::as_text(*task.constraints);
@@ -85,7 +76,7 @@ class TextProver final : public prover::Prover {
     return {};
   }
 
-  std::atomic<bool> goes_on = false;  // make_cache() does not end
+  std::atomic<bool> keeps_running = false;  // While it is true, make_cache() does not return.
   mutable std::atomic<std::uint64_t> begun = 0, steps = 0, memory_bytes = 0, threads = 0;
   mutable std::atomic<int> niceness = 0;
 };
@@ -122,12 +113,12 @@ class KeyPreparerTest : public testing::Test {
   }
   KeyPreparer::Counts counts() { return cache->preparer().counts(); }
   void finish() {
-    ASSERT_TRUE(happens([&] { return counts().preparing == 0; }));
+    ASSERT_TRUE(eventually([&] { return counts().preparing == 0; }));
   }
   void begin_endless_preparation() {
-    prover.goes_on = true;
+    prover.keeps_running = true;
     prove("a", kProofs);
-    ASSERT_TRUE(happens([&] { return prover.steps > 0; }));
+    ASSERT_TRUE(eventually([&] { return prover.steps > 0; }));
   }
   std::vector<std::string> caches_on_disk() {
     std::vector<std::string> caches;
@@ -201,7 +192,7 @@ TEST_F(KeyPreparerTest, CanBeTurnedOff) {
   EXPECT_EQ(prover.begun, 1U);
 }
 
-// As in an upgrade: older coordinators do not name the .r1cs.
+// This happens during an upgrade, because older coordinators do not name the .r1cs.
 TEST_F(KeyPreparerTest, PreparesAgainWhenTheConstraintsBecomeKnown) {
   prove("a", kProofs);
   finish();
@@ -288,7 +279,7 @@ TEST_F(KeyPreparerTest, PausesWhileNoCoreIsFree) {
       std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     EXPECT_LE(prover.steps, steps + 1);
-    prover.goes_on = false;
+    prover.keeps_running = false;
   }
   finish();
   EXPECT_EQ(counts().prepared, 1U);
@@ -307,7 +298,7 @@ TEST_F(KeyPreparerTest, EvictionStopsAPausedPreparationAndFreesTheKey) {
   const std::weak_ptr key = cache->get(prover::FileKind::key, digest_of("a"), {}).value();
   const KeyPreparer::Computation first(cache->preparer(), 0), second(cache->preparer(), 0);
   load("b");
-  EXPECT_TRUE(happens([&] { return key.expired(); }));
+  EXPECT_TRUE(eventually([&] { return key.expired(); }));
   EXPECT_THAT(caches_on_disk(), IsEmpty());
 }
 
@@ -318,14 +309,14 @@ TEST_F(KeyPreparerTest, GivesItsMemoryToAProofThatNeedsItAndBeginsAgainLater) {
   {
     const KeyPreparer::Computation fitting(cache->preparer(), left);
     const std::uint64_t steps = prover.steps;
-    EXPECT_TRUE(happens([&] { return prover.steps > steps + 1; }));
+    EXPECT_TRUE(eventually([&] { return prover.steps > steps + 1; }));
   }
   {
     const KeyPreparer::Computation large(cache->preparer(), left + 1);
     finish();
   }
   EXPECT_EQ(counts().prepared, 0U);
-  prover.goes_on = false;
+  prover.keeps_running = false;
   prove("a", kProofs);
   finish();
   EXPECT_EQ(counts().prepared, 1U);

@@ -3,13 +3,13 @@ import fs from "node:fs";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 
-import { ZkpError } from "../errors.js";
-import { slicesOf, type Platform } from "../platform.js";
-import { whyNoModule } from "../wasm/module.js";
-import { runZkp } from "./command.js";
-import { anchored, readRange } from "./files.js";
+import { ZkpError } from "../base/errors.js";
+import { slicesOf, type Platform } from "../base/platform.js";
+import { runZkp } from "../provers/node/command.js";
+import { absolutePath, readRange } from "../provers/node/files.js";
+import { findLibrary, findNative, whyNotInProcess } from "../provers/node/native.js";
+import { whyNoModule } from "../provers/wasm/module.js";
 import { memory } from "./memory.js";
-import { findLibrary, findNative, whyNotInProcess } from "./native.js";
 import { verifyReceipt } from "./receipt.js";
 import { findSnarkjs } from "./snarkjs.js";
 import { inheritedSettings, shareSettings } from "./threads.js";
@@ -27,7 +27,7 @@ export const node: Platform = {
     return blob;
   },
   async rangesOf(given) {
-    const path = anchored(given);
+    const path = absolutePath(given);
     const { size } = await stat(path);
     return { path, size, slice: (start: number, end: number) => ({ arrayBuffer: () => readRange(path, start, end) }) };
   },

@@ -25,7 +25,7 @@ Stream open_pipe(uv_loop_t& loop, uv_file file) {
   return Stream(reinterpret_cast<uv_stream_t*>(pipe));
 }
 
-Error lost(int status) { return {ErrorCode::unavailable, uv_strerror(status)}; }
+Error connection_lost(int status) { return {ErrorCode::unavailable, uv_strerror(status)}; }
 
 }  // namespace
 
@@ -72,10 +72,10 @@ void Channel::resume() {
   ZKP_ASSERT(failure == 0 || failure == UV_EALREADY);
 }
 
-// Each call of the owner may destroy this channel, so it comes last.
+// Any call to the owner may destroy this channel, so nothing may follow such a call.
 void Channel::on_read(ssize_t size) {
   if (size == 0) return;
-  if (size < 0) return owner_->on_end(*this, lost(static_cast<int>(size)));
+  if (size < 0) return owner_->on_end(*this, connection_lost(static_cast<int>(size)));
   const base::ByteView bytes(buffer_.data(), static_cast<std::size_t>(size));
   if (tls_ == nullptr) return owner_->on_received(*this, bytes);
   const auto content = tls_->receive(bytes);
@@ -107,13 +107,13 @@ void Channel::write_next() {
         auto* const channel = static_cast<Channel*>(request->handle->data);
         if (channel != nullptr) channel->on_written(status);
       });
-  ZKP_ASSERT(failure == 0);  // the callback gets errors of the connection
+  ZKP_ASSERT(failure == 0);  // Errors of the connection go to the callback.
   writing_ = true;
 }
 
 void Channel::on_written(int status) {
   writing_ = false;
-  if (status != 0) return owner_->on_end(*this, lost(status));
+  if (status != 0) return owner_->on_end(*this, connection_lost(status));
   write_next();
   if (!writing_ && (tls_ == nullptr || !tls_->has_unsent())) owner_->on_sent(*this);
 }

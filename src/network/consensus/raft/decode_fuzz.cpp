@@ -5,7 +5,7 @@
 #include "network/consensus/raft/hello.h"
 #include "network/consensus/raft/records.h"
 
-// The first byte says what the rest is taken for. What is accepted survives the way back and forth.
+// Fuzzes the decoder that the first byte selects. What it accepts must survive a round trip.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp::network::consensus;
   if (size == 0) return 0;
@@ -20,7 +20,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       if (bytes.size() < raft::kHelloHeaderBytes) break;
       (void)raft::decode_hello_header(bytes);
       if (const auto hello = raft::decode_hello(bytes.subspan(raft::kHelloHeaderBytes))) {
-        ZKP_ASSERT(!hello->speaker.id.empty());
+        ZKP_ASSERT(!hello->sender.id.empty());
       }
       break;
     case 'c':

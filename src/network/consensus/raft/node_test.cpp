@@ -1,5 +1,5 @@
-// Clusters in virtual time. The simulation itself checks that each term has one leader, and that no
-// acknowledged record is lost.
+// Tests clusters in virtual time. The simulation itself checks that each term has one leader, and
+// that no acknowledged record is lost.
 #include "network/consensus/raft/node.h"
 
 #include <algorithm>
@@ -97,7 +97,7 @@ TEST(Node, RefusesRequestsOnFollowers) {
   EXPECT_TRUE(cluster.agreement(follower)->workers.empty());
 }
 
-TEST(Node, LeadsInALaterTermThanTheLeastOne) {
+TEST(Node, LeadsInATermAboveTheMinimum) {
   Simulation cluster(3);
   std::uint64_t reached = 0;
   for (const std::uint64_t min : {57U, 5U, 1000U}) {
@@ -162,7 +162,7 @@ TEST(Node, AnIsolatedLeaderStepsDownAndItsProposalsAreUncertain) {
   EXPECT_GT(cluster.state(cluster.leader()).term, term);
 }
 
-// This is what pre-votes are for.
+// Raft's pre-votes prevent the disruption.
 TEST(Node, AFollowerThatReturnsDoesNotUnseatTheLeader) {
   Simulation cluster(3);
   cluster.start_all();
@@ -191,7 +191,7 @@ TEST(Node, LeavesTheClusterWhenItsVoteCannotBeWritten) {
   EXPECT_EQ(cluster.state(broken).leader_id, "");
   EXPECT_EQ(cluster.ask(broken, proposing("worker-1")).error().code,
             ErrorCode::failed_precondition);
-  cluster.run_for(std::chrono::seconds(1));  // delivers its earlier messages
+  cluster.run_for(std::chrono::seconds(1));  // This delivers the node's earlier messages.
   const auto silent_from = static_cast<std::ptrdiff_t>(cluster.trace().size());
   cluster.start(leader);
   cluster.put("worker-1", kAsked);
@@ -453,7 +453,7 @@ TEST(Node, IsACaughtUpVoterUnderLoadButNotAsAStandbyOrAfterItsRemoval) {
   EXPECT_FALSE(cluster.run_until(is_ready));
 }
 
-TEST(Node, AStandbyForgetsALeaderThatIsGone) {
+TEST(Node, AStandbyStopsNamingALeaderThatIsGone) {
   Simulation cluster(1);
   const int second = cluster.add_node();
   cluster.start_all();
@@ -466,7 +466,7 @@ TEST(Node, AStandbyForgetsALeaderThatIsGone) {
 TEST(Node, NeverNamesTheOldLeaderWithTheNewTerm) {
   Simulation cluster(3);
   cluster.start_all();
-  std::map<std::uint64_t, std::set<std::string>> named;  // by term
+  std::map<std::uint64_t, std::set<std::string>> named;  // The key is the term.
   for (int round = 0; round < 5; ++round) {
     const int target = cluster.a_follower();
     EXPECT_TRUE(cluster
@@ -495,7 +495,7 @@ Member at_service(Member member) {
   return member;
 }
 
-TEST(Node, TellsTheAddressesOfPeersAndStoresNone) {
+TEST(Node, ReportsTheAddressesOfPeersWithoutStoringThem) {
   Simulation cluster(3);
   const std::vector stored{cluster.member(1), cluster.member(2), cluster.member(3)};
   const std::vector reached{at_service(stored[0]), at_service(stored[1]), at_service(stored[2])};

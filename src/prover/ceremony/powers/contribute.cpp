@@ -13,7 +13,7 @@
 #include "prover/curve/scale.h"
 #include "prover/job/progress_meter.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 namespace {
 
 using curve::AffinePoint;
@@ -39,7 +39,7 @@ class KeyMultiplier {
     const auto report = [&](std::size_t count) {
       meter_.add(static_cast<double>(count * sizeof(points[0])), section.name);
     };
-    // As in the first contribution of a ceremony. A table of multiples then replaces all doublings.
+    // All points are equal in a ceremony's first contribution. A table then replaces all doublings.
     if (std::ranges::adjacent_find(points, std::not_equal_to()) == points.end()) {
       ZKP_TRY(const auto products,
               curve::multiply_fixed_base(points[0], factors, job_.kernels, job_.stop));
@@ -169,9 +169,9 @@ base::Result<PowersContribution> import_response(const Import& import, base::New
   ProgressMeter meter(job.progress, static_cast<double>(response.points.size()));
   const auto add = [&]<class Params>(const PowersSection<Params>& section, base::ByteView piece,
                                      std::size_t first) -> base::Status {
-    const std::size_t of_start = first < 2 ? 2 * encoded_bytes<Params>(Form::compressed) : 0;
+    const std::size_t start_bytes = first < 2 ? 2 * encoded_bytes<Params>(Form::compressed) : 0;
     const base::ByteView needed =
-        import.with_points ? piece : piece.first(std::min(piece.size(), of_start));
+        import.with_points ? piece : piece.first(std::min(piece.size(), start_bytes));
     const Origin origin{base::Subject::response, section.name, first};
     ZKP_TRY(const auto points, decode<Params>(needed, Form::compressed, origin, job));
     meter.add(static_cast<double>(piece.size()), section.name);
@@ -186,4 +186,4 @@ base::Result<PowersContribution> import_response(const Import& import, base::New
   return made;
 }
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

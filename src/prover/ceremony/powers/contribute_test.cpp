@@ -34,7 +34,7 @@ TEST(Powers, AreTheBytesOfSnarkjs) {
   EXPECT_EQ(base::to_hex(base::sha256(ptau)),
             "c0fdbfb073a80a5f24c94932db4857211bffcfbc90cd91219c4e581887ff9e11");
   Bytes json;
-  ASSERT_TRUE(export_json(Workplace().prepare(ptau).value(), append_to(json), fast_job()).ok());
+  ASSERT_TRUE(export_json(Workplace().add_bases(ptau).value(), append_to(json), fast_job()).ok());
   EXPECT_EQ(base::to_hex(base::sha256(json)),
             "19db8405a9d9da375ac92160fda423e35470962fa61f6d008b40f18b94f5af2e");
 }
@@ -81,7 +81,7 @@ TEST(ExportChallenge, RefusesPointsOfAnotherContribution) {
 TEST(ImportResponse, ChecksTheProofsUnlessToldNotTo) {
   const Bytes ptau = new_ptau(2);
   Bytes response = response_to(challenge_of(ptau)).value();
-  response[kHashBytes + 32] ^= 0x80;  // -tau
+  response[kHashBytes + 32] ^= 0x80;  // This negates tau.
   EXPECT_EQ(imported({ptau, response}).error().message,
             "ptau: the response: tau in G1 was not multiplied by the secret of the proof");
   const auto unchecked = imported({.ptau = ptau, .response = response, .with_checks = false});

@@ -1,13 +1,13 @@
 #include "base/assert.h"
 #include "prover/ceremony/powers/copies.h"
-#include "prover/ceremony/powers/preparation.h"
+#include "prover/ceremony/powers/lagrange_writer.h"
 #include "prover/ceremony/powers_contributions.h"
 
-using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
+using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 using zkp::base::Bytes;
 using zkp::base::ByteView;
 
-// The input is a .ptau of any kind: without points, prepared, or of an old version.
+// The input is any kind of .ptau: without points, with Lagrange bases, or of an old version.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   namespace powers = ceremony::powers;
   const ByteView file(data, size);
@@ -18,7 +18,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     written.insert(written.end(), piece.begin(), piece.end());
     return zkp::base::Status();
   };
-  if (const auto layout = formats::PtauLayout::parse_prepared(file); layout && layout->power > 1) {
+  if (const auto layout = formats::PtauLayout::parse_with_bases(file);
+      layout && layout->power > 1) {
     ZKP_ASSERT(powers::truncate(file, *layout, layout->power - 1, append, job).ok());
     ZKP_ASSERT(formats::PtauLayout::parse_whole(written).ok());
   }
@@ -30,6 +31,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   (void)powers::export_json(file, append, job);
   (void)powers::export_challenge(file, append, job);
-  (void)powers::Preparation::plan(file, powers::Preparation::Bases::largest, job);
+  (void)powers::LagrangeWriter::plan(file, powers::LagrangeWriter::Bases::largest, job);
   return 0;
 }

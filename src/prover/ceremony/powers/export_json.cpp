@@ -1,3 +1,4 @@
+// Implements export_json() of copies.h.
 #include <algorithm>
 #include <cstring>
 #include <string>
@@ -8,20 +9,17 @@
 #include "prover/ceremony/powers/copies.h"
 #include "prover/ceremony/powers_contributions.h"
 #include "prover/ceremony/powers_sections.h"
-#include "prover/formats/json_stream.h"
+#include "prover/formats/generic/json_stream.h"
 #include "prover/formats/prime.h"
 #include "prover/job/progress_meter.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 namespace {
 
 using field::Fr;
 using formats::JsonStream;
 
-constexpr std::string_view kBasePrime =
-    "21888242871839275222246405745257275088696311157297823662689037894645226208583";
-
-// snarkjs takes any bytes for an element of Fr in Montgomery form. REQUIRES: 32 bytes at `from`.
+// snarkjs reads any bytes as an element of Fr in Montgomery form. REQUIRES: `from` has 32 bytes.
 void add_bytes(JsonStream& json, const void* from) {
   const field::Uint256 limbs = formats::load_limbs(static_cast<const std::uint8_t*>(from));
   json.text(Fr{Fr::montgomery_multiply(Fr::kR, limbs)}.to_decimal());
@@ -68,7 +66,7 @@ void add_contribution(JsonStream& json, const PowersContribution& contribution, 
   json.end_object();
 }
 
-// "lTauG1" for "tauG1".
+// Returns "lTauG1" for "tauG1".
 std::string name_of_bases(std::string name) {
   name[0] = static_cast<char>(name[0] - 'a' + 'A');
   return 'l' + name;
@@ -79,7 +77,7 @@ std::string name_of_bases(std::string name) {
 base::Status export_json(base::ByteView ptau, const base::Append& out, const Job& job,
                          const Pieces& pieces) {
   constexpr std::size_t kPointsAtOnce = 4096;
-  ZKP_TRY(const auto layout, formats::PtauLayout::parse_prepared(ptau));
+  ZKP_TRY(const auto layout, formats::PtauLayout::parse_with_bases(ptau));
   ZKP_TRY(const auto contributions, read_powers_contributions(layout));
   const PieceReader reader(ptau, pieces, job);
   ProgressMeter meter(job.progress, static_cast<double>(std::uint64_t{13} << layout.power));
@@ -97,7 +95,7 @@ base::Status export_json(base::ByteView ptau, const base::Append& out, const Job
     return {};
   };
   json.begin_object();
-  json.key("q").text(kBasePrime);
+  json.key("q").text(formats::decimal_modulus<field::Fq>());
   json.key("power").number(layout.power);
   json.key("contributions").begin_list();
   for (std::size_t i = 0; i < contributions.size(); ++i) {
@@ -125,4 +123,4 @@ base::Status export_json(base::ByteView ptau, const base::Append& out, const Job
   return json.finish();
 }
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

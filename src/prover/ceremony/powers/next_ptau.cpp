@@ -7,7 +7,7 @@
 #include "prover/ceremony/powers/ptau_heads.h"
 #include "prover/job/progress_meter.h"
 
-namespace zkp::prover::ceremony::powers {
+namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 NextPtau::NextPtau(History history, Source source, base::NewFile& out)
     : history_(std::move(history)), source_(source), out_(out) {
@@ -47,7 +47,7 @@ void NextPtau::keep_start(std::uint32_t section, std::size_t index, const G2Affi
 // The saved hash uses 96 bytes of its block. The other 32 mean nothing, but snarkjs stores what its
 // hash function has left there: the third point of the last chunk in which it hashed section 5.
 void NextPtau::keep_leftover(std::size_t first, base::ByteView compressed) {
-  constexpr std::size_t kChunkLogs[] = {14, 18, 19};  // for each Source
+  constexpr std::size_t kChunkLogs[] = {14, 18, 19};  // There is one for each Source.
   constexpr std::size_t kPointBytes = encoded_bytes<curve::G1Params>(Form::compressed);
   const std::size_t count = std::size_t{1} << history_.power;
   const std::size_t chunk = std::size_t{1} << kChunkLogs[static_cast<std::size_t>(source_)];
@@ -57,7 +57,7 @@ void NextPtau::keep_leftover(std::size_t first, base::ByteView compressed) {
   leftover_.assign(point.begin(), point.end());
 }
 
-// This hash begins with that of the response, so the points must be read again.
+// This hash begins with the hash of the response, so the points must be read again.
 base::Result<TranscriptHash> NextPtau::hash_points(const Job& job, const Pieces& pieces) const {
   ZKP_TRY(const base::MappedFile written, out_.map());
   const PieceReader reader(written.bytes(), {pieces.max_bytes, true}, job);
@@ -71,7 +71,7 @@ base::Result<TranscriptHash> NextPtau::hash_points(const Job& job, const Pieces&
         rest.subspan(section_head(0, 0).size(), base::to_size(section.size_bytes()));
     rest = {points.end(), rest.end()};
     const auto add_piece = [&](base::ByteView piece, std::size_t) {
-      hash.add_points<Params>(base::UnalignedSpan<Point>::of_bytes(piece).copy());
+      hash.add_points<Params>(base::UnalignedSpan<Point>::from_bytes(piece).copy());
       meter.add(static_cast<double>(piece.size()), "next challenge");
       return base::Status();
     };
@@ -105,4 +105,4 @@ template base::Status NextPtau::add(const PowersSection<curve::G1Params>&, std::
 template base::Status NextPtau::add(const PowersSection<curve::G2Params>&, std::size_t,
                                     std::span<const G2Affine>, base::ByteView);
 
-}  // namespace zkp::prover::ceremony::powers
+}  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

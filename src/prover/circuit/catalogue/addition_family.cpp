@@ -2,7 +2,8 @@
 
 #include "prover/circuit/catalogue/family.h"
 
-namespace zkp::prover::circuit {
+// The built-in circuit `addition`, which proves knowledge of two numbers with a public sum.
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::array kSignals = {std::string_view("sum")};
@@ -43,4 +44,4 @@ const Family kAdditionFamily = {
     .circuit = circuit,
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -3,7 +3,8 @@
 #include "prover/circuit/catalogue/family.h"
 #include "prover/circuit/catalogue/merkle.h"
 
-namespace zkp::prover::circuit {
+// The built-in circuits `merkle_tree`, which compute a root from public and hidden leaves.
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::array kSignals = {std::string_view("root"), std::string_view("public_leaves[]")};
@@ -27,8 +28,8 @@ Request read(InputReader& reader) {
                   .values = concatenate({shown.reveal(), hidden.reveal()}),
                   .output = {}};
   if (!has_shape(request.sizes)) {
-    reader.note(hidden.empty() ? "public_leaves" : "hidden_leaves",
-                "want 1 to 1024 leaves in total");
+    reader.add_error(hidden.empty() ? "public_leaves" : "hidden_leaves",
+                     "want 1 to 1024 leaves in total");
   }
   return request;
 }
@@ -57,4 +58,4 @@ const Family kMerkleTreeFamily = {
     .circuit = circuit,
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

@@ -3,19 +3,19 @@
 #include <algorithm>
 #include <utility>
 
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
-constexpr std::size_t kFieldBits = 254;
+static_assert(Fr::kBits == 254, "the S-box and the numbers of rounds are chosen for BN254");
 
 // The Grain LFSR of the paper's appendix F, with an 80-bit state. Bits are generated in pairs: the
 // second one is used if the first one is 1.
 class Grain {
  public:
   Grain(std::size_t width, std::size_t partial_rounds) {
-    push(1, 2);  // a prime field
-    push(0, 4);  // S-box x^5
-    push(kFieldBits, 12);
+    push(1, 2);  // The field is a prime field.
+    push(0, 4);  // The S-box is a power, x^5.
+    push(Fr::kBits, 12);
     push(width, 12);
     push(kPoseidonFullRounds, 10);
     push(partial_rounds, 10);
@@ -23,10 +23,10 @@ class Grain {
     for (int i = 0; i < 160; ++i) step();
   }
 
-  // The next 254 bits as a number, most significant bit first.
+  // Returns the next Fr::kBits bits as a number, most significant bit first.
   field::Uint256 next_number() {
     field::Uint256 number{};
-    for (std::size_t i = kFieldBits; i-- > 0;) {
+    for (std::size_t i = Fr::kBits; i-- > 0;) {
       if (next_bit()) number[i / 64] |= std::uint64_t{1} << (i % 64);
     }
     return number;
@@ -64,8 +64,8 @@ Vector round_constants(Grain& grain, std::size_t width) {
   return constants;
 }
 
-// A Cauchy matrix: entry (i, j) is 1 / (x_i + y_j). Numbers not below the modulus are reduced here;
-// for the round constants they are rejected.
+// Returns a Cauchy matrix, whose entry (i, j) is 1 / (x_i + y_j). Numbers that are not less than
+// the modulus are reduced here, whereas round_constants() rejects them.
 Matrix cauchy_matrix(Grain& grain, std::size_t width) {
   Vector seeds(2 * width);
   for (Fr& seed : seeds) {
@@ -110,4 +110,4 @@ const PoseidonParameters& poseidon_parameters(std::size_t input_count) {
   return kCached[input_count - 1]();
 }
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

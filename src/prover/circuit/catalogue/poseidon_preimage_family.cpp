@@ -3,7 +3,8 @@
 #include "prover/circuit/catalogue/family.h"
 #include "prover/circuit/catalogue/poseidon.h"
 
-namespace zkp::prover::circuit {
+// The built-in circuits `poseidon_preimage`, which prove knowledge of the inputs of a hash.
+namespace zkp::prover::circuit::inline ZKP_CURVE {
 namespace {
 
 constexpr std::array kSignals = {std::string_view("digest")};
@@ -21,7 +22,7 @@ Request read(InputReader& reader) {
   request.output = reader.optional_element("digest");
   request.values = reader.elements("preimage", kMaxPoseidonInputs);
   request.sizes = {static_cast<std::uint32_t>(request.values.size())};
-  if (request.values.empty()) reader.note("preimage", "want 1 to 16 values");
+  if (request.values.empty()) reader.add_error("preimage", "want 1 to 16 values");
   return request;
 }
 
@@ -43,4 +44,4 @@ const Family kPoseidonPreimageFamily = {
     .circuit = circuit,
 };
 
-}  // namespace zkp::prover::circuit
+}  // namespace zkp::prover::circuit::inline ZKP_CURVE

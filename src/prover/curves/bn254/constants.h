@@ -12,6 +12,12 @@
 // data, so that files for special instruction sets can include it.
 namespace zkp::prover::curves::bn254 {
 
+// The name in messages, the name that snarkjs writes into JSON, and all names that it accepts, in
+// capitals and without punctuation.
+inline constexpr const char* kTitle = "BN254";
+inline constexpr const char* kName = "bn128";
+inline constexpr const char* kAcceptedNames[] = {"BN128", "BN254", "ALTBN128"};
+
 // Describes the scalar field, in which circuits compute.
 struct FrParams {
   static constexpr const char* kName = "Fr";
@@ -44,6 +50,10 @@ inline constexpr std::uint64_t kG2Generator[4][4] = {
     {0x97e485b7aef312c2, 0xf1aa493335a9e712, 0x7260bfb731fb5d25, 0x198e9393920d483a},
     {0x4ce6cc0166fa7daa, 0xe3d1e7690c43d37b, 0x4aab71808dcb408f, 0x12c85ea5db8c6deb},
     {0x55acdadcd122975b, 0xbc4b313370b38ef3, 0xec9e99ad690c3395, 0x090689d0585ff075}};
+
+// The twist has r times this many points: 2 q - r.
+inline constexpr std::uint64_t kG2Cofactor[4] = {0x345f2299c0f9fa8d, 0x06ceecda572a2489,
+                                                 0xb85045b68181585e, 0x30644e72e131a029};
 
 // These cube roots of 1 in Fq and Fr match: (beta x, y) is lambda times the point (x, y) of G1.
 inline constexpr std::uint64_t kBeta[4] = {0x5763473177fffffe, 0xd4f263f1acdb5c4f,

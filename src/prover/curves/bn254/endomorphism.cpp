@@ -5,7 +5,7 @@
 #include "prover/curve/msm_scalars.h"
 
 // This file implements the splitting of scalars in curve/endomorphism.h for BN254.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 // The lattice of all (a, b) with a + b * lambda = 0 mod r has the reduced basis (_, -kLong) and (_,
@@ -22,7 +22,7 @@ struct BasisVector {
   std::array<field::Wide, 4> entries;
   field::Uint256 weight;
 };
-constexpr field::Wide kX = this_curve::kParameter;
+constexpr field::Wide kX = curve_constants::kParameter;
 constexpr BasisVector kBasisOfFour[] = {
     {{2 * kX, kX, kX + 1, -kX}, {0x46f4bda995d51bb1, 0x08e5da66fc7184ae, 0x9e80318ab0d92b93, 0}},
     {{kX, -kX, -kX, -(2 * kX + 1)},
@@ -80,4 +80,4 @@ std::array<HalfScalar, 4> split_in_four(const Fr& scalar) {
   return parts;
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -5,12 +5,12 @@
 #include "prover/field/fq12.h"
 
 // This file implements curve/final_exponentiation.h for BN254.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
 // Returns base^x. REQUIRES: `base` is in the cyclotomic subgroup, where conjugation inverts.
 Fq12 power_of_parameter(const Fq12& base) {
-  constexpr auto kDigits = non_adjacent_form<63, 4>(this_curve::kParameter);
+  constexpr auto kDigits = non_adjacent_form<63, 4>(curve_constants::kParameter);
   static_assert(kDigits.back() == 1);
   const Fq12 square = cyclotomic_squared(base);
   Fq12 odd_powers[4] = {base};  // The exponents are 1, 3, 5 and 7.
@@ -45,4 +45,4 @@ Fq12 final_exponentiation(const Fq12& value) {
   return result * (a * six_xx * f);
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

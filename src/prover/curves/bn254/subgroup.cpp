@@ -1,7 +1,7 @@
 #include "prover/curve/frobenius.h"
 
 // This file implements is_in_subgroup() of curve/point.h for BN254, whose G1 has no cofactor.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::inline ZKP_CURVE {
 
 bool is_in_subgroup(const G1Affine& p) { return p.is_on_curve(); }
 
@@ -11,10 +11,10 @@ bool is_in_subgroup(const G1Affine& p) { return p.is_on_curve(); }
 // q and the order (2 q - r) r of the twist have the greatest common divisor r.
 bool is_in_subgroup(const G2Affine& p) {
   if (!p.is_on_curve()) return false;
-  const G2 multiple = G2::from_affine(p).times({this_curve::kParameter, 0, 0, 0});
+  const G2 multiple = G2::from_affine(p).times({curve_constants::kParameter, 0, 0, 0});
   const G2 once = frobenius(multiple);
   const G2 twice = frobenius(once);
   return multiple + p + once + twice == frobenius(twice.doubled());
 }
 
-}  // namespace zkp::prover::curve
+}  // namespace zkp::prover::curve::inline ZKP_CURVE

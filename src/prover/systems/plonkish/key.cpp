@@ -6,14 +6,14 @@
 
 #include <fmt/format.h>
 
+#include "prover/formats/generic/zkey_protocol.h"
 #include "prover/formats/points.h"
 #include "prover/formats/prime.h"
-#include "prover/formats/zkey_protocol.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
-constexpr std::size_t kNumbersAt = 2 * formats::kPrimeBytes;
+constexpr std::size_t kNumbersAt = formats::kZkeyPrimesBytes;
 constexpr std::size_t kCosetsAt = kNumbersAt + sizeof(HeaderNumbers);
 constexpr std::size_t kMembersAt = kCosetsAt + 2 * sizeof(Fr);
 
@@ -69,7 +69,7 @@ base::Result<HeaderNumbers> parse_header(const Dialect& dialect, Key& key) {
   const formats::Container& file = key.file;
   ZKP_TRY(const base::ByteView header,
           formats::header_section<field::Fq>(file, kHeaderSection, header_bytes(dialect)));
-  ZKP_CHECK(formats::check_prime<Fr>(file, header.subspan(formats::kPrimeBytes)));
+  ZKP_CHECK(formats::check_prime<Fr>(file, header.subspan(formats::kPrimeBytes<field::Fq>)));
   const auto numbers = base::load_le<HeaderNumbers>(&header[kNumbersAt]);
   if (!std::has_single_bit(numbers.rows)) {
     return file.error(fmt::format("header has {} rows, want a power of two", numbers.rows));
@@ -103,7 +103,7 @@ template <class T>
 base::Result<base::UnalignedSpan<T>> list_of(const formats::Container& file, std::uint32_t section,
                                              std::uint64_t count) {
   ZKP_TRY(const base::ByteView bytes, file.section(section, count * sizeof(T)));
-  return base::UnalignedSpan<T>::of_bytes(bytes);
+  return base::UnalignedSpan<T>::from_bytes(bytes);
 }
 
 base::Status find_fixed(const Dialect& dialect, Key& key) {
@@ -162,18 +162,26 @@ base::Result<Key> Key::parse(base::ByteView zkey, const Dialect& dialect) {
   return key;
 }
 
+base::Result<VerifyingKey> Key::read_excerpt(base::ByteView zkey, const Dialect& dialect) {
+  ZKP_TRY(formats::Container container, formats::Container::parse(zkey, formats::kZkeyFile));
+  ZKP_CHECK(formats::check_zkey_protocol(container, dialect.zkey_protocol));
+  Key key{.file = std::move(container)};
+  ZKP_CHECK(parse_header(dialect, key));
+  return std::move(key.verifying);
+}
+
 base::Status Key::check_elements(const Dialect& dialect,
-                                 const std::function<void(base::ByteView)>& forget) const {
+                                 const std::function<void(base::ByteView)>& evict) const {
   ZKP_CHECK(check_wires(*this));
   for (const FixedPolynomial& polynomial : fixed) {
     if (!are_reduced(polynomial.coefficients) || !are_reduced(polynomial.values)) {
       return file.error("a polynomial has a number that is not below the prime");
     }
-    if (forget) forget(polynomial.values.bytes());
+    if (evict) evict(polynomial.values.bytes());
   }
   ZKP_CHECK(formats::check_points(file, powers, formats::PointChecks::curve, "powers of tau"));
   // A ceremony without contributions has tau = 1, which reveals only the first row. Tests use such
-  // keys, and judge::judge_key() warns about them.
+  // keys, and engine::find_flaws() warns about them.
   if (cancels_blinding(powers, table(), dialect) && verifying.tau != curve::g2_generator()) {
     return file.error("tau is a root of unity, so proofs would not hide the witness");
   }
@@ -200,4 +208,4 @@ FixedCoefficients Key::coefficients() const {
   return all;
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

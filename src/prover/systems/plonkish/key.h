@@ -3,7 +3,7 @@
 #include <array>
 #include <functional>
 
-#include "prover/formats/container.h"
+#include "prover/formats/generic/container.h"
 #include "prover/systems/plonkish/dialect.h"
 #include "prover/systems/plonkish/kzg.h"
 
@@ -16,7 +16,7 @@
 //           has n coefficients, and its values at the 4n-th roots of unity.
 //   then    tau^i G1
 // Field elements are in Montgomery form.
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 inline constexpr std::uint32_t kProtocolSection = 1, kHeaderSection = 2, kAdditionsSection = 3,
                                kFirstWiresSection = 4;
@@ -37,10 +37,12 @@ using FixedCoefficients = std::array<Elements, kFixedCount>;
 struct Key {
   // Reads the header and checks the size of each section. The only error is invalid_argument.
   static base::Result<Key> parse(base::ByteView zkey, const Dialect& dialect);
+  // Reads only sections 1 and 2, which contain the verification key.
+  static base::Result<VerifyingKey> read_excerpt(base::ByteView zkey, const Dialect& dialect);
   // Validates each number and point on the threads of the calling oneTBB arena, and checks that
   // proofs will hide their witness. KeyFiles explains the callback. Errors are invalid_argument.
   [[nodiscard]] base::Status check_elements(
-      const Dialect& dialect, const std::function<void(base::ByteView)>& forget = {}) const;
+      const Dialect& dialect, const std::function<void(base::ByteView)>& evict = {}) const;
 
   [[nodiscard]] const Table& table() const { return verifying.table; }
   [[nodiscard]] ReferenceString srs() const { return {powers, verifying.tau}; }
@@ -66,4 +68,4 @@ struct Key {
 bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const Table& table,
                       const Dialect& dialect);
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

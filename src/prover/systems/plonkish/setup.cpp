@@ -1,3 +1,4 @@
+// Implements System::setup(), which writes a key.
 #include <algorithm>
 #include <bit>
 
@@ -11,7 +12,7 @@
 #include "prover/systems/plonkish/json.h"
 #include "prover/systems/plonkish/system.h"
 
-namespace zkp::prover::plonkish {
+namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
 template <class T>
@@ -23,8 +24,8 @@ base::ByteView bytes_of_value(const T& value) {
 base::Result<ReferenceString> read_reference_string(base::ByteView ptau, std::size_t count,
                                                     const FixedValues& circuit, const Job& job) {
   ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(ptau));
-  const auto all = base::UnalignedSpan<G1Affine>::of_bytes(layout.tau_g1);
-  if (all.size() < count) {  // a ceremony of 2^p has 2^(p + 1) - 1 powers
+  const auto all = base::UnalignedSpan<G1Affine>::from_bytes(layout.tau_g1);
+  if (all.size() < count) {  // A ceremony of 2^p has 2^(p + 1) - 1 powers.
     return layout.file.error(
         fmt::format("a ceremony of 2^{}, the circuit has {} gates and needs 2^{}", layout.power,
                     circuit.gates.rows.size(), std::bit_width(count) - 1),
@@ -119,11 +120,11 @@ base::Bytes header_of(const Gates& gates, const VerifyingKey& key, const Dialect
   return header;
 }
 
-// The same job, for the part of its progress that begins at `from`.
-Job part_of(const Job& job, double from, double share) {
+// Returns a job whose progress is mapped to the part of `job` that begins at `from`.
+Job part_of(const Job& job, double from, double length) {
   Job part = job;
-  part.progress = [&job, from, share](double fraction, const char* stage) {
-    if (job.progress) job.progress(from + share * fraction, stage);
+  part.progress = [&job, from, length](double fraction, const char* stage) {
+    if (job.progress) job.progress(from + length * fraction, stage);
   };
   return part;
 }
@@ -158,4 +159,4 @@ base::Result<NewKey> System::setup(const circuit::ConstraintSystem& constraints,
   return NewKey{circuit.gates.rows.size(), n, write_verification_key_json(key, dialect_)};
 }
 
-}  // namespace zkp::prover::plonkish
+}  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -10,7 +10,7 @@ namespace {
 using statement::InputSignal;
 using statement::InputSignals;
 
-// Builds the hash table of a program in the way of circom. Signals are numbered from 4.
+// Builds a program's hash table as circom does. Signals are numbered from 4.
 class Table {
  public:
   Table(std::size_t slot_count, bool has_sizes)
@@ -50,12 +50,12 @@ InputSignals signals(std::initializer_list<std::pair<std::uint64_t, std::uint32_
 }
 
 InputSignals declared_inputs(base::ByteView table, std::uint32_t value_count) {
-  return DeclaredInputs::of_table(table, value_count).signals();
+  return DeclaredInputs::from_hash_table(table, value_count).signals();
 }
 
 TEST(DeclaredInputs, AreFoundInOldAndNewTables) {
   for (const bool has_sizes : {false, true}) {
-    // The slots of 255, 511 and 256 collide, beyond the end of the table.
+    // The hashes 255, 511 and 256 collide, and probing wraps around the end of the table.
     const base::Bytes table =
         Table(256, has_sizes).add(255, 2).add(511, 1).add(256, 5).add(7, 1).bytes();
     EXPECT_EQ(declared_inputs(table, 9), signals({{255, 2}, {511, 1}, {256, 5}, {7, 1}}));
@@ -84,12 +84,12 @@ TEST(DeclaredInputs, AreShownWithoutFields) {
   Table table(4096, true);
   table.add(1, 4, 3000);
   for (std::uint32_t i = 0; i < 3000; ++i) table.add(2 + i, 4 + i, 1);
-  const auto inputs = DeclaredInputs::of_table(table.bytes(), 3000);
+  const auto inputs = DeclaredInputs::from_hash_table(table.bytes(), 3000);
   EXPECT_EQ(inputs.signals(), signals({{1, 3000}}));
   EXPECT_EQ(inputs.find(3001)->position, 2999U);
 
   const auto single =
-      DeclaredInputs::of_table(Table(256, true).add(1, 4, 2).add(2, 4, 2).bytes(), 2);
+      DeclaredInputs::from_hash_table(Table(256, true).add(1, 4, 2).add(2, 4, 2).bytes(), 2);
   EXPECT_TRUE(single.are_known());
   EXPECT_EQ(single.signals(), InputSignals{});
 }

@@ -7,7 +7,7 @@
 #include "base/os/new_file.h"
 #include "prover/witness/unrolled/stored_steps.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
 using base::Bytes;
@@ -67,8 +67,8 @@ base::Result<std::shared_ptr<const Steps>> load_steps(const std::filesystem::pat
   base::ArrayReader arrays(content);
   auto steps = read_steps(arrays);
   if (!steps || !arrays.is_complete()) return damaged;
-  base::touch(path);  // the time decides what trim_steps() removes first
+  base::touch(path);  // trim_steps() evicts files in the order of this time.
   return steps;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

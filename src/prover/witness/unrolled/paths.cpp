@@ -2,17 +2,17 @@
 
 #include <algorithm>
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 
 namespace {
 
-// The largest program that we know of, the header of an email, needs 40,000 paths of at most 120
+// The largest program that we know, which checks an email header, needs 40,000 paths of at most 120
 // conditions, and 20 million steps.
 constexpr std::size_t kMaxPaths = 4'000'000;
-constexpr std::uint64_t kMaxParts = 20'000'000;  // of joined paths
-constexpr std::uint32_t kMaxConditions = 5000;   // functions call themselves as often
+constexpr std::uint64_t kMaxParts = 20'000'000;  // This limits the parts of all joined paths.
+constexpr std::uint32_t kMaxConditions = 5000;   // This also limits the depth of recursion.
 constexpr std::uint64_t kMaxSteps = 10'000'000'000;
-constexpr std::size_t kMaxAnswers = 10'000'000;  // of about 50 bytes
+constexpr std::size_t kMaxAnswers = 10'000'000;  // A cached answer takes about 50 bytes.
 constexpr std::uint64_t kStepsBetweenChecks = 1 << 16;
 
 }  // namespace
@@ -22,7 +22,7 @@ Paths::Paths(Graph& graph, std::stop_token stop)
   paths_[kNever].impossible = true;
 }
 
-bool Paths::spend(std::uint64_t steps) const {
+bool Paths::count_work(std::uint64_t steps) const {
   steps_ += steps;
   if (steps_ >= next_check_) {
     next_check_ = steps_ + kStepsBetweenChecks;
@@ -61,13 +61,13 @@ PathId Paths::simplified(PathId path) const {
 }
 
 void Paths::add(std::vector<PathId>& parts, PathId path) const {
-  if (!spend(1 + parts.size()) || paths_[path].impossible) return;
+  if (!count_work(1 + parts.size()) || paths_[path].impossible) return;
   if (!paths_[path].parts.empty()) {
     for (const PathId part : paths_[path].parts) add(parts, part);
     return;
   }
   path = simplified(path);
-  // Two halves make a whole.
+  // Two matching halves are replaced with their parent.
   while (is_half(path)) {
     const auto half = std::ranges::find(parts, other_half(path));
     if (half == parts.end()) break;
@@ -94,7 +94,7 @@ PathId Paths::join(PathId a, PathId b) {
   exhausted_ |= part_count_ > kMaxParts || paths_.size() > kMaxPaths;
   const auto joined = static_cast<PathId>(paths_.size());
   paths_.push_back({.parts = std::move(parts), .depth = depth + 1});
-  paths_.emplace_back();  // keeps halves at even numbers
+  paths_.emplace_back();  // This padding keeps the first half of each split at an even id.
   return joined;
 }
 
@@ -109,8 +109,8 @@ bool Paths::all_parts(Answers& answers, PathId joined, PathId other, const Test&
 
 bool Paths::implies(PathId path, PathId other) const {
   other = simplified(other);
-  // A path is newer than those that it is part of.
-  for (PathId at = path; spend(); at = paths_[at].parent) {
+  // A path has a higher id than the paths from which it was split.
+  for (PathId at = path; count_work(); at = paths_[at].parent) {
     if (at == other || other == kAlways) return true;
     if (!paths_[at].parts.empty()) {
       if (all_parts(implied_, at, other, [&](PathId part) { return implies(part, other); })) {
@@ -125,7 +125,7 @@ bool Paths::implies(PathId path, PathId other) const {
 
 bool Paths::are_disjoint(PathId a, PathId b) const {
   if (paths_[a].parts.empty() && !paths_[b].parts.empty()) std::swap(a, b);
-  for (PathId at = a; spend(); at = paths_[at].parent) {
+  for (PathId at = a; count_work(); at = paths_[at].parent) {
     if (!paths_[at].parts.empty()) {
       return all_parts(disjoint_, at, b, [&](PathId part) { return are_disjoint(part, b); });
     }
@@ -136,13 +136,13 @@ bool Paths::are_disjoint(PathId a, PathId b) const {
 }
 
 bool Paths::is_covered(PathId path, std::span<const PathId> parts) const {
-  std::unordered_map<PathId, bool> answers;  // for joined paths
+  std::unordered_map<PathId, bool> answers;  // This caches the results for joined paths.
   return is_covered(path, parts, answers);
 }
 
 bool Paths::is_covered(PathId path, std::span<const PathId> parts,
                        std::unordered_map<PathId, bool>& answers) const {
-  for (PathId at = path; spend(1 + parts.size()); at = paths_[at].parent) {
+  for (PathId at = path; count_work(1 + parts.size()); at = paths_[at].parent) {
     if (std::ranges::find(parts, at) != parts.end()) return true;
     if (!paths_[at].parts.empty()) {
       if (const auto found = answers.find(at); found != answers.end()) return found->second;
@@ -175,4 +175,4 @@ NodeId Paths::condition(PathId path, PathId known) {
   return result;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -1,10 +1,9 @@
 #include "prover/witness/unrolled/stored_steps.h"
 
-namespace zkp::prover::witness {
+namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
-// Change it whenever the meaning or the layout of a step changes, and with each corrected error in
-// this folder.
+// Increase this whenever a step's meaning or layout changes, or a bug in this folder is fixed.
 constexpr std::uint32_t kStepsVersion = 2;
 
 struct StepsHead {
@@ -37,4 +36,4 @@ std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
   return steps->is_valid() ? steps : nullptr;
 }
 
-}  // namespace zkp::prover::witness
+}  // namespace zkp::prover::witness::inline ZKP_CURVE

@@ -15,16 +15,17 @@ using base::ByteView;
 
 constexpr std::array<std::uint8_t, 8> kStart = {0, 'a', 's', 'm', 1, 0, 0, 0};
 constexpr std::uint32_t kMaxPages = 65536;
-// circom 0.5 has its stack at the end of the memory that it gets. Only used pages take space.
+// circom 0.5 puts its stack at the end of whatever memory it gets. Only used pages take space.
 constexpr std::uint32_t kStackPages = 4096;
-// The limits of browsers (WebAssembly JavaScript Interface, "Implementation-defined Limits").
-constexpr std::uint32_t kMaxTableElements = 10'000'000;  // circom 0.5 has one for each component
+// Browsers have the same limits (WebAssembly JavaScript Interface, "Implementation-defined
+// Limits"). circom 0.5 needs a table element for each component.
+constexpr std::uint32_t kMaxTableElements = 10'000'000;
 constexpr std::uint32_t kMaxFunctions = 1'000'000;
-// Far above circom's programs.
+// These limits are far above what circom's programs need.
 constexpr std::uint32_t kMaxImports = 1000;
 constexpr std::uint32_t kMaxExports = 1000;
 constexpr std::uint32_t kMaxTypes = 10'000;
-constexpr std::uint32_t kMaxSegments = 1'000'000;  // of data
+constexpr std::uint32_t kMaxSegments = 1'000'000;
 
 enum Section : std::uint8_t {
   custom = 0,
@@ -82,7 +83,15 @@ base::Result<SizeLimits> read_limits(WasmReader& reader, std::string_view what) 
   return limits;
 }
 
-// The address of an element or data segment: a constant.
+// Reads the length of a list, which must not exceed `max`.
+base::Result<std::uint32_t> read_count(WasmReader& reader, std::string_view what,
+                                       std::uint32_t max) {
+  const std::uint32_t count = reader.u32();
+  if (count > max) return module_over_limit(what, count, max);
+  return count;
+}
+
+// Reads the offset of an element segment or data segment, which must be a constant expression.
 std::optional<std::uint32_t> read_offset(WasmReader& reader) {
   constexpr std::uint8_t kConstant = 0x41, kEnd = 0x0b;
   if (reader.byte() != kConstant) return std::nullopt;
@@ -112,7 +121,7 @@ class ModuleReader {
         WasmReader section(content);
         if (base::as_text(section.block()) == "name") names = section.rest();
       } else {
-        ZKP_CHECK(add(id, content));
+        ZKP_CHECK(read_section(id, content));
       }
     }
     ZKP_CHECK(check());
@@ -127,8 +136,8 @@ class ModuleReader {
   Module take() { return std::move(module_); }
 
  private:
-  base::Status add(std::uint8_t id, ByteView content) {
-    // The position of a section in the file is not the order of the ids.
+  base::Status read_section(std::uint8_t id, ByteView content) {
+    // Sections are ordered by id, except that the data count comes before the code.
     const int place = id == Section::data_count ? 2 * Section::code - 1 : 2 * id;
     if (id > Section::data_count) return invalid_module(fmt::format("unknown section {}", id));
     if (place <= last_place_) return invalid_module("its sections are out of order");
@@ -136,35 +145,36 @@ class ModuleReader {
     WasmReader reader(content);
     switch (id) {
       case Section::types:
-        return done(reader, read_types(reader), "types");
+        return finish_section(reader, read_types(reader), "types");
       case Section::imports:
-        return done(reader, read_imports(reader), "imports");
+        return finish_section(reader, read_imports(reader), "imports");
       case Section::functions:
-        return done(reader, read_functions(reader), "functions");
+        return finish_section(reader, read_functions(reader), "functions");
       case Section::tables:
-        return done(reader, read_table(reader), "table");
+        return finish_section(reader, read_table(reader), "table");
       case Section::memories:
         if (reader.u32() != 1) return invalid_module("want one memory");
-        return done(reader, read_memory(reader), "memory");
+        return finish_section(reader, read_memory(reader), "memory");
       case Section::globals:
         if (reader.u32() != 0) return invalid_module("it has globals, unlike circom's programs");
         return {};
       case Section::exports:
-        return done(reader, read_exports(reader), "exports");
+        return finish_section(reader, read_exports(reader), "exports");
       case Section::start:
         return invalid_module("it has a start function, unlike circom's programs");
       case Section::elements:
-        return done(reader, read_elements(reader), "table's elements");
+        return finish_section(reader, read_elements(reader), "table's elements");
       case Section::code:
-        return done(reader, read_code(reader), "code");
+        return finish_section(reader, read_code(reader), "code");
       case Section::data:
-        return done(reader, read_data(reader), "data");
+        return finish_section(reader, read_data(reader), "data");
       default:
         return {};
     }
   }
 
-  static base::Status done(const WasmReader& reader, base::Status status, std::string_view what) {
+  static base::Status finish_section(const WasmReader& reader, base::Status status,
+                                     std::string_view what) {
     if (status.ok() && (reader.failed() || !reader.at_end())) {
       return invalid_module(fmt::format("the {} section is damaged", what));
     }
@@ -173,8 +183,7 @@ class ModuleReader {
 
   base::Status read_types(WasmReader& reader) {
     constexpr std::uint8_t kFunctionType = 0x60;
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxTypes) return module_over_limit("the number of types", count, kMaxTypes);
+    ZKP_TRY(const std::uint32_t count, read_count(reader, "the number of types", kMaxTypes));
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       if (reader.byte() != kFunctionType) {
         return invalid_module("it has a type that is not a function type");
@@ -188,8 +197,7 @@ class ModuleReader {
   }
 
   base::Status read_imports(WasmReader& reader) {
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxImports) return module_over_limit("the number of imports", count, kMaxImports);
+    ZKP_TRY(const std::uint32_t count, read_count(reader, "the number of imports", kMaxImports));
     for (std::uint32_t i = 0; i < count; ++i) {
       std::string name = printable(reader.block(), kMaxShownNameBytes);
       name += "." + printable(reader.block(), kMaxShownNameBytes);
@@ -222,10 +230,8 @@ class ModuleReader {
   }
 
   base::Status read_functions(WasmReader& reader) {
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxFunctions) {
-      return module_over_limit("the number of functions", count, kMaxFunctions);
-    }
+    ZKP_TRY(const std::uint32_t count,
+            read_count(reader, "the number of functions", kMaxFunctions));
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       ZKP_CHECK(add_function(reader.u32()));
     }
@@ -266,10 +272,7 @@ class ModuleReader {
   }
 
   base::Status read_exports(WasmReader& reader) {
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxExports) {
-      return module_over_limit("the number of exports", count, kMaxExports);
-    }
+    ZKP_TRY(const std::uint32_t count, read_count(reader, "the number of exports", kMaxExports));
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       const ByteView name = reader.block();
       const std::uint8_t kind = reader.byte();
@@ -313,10 +316,8 @@ class ModuleReader {
   }
 
   base::Status read_data(WasmReader& reader) {
-    const std::uint32_t count = reader.u32();
-    if (count > kMaxSegments) {
-      return module_over_limit("the number of data segments", count, kMaxSegments);
-    }
+    ZKP_TRY(const std::uint32_t count,
+            read_count(reader, "the number of data segments", kMaxSegments));
     for (std::uint32_t i = 0; i < count && !reader.failed(); ++i) {
       if (reader.u32() != 0) return invalid_module("it has another kind of data segment");
       const auto address = read_offset(reader);
@@ -339,8 +340,8 @@ class ModuleReader {
     return {};
   }
 
-  // Source: WebAssembly Core Specification 2.0, appendix "Custom Sections". Names only make
-  // programs faster (see field_functions.h), so damaged ones are ignored.
+  // Source: WebAssembly Core Specification 2.0, appendix "Custom Sections". A program runs without
+  // its names (see field_functions.h), so damaged names are ignored.
   void read_names(ByteView section) {
     constexpr std::uint8_t kFunctionNames = 1;
     WasmReader reader(section);

@@ -48,16 +48,16 @@ ordered_json problems_json(const NetworkState& state) {
   return json;
 }
 
-// How far a clock is ahead that showed `time` at some moment between `before` and `after`. 0 if it may
-// be right.
-base::Duration ahead(base::Time time, base::Time before, base::Time after) {
+// Returns how far ahead a clock is that showed `time` at some moment between `before` and `after`.
+// Returns 0 if the clock may be right.
+base::Duration clock_offset(base::Time time, base::Time before, base::Time after) {
   return time < before ? time - before : std::max(time - after, base::Duration(0));
 }
 
 std::optional<ClusterState::Certificate> read_certificate(const std::filesystem::path& file) {
   if (file.empty()) return std::nullopt;
   const auto expires = network::certificates::expiry_of(file);
-  if (!expires.ok()) return std::nullopt;  // the server has logged it
+  if (!expires.ok()) return std::nullopt;  // The server has logged the error.
   return ClusterState::Certificate{"this gateway for HTTPS", *expires};
 }
 
@@ -116,12 +116,12 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   base::Time before = now();
   state.cluster = ports_.cluster.cluster();
   for (const auto& node : state.cluster.coordinators) {
-    if (node.time) state.clocks.push_back({node.id, ahead(*node.time, before, now())});
+    if (node.time) state.clocks.push_back({node.id, clock_offset(*node.time, before, now())});
   }
   before = now();
   ZKP_TRY(const base::Time database, ports_.store.now());
   state.now = now();
-  state.clocks.push_back({"the database", ahead(database, before, state.now)});
+  state.clocks.push_back({"the database", clock_offset(database, before, state.now)});
 
   ZKP_TRY(state.tasks, ports_.store.counts());
   ZKP_TRY(const auto heads, ports_.store.queue_heads(1, database));
@@ -130,11 +130,11 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
     wanted = std::max(
         wanted, network::task::min_memory_bytes(head.memory_bytes, head.task.memory_floor_bytes));
   }
-  // This may write, so it can fail while the rest can be read.
+  // This call may write, so it can fail even though the database can be read.
   const auto restored_at = ports_.store.restored_at();
   if (restored_at.ok()) state.restored_at = *restored_at;
   if (!restored_at.ok()) state.store_problem = restored_at.error().for_clients;
-  // A version that was replaced is no problem.
+  // Only one version of each name is checked, because a replaced version is not a problem.
   ZKP_TRY(state.failed_circuits,
           ports_.store.registered_circuits({.project = project, .name = ""}, kMaxCircuits));
   std::erase_if(state.failed_circuits,

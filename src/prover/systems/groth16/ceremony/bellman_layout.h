@@ -10,19 +10,19 @@
 //   alpha1, beta1, beta2, gamma2, delta1, delta2
 //   the lists IC, H, L, A, B1, B2; H is in monomial form, and L is the list C of a .zkey
 //   the circuit hash, and the list of contributions, which have no names
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
-// The parts of such a file. Holds views into its bytes. Errors are invalid_argument, and begin with
+// The parts of such a file, as views into its bytes. Errors are invalid_argument, and begin with
 // "mpcparams: ".
 struct BellmanLayout {
-  static constexpr std::uint32_t kMaxContributions = 30'000;  // as many as a .zkey holds
+  static constexpr std::uint32_t kMaxContributions = 30'000;  // A .zkey holds no more.
 
   // Checks the sizes of the lists, and the points of delta and of the contributions.
   static base::Result<BellmanLayout> parse(base::ByteView bytes);
 
-  base::ByteView constants;  // alpha1 to gamma2
+  base::ByteView constants;  // These are alpha1 to gamma2.
   Delta delta;
-  base::ByteView ic, h, l, a, b1, b2;  // without their lengths
+  base::ByteView ic, h, l, a, b1, b2;  // They do not include their lengths.
   KeyContributions contributions;
 };
 
@@ -33,4 +33,4 @@ base::Result<groth16::VerifyingKey> read_bellman_key(const BellmanLayout& layout
 base::Result<std::vector<G1Affine>> read_bellman_points(base::ByteView list, std::size_t first,
                                                         std::size_t count, std::string_view name);
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -1,8 +1,9 @@
+// The functions of verify_key.h that check the chain of contributions.
 #include <fmt/format.h>
 
 #include "prover/systems/groth16/ceremony/verify_key.h"
 
-namespace zkp::prover::ceremony {
+namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 using base::Error;
@@ -75,4 +76,4 @@ base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::st
   return contributions;
 }
 
-}  // namespace zkp::prover::ceremony
+}  // namespace zkp::prover::ceremony::inline ZKP_CURVE

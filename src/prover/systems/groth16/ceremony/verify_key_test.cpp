@@ -83,7 +83,7 @@ TEST(VerifyKey, RefusesATamperedContribution) {
   }
   EXPECT_EQ(verdict_with(at::kTranscript, std::uint64_t{1}),
             "zkey: contribution 1: its transcript does not match the previous contributions");
-  EXPECT_EQ(verdict_with(at::kContributions, std::uint64_t{1}),  // the circuit hash
+  EXPECT_EQ(verdict_with(at::kContributions, std::uint64_t{1}),  // This changes the circuit hash.
             "zkey: contribution 1: its transcript does not match the previous contributions");
 }
 
@@ -109,7 +109,7 @@ TEST(VerifyKey, RefusesContributionsInAnotherOrder) {
 
 TEST(VerifyKey, RefusesAnotherBeacon) {
   Bytes file = test_file("product.zkey");
-  file.back() ^= 1;  // of the beacon's value
+  file.back() ^= 1;  // This changes the beacon's value.
   EXPECT_EQ(verdict(file), "zkey: contribution 2: its points do not match its beacon");
 }
 
@@ -118,7 +118,7 @@ TEST(VerifyKey, RefusesAnotherDelta) {
             "zkey: delta1 does not match the last contribution");
   EXPECT_EQ(verdict_with(at::kDelta2, -other_g2()),
             "zkey: delta2 is not the same multiple of its generator as delta1");
-  // From another ceremony, whose two points of delta match each other.
+  // This key comes from another ceremony, and its two points of delta match each other.
   const Bytes other = contributed(test_file("product.zkey"));
   Bytes file = test_file("product.zkey");
   std::copy_n(other.begin() + at::kDelta1, 64 + 128, file.begin() + at::kDelta1);
@@ -146,7 +146,7 @@ Bytes with_secret(const Bytes& zkey, const Fr& secret) {
   return groth16::write_zkey(key);
 }
 
-// Whether such a key is safe is for judge::judge_key() to say.
+// Whether such a key is safe is for engine::find_flaws() to say.
 TEST(VerifyKey, AcceptsAChainThatReturnsToTheFirstDelta) {
   const Fr secret = Fr::from_u64(7);
   const Bytes once = with_secret(test_file("product_0000.zkey"), secret);
@@ -213,7 +213,7 @@ TEST(VerifyKey, RefusesAnotherCircuit) {
             "zkey: another circuit: 5 wires, 1 public signals and a domain of 2^2, want 6, 1 and "
             "2^2");
   other = product();
-  other.c.terms[0].coefficient += Fr::one();  // matrix C affects only sections IC and C
+  other.c.terms[0].coefficient += Fr::one();  // Matrix C affects only the sections IC and C.
   EXPECT_NE(verdict(test_file("product.zkey"), test_file("product.ptau"), other), "valid");
 }
 
@@ -236,11 +236,11 @@ TEST(VerifyKey, RefusesAnyChangeOfTheContributions) {
   const Bytes file = test_file("product.zkey");
   Bytes changed = file;
   for (std::size_t i = at::kContributions; i < file.size(); i += 7) {
-    const std::size_t of_first = i - at::kFirst, of_second = of_first - at::kFirstBytes;
+    const std::size_t in_first = i - at::kFirst, in_second = in_first - at::kFirstBytes;
     const auto is_name = [](std::size_t place, std::size_t size) {
       return place >= at::kName && place < at::kName + size;
     };
-    if (is_name(of_first, 3) || is_name(of_second, 4)) continue;
+    if (is_name(in_first, 3) || is_name(in_second, 4)) continue;
     changed[i] = file[i] ^ 1;
     EXPECT_FALSE(verify_contributions(changed, {}).ok()) << i;
     changed[i] = file[i];

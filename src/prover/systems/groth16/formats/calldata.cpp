@@ -1,13 +1,14 @@
+// Implements solidity.h.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "prover/formats/json_values.h"
 #include "prover/systems/groth16/formats/solidity.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
-// A field element as snarkjs prints it: a quoted 256-bit hexadecimal number.
+// Formats a field element as snarkjs does, as a quoted hexadecimal number of 256 bits.
 template <class Field>
 std::string word(const Field& value) {
   return fmt::format("\"{}\"", formats::hex_word(value.to_standard()));
@@ -28,4 +29,4 @@ std::string write_solidity_calldata(const Proof& proof, std::span<const field::F
                      pair(proof.c.x, proof.c.y), fmt::join(signals, ","));
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

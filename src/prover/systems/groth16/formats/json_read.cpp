@@ -6,7 +6,7 @@
 
 #include "prover/systems/groth16/formats/json.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 using curve::G1Affine;
 using curve::G2Affine;
@@ -15,7 +15,7 @@ using nlohmann::json;
 
 base::Result<Proof> read_proof_json(std::string_view text) {
   constexpr auto kSubject = base::Subject::proof;
-  constexpr auto kCheck = JsonReader::Check::none;  // the verifier checks the points
+  constexpr auto kCheck = JsonReader::Check::none;  // The verifier checks the points.
   ZKP_TRY(const json document, formats::parse_document(text, {kSubject, "pi_a", "groth16"}));
   JsonReader reader;
   const Proof proof = {reader.at<G1Affine>(document, "/pi_a", kCheck),
@@ -34,9 +34,10 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text) {
   ZKP_CHECK(formats::check_curve(document, kSubject));
   JsonReader reader;
   VerifyingKey key;
-  const bool is_of_snarkjs_0_1 = document.contains("vk_alfa_1") && !document.contains("vk_alpha_1");
+  const bool is_from_snarkjs_0_1 =
+      document.contains("vk_alfa_1") && !document.contains("vk_alpha_1");
   key.alpha1 =
-      reader.at<G1Affine>(document, is_of_snarkjs_0_1 ? "/vk_alfa_1" : "/vk_alpha_1", kCheck);
+      reader.at<G1Affine>(document, is_from_snarkjs_0_1 ? "/vk_alfa_1" : "/vk_alpha_1", kCheck);
   key.beta2 = reader.at<G2Affine>(document, "/vk_beta_2", kCheck);
   key.gamma2 = reader.at<G2Affine>(document, "/vk_gamma_2", kCheck);
   key.delta2 = reader.at<G2Affine>(document, "/vk_delta_2", kCheck);
@@ -49,4 +50,4 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text) {
   return key;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

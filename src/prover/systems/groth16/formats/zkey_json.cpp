@@ -1,8 +1,8 @@
 #include "prover/systems/groth16/formats/zkey_json.h"
 
-#include "prover/formats/json_stream.h"
+#include "prover/formats/generic/json_stream.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using formats::JsonStream;
@@ -70,7 +70,7 @@ base::Status stream_terms(JsonStream& json, const ZkeyLayout& key) {
     json.key("matrix").number(term.matrix);
     json.key("constraint").number(term.row);
     json.key("signal").number(term.wire);
-    // The file has the Montgomery form of the Montgomery form.
+    // The file has the coefficient times R^2, so it is converted from Montgomery form twice.
     json.key("value").text(
         Fr{Fr{formats::load_limbs(term.coefficient)}.to_standard()}.to_decimal());
     json.end_object();
@@ -97,4 +97,4 @@ base::Status write_zkey_json(const ZkeyLayout& key, const base::Append& out) {
   return json.finish();
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -6,6 +6,7 @@
 #include "base/random.h"
 #include "prover/systems/groth16/keys.h"
 #include "prover/systems/groth16/private_proving/encoding.h"
+#include "prover/systems/private_proving.h"
 
 // This is the client's side of private proving, in which three operators prove together and none of
 // them learns anything about the witness. docs/PRIVATE_PROVING.md has the protocol and its security
@@ -14,9 +15,9 @@
 //
 // A client that retries must call split() again and never send a share twice, because two shares of
 // one attempt reveal the witness. `random` must be base::SystemRandom, except in tests.
-namespace zkp::prover::private_proving {
+namespace zkp::prover::private_proving::inline ZKP_CURVE {
 
-inline constexpr std::size_t kOperators = 3;
+inline constexpr std::size_t kOperators = PrivateProving::kOperators;
 
 struct Attempt {
   std::array<Share, kOperators> shares;  // Only operator x may get the share v_x.
@@ -38,4 +39,4 @@ base::Result<groth16::Proof> combine(const groth16::VerifyingKey& key,
                                      const std::array<base::ByteView, kOperators>& answers,
                                      base::Random& random);
 
-}  // namespace zkp::prover::private_proving
+}  // namespace zkp::prover::private_proving::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 #include "prover/systems/groth16/preparation/prepare.h"
 #include "prover/systems/groth16/private_proving/encoding.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 ProveOptions options_of(const Job& job, const PreparedKey* prepared) {
@@ -42,7 +42,7 @@ std::string Groth16Key::verification_key_json() const {
 bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof) const {
   if (!has_verified_.exchange(true)) return verify(key_.verifying, public_signals, proof).valid;
   std::unique_lock lock(precomputed_mutex_);
-  const PreparedVerifyingKey& key =
+  const PrecomputedVerifyingKey& key =
       precomputed_ ? *precomputed_ : precomputed_.emplace(key_.verifying);
   lock.unlock();
   return verify(key, public_signals, proof).valid;
@@ -147,4 +147,4 @@ void Groth16Key::discard_cache(const std::shared_ptr<const Cached>& wrong) const
   cache_state_ = CacheState::refuted;
 }
 
-}  // namespace zkp::prover::groth16
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -2,9 +2,12 @@
 
 #include "prover/systems/proof_system.h"
 
-namespace zkp::prover::groth16 {
+namespace zkp::prover::groth16::inline ZKP_CURVE {
 
-// Groth16 over BN254, with the keys and proofs of snarkjs.
+// Returns Groth16, with the keys and proofs of snarkjs.
 const ProofSystem& proof_system();
 
-}  // namespace zkp::prover::groth16
+// Implements ProofSystem::find_flaws().
+base::Result<safety::Flaws> find_key_flaws(const safety::Evidence& evidence);
+
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE

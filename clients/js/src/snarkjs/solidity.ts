@@ -1,0 +1,105 @@
+// Contracts that verify proofs, and the arguments of their `verifyProof`, character for character as snarkjs writes them.
+import { BN254, curveNamed } from "../base/curves.js";
+import { ZkpError, needsOtherCurve } from "../base/errors.js";
+import { platform, type Report } from "../base/platform.js";
+import type { ProofOf, System } from "../base/systems.js";
+import type { FflonkProof, Groth16Proof, InputFile, Logger, PlonkProof, PublicSignals, Untyped } from "../base/types.js";
+import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "../provers/flaws.js";
+import { withDecimals } from "../provers/verify.js";
+import { zkp } from "../provers/zkp.js";
+import { Field } from "./curve/montgomery.js";
+import { exportKey } from "./verification_key.js";
+
+/** Returns the function that gets call data from the library, or else from the program zkp. */
+export function callDataOf<Name extends System>(protocol: Name) {
+  return async (proof: ProofOf[Name], pub: PublicSignals): Promise<string> => {
+    const parts = [{ ...withDecimals(proof), protocol }, withDecimals(pub)];
+    const texts = parts.map((part) => new TextEncoder().encode(JSON.stringify(part)));
+    const library = await platform().findLibrary();
+    if (library) return new TextDecoder().decode(await library.call("zkp_js_calldata", texts));
+    const files = [{ input: texts[1], name: "the signals" }, { input: texts[0], name: "the proof" }];
+    return ((await zkp(["zkey", "export", "soliditycalldata", ...files])) as Report & { calldata: string }).calldata;
+  };
+}
+
+// Affine points, which all provers write, only have to be printed. The functions below do that themselves, so that it
+// works for any curve, and a page that proves on a server need not download WebAssembly.
+const isAffine = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part, i) => Number(part) === 1 - i);
+const word = (number: string): string => `0x${BigInt(number).toString(16).padStart(64, "0")}`;
+const quoted = (number: string): string => `"${word(number)}"`;
+const xy = (point: string[]): string[] => point.slice(0, 2);
+const listOf = ([first, ...rest]: string[]): string => `[${first}, ${rest.join(",")}]`;
+
+export async function groth16CallData(proof: Groth16Proof, pub: PublicSignals): Promise<string> {
+  if (![proof.pi_a, proof.pi_b, proof.pi_c].every(isAffine)) return callDataOf("groth16")(proof, pub);
+  const [x, y] = proof.pi_b.slice(0, 2).map(([real, imaginary]) => [imaginary, real]);
+  const [a, bx, by, c] = [xy(proof.pi_a), x, y, xy(proof.pi_c)].map((pair) => listOf(pair.map(quoted)));
+  return `${a},[${bx},${by}],${c},[${pub.map(quoted)}]`;
+}
+
+export async function plonkCallData(proof: PlonkProof, pub: PublicSignals): Promise<string> {
+  const { A, B, C, Z, T1, T2, T3, Wxi, Wxiw, eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw } = proof;
+  const points = [A, B, C, Z, T1, T2, T3, Wxi, Wxiw];
+  if (!points.every(isAffine)) return callDataOf("plonk")(proof, pub);
+  const evaluations = [eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw];
+  return `${listOf([...points.flatMap(xy), ...evaluations].map(quoted))}[${pub.map(quoted)}]`;
+}
+
+/** Here the public signals come first. */
+export async function fflonkCallData(pub: PublicSignals, proof: FflonkProof): Promise<string> {
+  const { C1, C2, W1, W2 } = proof.polynomials;
+  if (![C1, C2, W1, W2].every(isAffine)) return callDataOf("fflonk")(proof, pub);
+  const { ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w, inv } = proof.evaluations;
+  const evaluations = [ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w, inv];
+  return `${listOf([...[C1, C2, W1, W2].flatMap(xy), ...evaluations].map(word))},[${pub.map(word)}]`;
+}
+
+/** Texts in EJS, which get the fields of the verification key. They run as code. */
+export interface Templates {
+  groth16?: string;
+  plonk?: string;
+  fflonk?: string;
+}
+
+// Templates for FFLONK also get powers of the roots of unity: w4_3 is w4^3.
+function powersOfRoots(key: Untyped): Record<string, string> {
+  const curve = curveNamed(key.curve ?? BN254.name);
+  if (!curve) throw needsOtherCurve(`a contract for FFLONK on ${key.curve}`, "zkey");
+  const Fr = new Field(curve.r);
+  const powers: Record<string, string> = {};
+  for (const order of [3, 4, 8]) {
+    for (let i = 1; i < order; ++i) powers[`w${order}_${i}`] = Fr.toString(Fr.exp(Fr.e(key[`w${order}`]), i));
+  }
+  return powers;
+}
+
+async function render(vk: Untyped, flaws: string[], templates: Templates, logger?: Logger | null): Promise<string> {
+  const template = templates?.[vk.protocol as keyof Templates];
+  if (typeof template !== "string") {
+    const file = `templates/verifier_${vk.protocol}.sol.ejs`;
+    throw new ZkpError(
+      "invalid_argument",
+      `want a text in templates.${vk.protocol}, such as that of this package's ${file}`,
+    );
+  }
+  const fields = vk.protocol === "fflonk" ? { ...vk, ...powersOfRoots(vk) } : vk;
+  logger?.debug?.(`zkp-network: rendering the contract for ${vk.protocol}`);
+  const { default: ejs } = await import("ejs");
+  return flaws.map((flaw) => `// WARNING: ${flaw}.\n`).join("") + ejs.render(template, fields, { async: false });
+}
+
+export async function renderVerifier(vk: Untyped, templates: Templates, logger?: Logger | null): Promise<string> {
+  const flaws = await flawsOfVerificationKey(withDecimals(vk));
+  if (flaws) warnOfKey(flaws, logger);
+  else warnOfUnjudgedKey(logger);
+  return render(vk, flaws ?? [], templates, logger);
+}
+
+export async function exportSolidityVerifier(
+  zKeyName: InputFile,
+  templates: Templates,
+  logger?: Logger | null,
+): Promise<string> {
+  const { key, flaws } = await exportKey(zKeyName, logger);
+  return render(key, flaws, templates, logger);
+}

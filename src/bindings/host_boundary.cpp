@@ -1,0 +1,51 @@
+#include "bindings/host_boundary.h"
+
+#include <fmt/format.h>
+
+#include "base/os/system_random.h"
+#include "files/about_file.h"
+
+namespace zkp::bindings {
+
+base::Status require(const void* pointer, const char* name) {
+  if (pointer != nullptr) return {};
+  return base::Error{base::ErrorCode::invalid_argument, fmt::format("{} is null", name)}.with(
+      base::Reason::wrong_arguments);
+}
+
+base::Result<prover::engine::Options> default_options() {
+  // These objects are never destroyed, because the host's threads may outlive its main().
+  static const auto& kernels = *new auto(prover::backend::choose_kernels());
+  static base::Random& random = *new base::SystemRandom;
+  if (!kernels.ok()) return base::Error{base::ErrorCode::invalid_argument, kernels.error().message};
+  if (!base::SystemRandom::is_available()) {
+#if defined(__wasm__)
+    constexpr const char* kMessage =
+        "the platform gives no random numbers: crypto.getRandomValues() is missing";
+#else
+    constexpr const char* kMessage = "the system gives no random numbers: allow the call getrandom";
+#endif
+    return base::Error{base::ErrorCode::unavailable, kMessage};
+  }
+  return prover::engine::Options{.kernels = **kernels, .random = random};
+}
+
+base::Result<HeldKey> HeldKey::load(files::HeldFile file, unsigned threads) {
+  ZKP_TRY(auto key, prover::engine::load_key(file.bytes(), threads));
+  auto cache = std::make_unique<KeyCache>(*key);
+  ZKP_TRY(auto flaws, prover::engine::find_flaws({.zkey = file.bytes()}));
+  return HeldKey{std::move(file), std::move(key), std::move(cache), std::move(flaws)};
+}
+
+base::Result<HeldKey> HeldKey::open(const char* path, const prover::engine::Options& options) {
+  ZKP_TRY(auto file, files::HeldFile::read(path, files::Kind::zkey));
+  ZKP_TRY_FILE(HeldKey held, path, load(std::move(file), options.threads));
+  held.cache->use_beside(path, options);
+  return held;
+}
+
+std::string text_of(const base::Error& error) {
+  return fmt::format("{}", fmt::join(base::lines_of(error), "\n"));
+}
+
+}  // namespace zkp::bindings

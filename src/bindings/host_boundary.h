@@ -1,0 +1,56 @@
+#pragma once
+
+#include <memory>
+#include <new>
+#include <stdexcept>
+#include <string>
+
+#include "bindings/key_cache.h"
+#include "files/held_file.h"
+#include "prover/engine/prove.h"
+#include "prover/safety/flaws.h"
+
+// The boundary between a host program and the engine, which all bindings share. No exception may
+// cross it, and nothing can rely on setup in a main() of ours. The functions are thread-safe.
+namespace zkp::bindings {
+
+// Calls `work`, which returns a Status, and turns exceptions into errors. The messages are short
+// enough to need no allocation.
+template <class Work>
+base::Status without_exceptions(const Work& work) {
+  try {
+    return work();
+  } catch (const std::bad_alloc&) {
+    return base::Error{base::ErrorCode::resource_exhausted, "out of memory"};
+  } catch (const std::length_error&) {  // A container is too large (2 GiB in WebAssembly).
+    return base::Error{base::ErrorCode::resource_exhausted, "out of memory"};
+  } catch (const std::runtime_error&) {  // oneTBB could not start a thread.
+    return base::Error{base::ErrorCode::resource_exhausted, "out of threads"};
+  } catch (const std::exception&) {  // The exception's text could quote a secret input.
+    return base::Error{base::ErrorCode::internal, "internal error"};
+  }
+}
+
+// Returns invalid_argument if the pointer is null.
+base::Status require(const void* pointer, const char* name);
+
+// Returns options with the kernels for this CPU and the system's random number generator. Fails
+// with invalid_argument if ZKP_KERNELS is wrong, and with unavailable if there is no generator.
+base::Result<prover::engine::Options> default_options();
+
+// A loaded proving key, together with its file, its cache and the flaws that make it unsafe.
+struct HeldKey {
+  static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
+  // With the cache beside the file: see KeyCache::use_beside(). Errors name the file.
+  static base::Result<HeldKey> open(const char* path, const prover::engine::Options& options);
+
+  files::HeldFile file;
+  std::unique_ptr<const prover::LoadedKey> key;
+  std::unique_ptr<KeyCache> cache;
+  prover::safety::Flaws flaws;
+};
+
+// Returns the error's message and its details, one on each line.
+std::string text_of(const base::Error& error);
+
+}  // namespace zkp::bindings

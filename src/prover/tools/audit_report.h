@@ -1,0 +1,67 @@
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/bytes.h"
+#include "base/result.h"
+
+namespace zkp::prover::audit {
+
+struct File {
+  std::string name;
+  base::ByteView bytes;
+
+  // Puts the file's name before the message of an error that its content has caused.
+  [[nodiscard]] base::Error add_name(base::Error error) const {
+    if (error.code != base::ErrorCode::cancelled) error.message = name + ": " + error.message;
+    return error;
+  }
+};
+
+// The files to audit, each of which is optional. All keys should be the same key.
+struct Files {
+  std::vector<File> zkeys, verification_keys, contracts;
+  std::optional<File> r1cs, ptau, sym, wasm;
+};
+
+struct Options {
+  bool trusts_powers = false;  // The ceremony of the .ptau is not verified.
+  bool is_strict = false;      // A missing file and a contract with unknown code get warnings.
+};
+
+// Files with an error must not go into production. A warning needs the user's decision.
+enum class Severity : std::uint8_t { error, warning };
+
+struct Finding {
+  Severity severity;
+  std::string kind;  // It is a name for programs. docs/guides/audit.md lists them all.
+  std::string file, text;
+};
+
+// The result of an audit. Each text is one line.
+struct Report {
+  std::vector<Finding> findings;
+  std::vector<std::string> checked, not_checked;
+  bool lacks_a_file = false;
+
+  void error(std::string kind, const File& file, std::string text) {
+    findings.push_back({Severity::error, std::move(kind), file.name, std::move(text)});
+  }
+  void warning(std::string kind, const File& file, std::string text) {
+    findings.push_back({Severity::warning, std::move(kind), file.name, std::move(text)});
+  }
+  // Records a check that would have been possible with a further file.
+  void needs_file(std::string text) {
+    not_checked.push_back(std::move(text));
+    lacks_a_file = true;
+  }
+  [[nodiscard]] std::size_t count(Severity severity) const {
+    return static_cast<std::size_t>(std::ranges::count(findings, severity, &Finding::severity));
+  }
+};
+
+}  // namespace zkp::prover::audit

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <map>
+#include <memory>
+#include <mutex>
+#include <set>
+
+#include "base/result.h"
+#include "network/store/store.h"
+#include "prover/checker.h"
+
+namespace zkp::services::coordinator {
+
+// A circuit that has a proving key, together with the verifier for its proofs.
+struct ReadyCircuit {
+  network::store::Circuit circuit;
+  std::shared_ptr<const prover::Verifier> verifier;
+};
+
+// Looks up circuits in the store, and caches their verifiers by the digest of the key. Circuit ids
+// are not cached, because a restored backup can give an id to another circuit. Thread-safe.
+class CircuitLookup {
+ public:
+  // REQUIRES: the arguments outlive this object.
+  CircuitLookup(network::store::Store& store, const prover::Checker& proofs)
+      : store_(store), proofs_(proofs) {}
+
+  // An entry is not_found if the circuit has no key yet, and data_loss if its record is damaged.
+  using Found = std::map<statement::CircuitId, base::Result<ReadyCircuit>>;
+  // Fails if the store does not answer.
+  base::Result<Found> find_all(const std::set<statement::CircuitId>& ids);
+
+ private:
+  base::Result<ReadyCircuit> find(const statement::CircuitId& id);
+
+  network::store::Store& store_;
+  const prover::Checker& proofs_;
+  std::mutex mutex_;
+  // The key of this map is the digest of the proving key.
+  std::map<std::string, std::shared_ptr<const prover::Verifier>> verifiers_;
+};
+
+}  // namespace zkp::services::coordinator
