@@ -266,7 +266,7 @@ zkp_module(cli/private_proving
 zkp_module(cli/doctor DEPS cli/client TEST_DEPS network/http)
 
 # The programs: they read the configuration, wire, and run.
-# Without gRPC and databases, so that it starts quickly: see docs/decisions/0016.
+# Without gRPC and databases, so that it starts quickly: see docs/decisions/0024.
 zkp_program(zkp
   DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/per_curve/bench
        prover/per_curve/tools)

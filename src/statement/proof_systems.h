@@ -4,7 +4,7 @@
 #include <string>
 
 // The network knows a proof system only by its name, which is "protocol" in keys and proofs. It
-// compares a circuit's proof system with those that a worker supports (docs/decisions/0045).
+// compares a circuit's proof system with those that a worker supports (docs/decisions/0015).
 namespace zkp::statement {
 
 // Built-in circuits, secret shares, and everything that names no proof system use Groth16.

@@ -1,5 +1,5 @@
 -- This adds limits that hold however many gateways run, and steps that happen together or not at all
--- (docs/decisions/0060-projects-cannot-delay-each-other.md). Programs of release 3 go through the same functions and triggers.
+-- (docs/decisions/0051-batches-deletion-and-usage.md). Programs of release 3 go through the same functions and triggers.
 --
 -- It uses two more advisory locks, where P is the hash of a project's name. A transaction takes them in this order, and before the others.
 --   (7205, P)  the project's batches

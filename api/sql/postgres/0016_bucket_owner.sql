@@ -1,4 +1,4 @@
--- A bucket and a database know that they belong together (docs/decisions/0061-a-bucket-names-its-database.md).
+-- A bucket and a database know that they belong together (docs/decisions/0049-object-storage.md).
 
 CREATE TABLE database_identity (
   only_row   boolean PRIMARY KEY DEFAULT true CHECK (only_row),

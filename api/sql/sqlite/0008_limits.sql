@@ -1,4 +1,4 @@
--- This adds the limits of projects (docs/decisions/0060-projects-cannot-delay-each-other.md).
+-- This adds the limits of projects (docs/decisions/0051-batches-deletion-and-usage.md).
 
 -- See src/network/task/task.h. has_upload is NULL for the tasks from before this migration.
 ALTER TABLE tasks ADD COLUMN losses INTEGER NOT NULL DEFAULT 0;

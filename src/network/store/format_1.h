@@ -5,7 +5,7 @@
 
 #include "network/store/store.h"
 
-// A database of release 1 is converted in two steps (docs/decisions/0033). The first program that
+// A database of release 1 is converted in two steps (docs/decisions/0007). The first program that
 // opens it converts the tables, and holds the unfinished tasks: workers cannot read their inputs.
 // Then a gateway, which has the keys, converts the inputs of each task and resumes it.
 namespace zkp::network::store {

@@ -28,7 +28,7 @@ Error in_file(const std::string& pointer, Error error) {
 }
 
 // Tools make repeatable development keys with a beacon alone, and their users must still be able to
-// register these and prove by name (docs/decisions/0056-one-judge-for-keys.md).
+// register these and prove by name (docs/decisions/0042-ceremonies-and-unsafe-keys.md).
 bool makes_insecure(const safety::Flaw& flaw) {
   return flaw.kind != safety::Flaw::Kind::development &&
          flaw.kind != safety::Flaw::Kind::only_beacons;

@@ -17,7 +17,7 @@ bool is_our_key(std::string_view key);
 // Makes sure that only one database writes and deletes objects below an address. The bucket's marker
 // names that database. Another one, such as a restored copy, adds a claim to the marker, and gets the
 // bucket unless a running program of the owner removes the claim in time
-// (docs/decisions/0061-a-bucket-names-its-database.md). Thread-safe.
+// (docs/decisions/0049-object-storage.md). Thread-safe.
 class Ownership {
  public:
   // Each program may take a bucket whose objects or marker its database knows. Gateways and
