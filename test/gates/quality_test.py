@@ -12,6 +12,7 @@ QUALITY = ["scripts/ci", "quality", "--only", "base"]
     [
         ("format", SOURCE, "int   planted ;", "clang-format"),
         ("layering", SOURCE, '#include "prover/field/field.h"', "may not include"),
+        ("layering", "src/prover/job/job.h", '#include "prover/field/field.h"', "must end with ::inline ZKP_CURVE"),
         ("messages", SOURCE, 'bool planted(Error e) { return e.message.starts_with("zkey"); }', "not by its text"),
         ("messages", "clients/js/src/planted.ts", "export const is = (e: Error) => /full/.test(e.message);", "not by its text"),
         ("manifest", "package.json", " ", "is stale"),
