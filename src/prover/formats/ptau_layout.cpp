@@ -104,7 +104,7 @@ base::Status PtauLayout::find_lagrange_bases() {
   const std::uint64_t n = std::uint64_t{1} << power;
   if (!file.has(kLagrangeTauG1)) {
     return file.error("section 12 is missing: the ceremony is not prepared for phase 2",
-                      base::Reason::powers_without_bases);
+                      base::Reason::unprepared_powers);
   }
   ZKP_TRY(lagrange_tau_g1, file.section(kLagrangeTauG1));
   if ((lagrange_tau_g1.size() + kG1) % (2 * n * kG1) != 0) {
