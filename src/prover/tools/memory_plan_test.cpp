@@ -10,7 +10,7 @@ TEST(MemoryPlan, UsesFewerThreadsIfMemoryIsShort) {
   EXPECT_EQ(MemoryPlan(MemoryPlan::kMinBytes, 1).threads, 1U);
   const MemoryPlan min(MemoryPlan::kMinBytes, 64);
   EXPECT_EQ(min.threads, 2U);
-  EXPECT_GE(min.piece_bytes, 1024 * sizeof(curve::G2Affine));
+  EXPECT_GE(min.piece_bytes, 1024U * 128);  // A point of G2 has 128 bytes.
 }
 
 }  // namespace
