@@ -10,7 +10,7 @@ namespace {
   "label, created_at, revoked_at, sees_all_metrics"
 
 // All parts of a statement see the tables as they were before it.
-constexpr Statement kAddApiKey{
+constexpr Query kAddApiKey{
     "add_api_key", "WITH added AS (INSERT INTO api_keys (" API_KEY_COLUMNS
                    ") VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $12) ON CONFLICT (id) DO NOTHING "
                    "RETURNING id, created_at, project), "
@@ -18,23 +18,22 @@ constexpr Statement kAddApiKey{
                    "SELECT created_at, $10::text, project, $11::text FROM added) "
                    "SELECT id FROM added "
                    "UNION ALL SELECT id FROM api_keys WHERE id = $1 AND secret_hash = $4"};
-constexpr Statement kApiKeys{"api_keys", "SELECT " API_KEY_COLUMNS
-                                         " FROM api_keys WHERE $1::text IS NULL OR project = $1 "
-                                         "ORDER BY created_at, id COLLATE \"C\""};
-constexpr Statement kRevokeApiKey{
+constexpr Query kApiKeys{"api_keys", "SELECT " API_KEY_COLUMNS
+                                     " FROM api_keys WHERE $1::text IS NULL OR project = $1 "
+                                     "ORDER BY created_at, id COLLATE \"C\""};
+constexpr Query kRevokeApiKey{
     "revoke_api_key",
     "WITH revoked AS (UPDATE api_keys SET revoked_at = $2 WHERE id = $1 AND revoked_at IS NULL "
     "RETURNING project), logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $2, $3::text, project, $4::text FROM revoked) SELECT id FROM api_keys WHERE id = $1"};
-constexpr Statement kAllowances{"allowances", "SELECT project, weight, most_slots FROM allowances"};
-constexpr Statement kSetAllowance{
-    "set_allowance",
-    "WITH changed AS (INSERT INTO allowances AS a VALUES ($1, $2, $3) "
-    "ON CONFLICT (project) DO UPDATE SET weight = $2, most_slots = $3 "
-    "WHERE (a.weight, a.most_slots) <> ($2, $3) RETURNING project) "
-    "INSERT INTO audit_log (at, author, project, change) "
-    "SELECT $4::timestamptz, $5::text, project, $6::text FROM changed"};
-constexpr Statement kAuditLog{
+constexpr Query kAllowances{"allowances", "SELECT project, weight, most_slots FROM allowances"};
+constexpr Query kSetAllowance{"set_allowance",
+                              "WITH changed AS (INSERT INTO allowances AS a VALUES ($1, $2, $3) "
+                              "ON CONFLICT (project) DO UPDATE SET weight = $2, most_slots = $3 "
+                              "WHERE (a.weight, a.most_slots) <> ($2, $3) RETURNING project) "
+                              "INSERT INTO audit_log (at, author, project, change) "
+                              "SELECT $4::timestamptz, $5::text, project, $6::text FROM changed"};
+constexpr Query kAuditLog{
     "audit_log",
     "SELECT at, author, project, change, id FROM audit_log "
     "WHERE ($1::text IS NULL OR project = $1) AND id < $2 ORDER BY id DESC LIMIT $3"};

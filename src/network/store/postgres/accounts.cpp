@@ -11,18 +11,18 @@ constexpr std::uint64_t kCountedAtOnce = 5000;
 // While there is more to count, the short pause leaves the database time for tasks.
 constexpr std::chrono::milliseconds kCountEvery{3000}, kCountMore{200};
 
-constexpr Statement kDeleteCircuits{
+constexpr Query kDeleteCircuits{
     "delete_circuits",
     "WITH deletion AS MATERIALIZED (SELECT * FROM delete_circuits($1, $2, $3, $4, $5)), "
     "logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $5, $6::text, $1, $7::text FROM deletion WHERE outcome = 'deleted') "
     "SELECT outcome, unfinished FROM deletion"};
-constexpr Statement kDeletedCircuit{
+constexpr Query kDeletedCircuit{
     "deleted_circuit",
     "SELECT id, key_digest, verification_key_json, setup_kind FROM deleted_circuits "
     "WHERE (id = $1 OR key_digest = $1) AND (project = $2) IS TRUE "
     "ORDER BY circuit_type COLLATE \"C\", version LIMIT 1"};
-constexpr Statement kHoldings{
+constexpr Query kHoldings{
     "holdings",
     "SELECT * FROM (SELECT project, circuit_type, version, created_at, NULL AS deleted_at, "
     "0 AS file_bytes, circuit_digest, key_digest, program_digest FROM circuits "
@@ -32,7 +32,7 @@ constexpr Statement kHoldings{
     "ORDER BY project COLLATE \"C\", circuit_type COLLATE \"C\", version"};
 
 // The commit waits neither for the disk nor for the standby: if it is lost, its tasks are uncounted again.
-constexpr Statement kCountUsage{
+constexpr Query kCountUsage{
     "count_usage", "SELECT count_usage($1), set_config('synchronous_commit', 'off', true)"};
 
 #define USAGE_SUMS                                                                             \
@@ -45,9 +45,9 @@ constexpr Statement kCountUsage{
       "$3") " AND (" day ", circuit_id) > (" DAY("$4") ", $5) GROUP BY " day        \
                                                        ", circuit_id ORDER BY " day \
                                                        ", circuit_id LIMIT $6"
-constexpr Statement kUsageByDay{"usage_by_day", USAGE_BY("day")};
-constexpr Statement kUsageByCircuit{"usage_by_circuit", USAGE_BY(DAY("$2"))};
-constexpr Statement kUsageTotals{
+constexpr Query kUsageByDay{"usage_by_day", USAGE_BY("day")};
+constexpr Query kUsageByCircuit{"usage_by_circuit", USAGE_BY(DAY("$2"))};
+constexpr Query kUsageTotals{
     "usage_totals",
     "SELECT project COLLATE \"C\", substring(circuit_id FROM '^(?:.*:)?([^@/]+)'), " USAGE_SUMS
     " FROM usage_totals WHERE $2::text IS NULL OR project = $2 "
@@ -55,7 +55,7 @@ constexpr Statement kUsageTotals{
 #undef USAGE_BY
 #undef DAY
 #undef USAGE_SUMS
-constexpr Statement kUnfinished{
+constexpr Query kUnfinished{
     "unfinished",
     "SELECT n.tasks, n.memory_floor_bytes, c.memory_bytes, c.constraint_count, u.proofs, "
     "u.worker_ms, c.proof_system FROM (SELECT circuit_id, memory_floor_bytes, count(*) AS tasks "

@@ -19,7 +19,7 @@ namespace {
 // If $3 is NULL, the tasks that have not ended are included. OFFSET 0 keeps the planner from calculating
 // the times several times, and from reading all tasks of the project. (SELECT $2) keeps it from planning each
 // call anew once the table is large.
-constexpr Statement kActivity{
+constexpr Query kActivity{
     "activity",
     "SELECT CASE 0 WHEN grouping(circuit_type) THEN 'circuit' WHEN grouping(latency) THEN 'latency' "
     "ELSE 'left' END, count(*), coalesce(prove, latency, left_in), circuit_type, status FROM ("

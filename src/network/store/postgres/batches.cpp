@@ -7,7 +7,7 @@ namespace zkp::network::store::postgres {
 namespace {
 
 // The arrays are the fields of new_task.
-constexpr Statement kSubmitAll{
+constexpr Query kSubmitAll{
     "submit_all",
     "SELECT " ZKP_TASK_COLUMNS
     ", s.outcome, s.pending, s.newly_wanted, s.held_bytes FROM submit_batch($15, "

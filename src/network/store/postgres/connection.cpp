@@ -14,7 +14,7 @@ using base::Error;
 using base::ErrorCode;
 using std::chrono::steady_clock;
 
-constexpr Statement kPrepareSession{
+constexpr Query kPrepareSession{
     "prepare_session",
     // synchronous_commit = on: a commit returns when it is on the disks of the server and of its
     // synchronous standby, whatever the server's settings are. remote_apply is stricter, and stays.
@@ -27,7 +27,7 @@ constexpr Statement kPrepareSession{
     "set_config('zkp.set_read_only', " ZKP_SET_READ_ONLY
     "::text, false), "
     "pg_postmaster_start_time(), current_setting('transaction_read_only')::boolean"};
-constexpr Statement kProcess{"", "SELECT pg_backend_pid()"};
+constexpr Query kProcess{"", "SELECT pg_backend_pid()"};
 constexpr const char* kBegin = "BEGIN ISOLATION LEVEL READ COMMITTED";
 
 // A newer term has taken over: see api/sql/postgres/0002_transitions.sql.
@@ -118,7 +118,7 @@ bool reports_read_only(const PGconn* handle) {
 struct Connection::Sent {
   enum class What { boundary, preparation, step } what;  // boundary: BEGIN, COMMIT or ROLLBACK
   std::size_t step;
-  const char* statement;
+  const char* query_name;
 };
 
 base::Result<std::unique_ptr<Connection>> Connection::open(const PostgresOptions& options,
@@ -205,8 +205,8 @@ bool Connection::alive() {
   return !broken_;
 }
 
-base::Result<Rows> Connection::query(const Statement& statement, const Params& params) {
-  const std::array steps = {Step{&statement, &params}};
+base::Result<Rows> Connection::query(const Query& query, const Params& params) {
+  const std::array steps = {Step{&query, &params}};
   const bool was_read_only = reports_read_only(handle_.get());
   Outcome outcome = run(steps, false, steady_clock::now() + call_timeout_);
   if (outcome.error) return *std::move(outcome.error);
@@ -252,13 +252,13 @@ bool Connection::send(std::span<const Step> steps, bool one_transaction, std::ve
     sent.push_back({Sent::What::boundary, 0, nullptr});
   }
   for (std::size_t i = 0; i < steps.size(); ++i) {
-    const Statement& statement = *steps[i].statement;
-    if (!prepared_.contains(statement.name) && preparing.insert(statement.name).second) {
-      if (PQsendPrepare(handle, statement.name, statement.sql, 0, nullptr) != 1) return false;
-      sent.push_back({Sent::What::preparation, i, statement.name});
+    const Query& query = *steps[i].query;
+    if (!prepared_.contains(query.name) && preparing.insert(query.name).second) {
+      if (PQsendPrepare(handle, query.name, query.sql, 0, nullptr) != 1) return false;
+      sent.push_back({Sent::What::preparation, i, query.name});
     }
     if (!send_step(steps[i])) return false;
-    sent.push_back({Sent::What::step, i, statement.name});
+    sent.push_back({Sent::What::step, i, query.name});
   }
   if (one_transaction) {
     if (!send_text(handle, "COMMIT")) return false;
@@ -275,7 +275,7 @@ bool Connection::send_step(const Step& step) {
     lengths.push_back(static_cast<int>(value.bytes.size()));
     formats.push_back(value.binary ? 1 : 0);
   }
-  return PQsendQueryPrepared(handle_.get(), step.statement->name, static_cast<int>(values.size()),
+  return PQsendQueryPrepared(handle_.get(), step.query->name, static_cast<int>(values.size()),
                              values.data(), lengths.data(), formats.data(), 1) == 1;
 }
 
@@ -303,8 +303,8 @@ void Connection::receive(const std::vector<Sent>& sent, Deadline deadline, Outco
       }
       continue;
     }
-    if (expected.what == Sent::What::preparation && *expected.statement != '\0') {
-      prepared_.insert(expected.statement);
+    if (expected.what == Sent::What::preparation && *expected.query_name != '\0') {
+      prepared_.insert(expected.query_name);
     }
     if (expected.what == Sent::What::step) outcome.rows.emplace_back(std::move(result));
   }

@@ -22,7 +22,7 @@ namespace zkp::network::store::postgres {
 
 // Names are unique. With an empty one, the statement is not kept in the session.
 // REQUIRES: both texts outlive all connections that use the statement.
-struct Statement {
+struct Query {
   const char* name;
   const char* sql;
 };
@@ -62,10 +62,10 @@ class Connection {
   [[nodiscard]] bool alive();
 
   // Runs a statement in its own transaction.
-  base::Result<Rows> query(const Statement& statement, const Params& params = {});
+  base::Result<Rows> query(const Query& query, const Params& params = {});
 
   struct Step {
-    const Statement* statement;
+    const Query* query;
     const Params* params;
   };
   struct Outcome {

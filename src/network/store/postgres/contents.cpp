@@ -11,25 +11,25 @@
 namespace zkp::network::store::postgres {
 namespace {
 
-constexpr Statement kFindFile{
+constexpr Query kFindFile{
     "find_file",
     "SELECT upload_id, size_bytes, chunk_bytes, key "
     "FROM artifacts LEFT JOIN artifact_objects USING (upload_id) WHERE digest = $1"};
-constexpr Statement kFindPart{"find_part",
-                              "SELECT upload_id, size_bytes, chunk_bytes, key "
-                              "FROM artifact_parts LEFT JOIN artifact_objects USING (upload_id) "
-                              "WHERE part_of = $1 AND number = $2"};
-constexpr Statement kReadChunk{
+constexpr Query kFindPart{"find_part",
+                          "SELECT upload_id, size_bytes, chunk_bytes, key "
+                          "FROM artifact_parts LEFT JOIN artifact_objects USING (upload_id) "
+                          "WHERE part_of = $1 AND number = $2"};
+constexpr Query kReadChunk{
     "read_chunk",
     "SELECT substring(bytes FROM $3::bigint::integer FOR $4::bigint::integer) "
     "FROM artifact_chunks WHERE upload_id = $1 AND number = $2"};
-constexpr Statement kReadDigests{"read_block_digests",
-                                 "SELECT substring(block_digests FROM $2::bigint::integer * 32 + 1 "
-                                 "FOR $3::bigint::integer * 32) "
-                                 "FROM artifact_objects WHERE key = $1"};
+constexpr Query kReadDigests{"read_block_digests",
+                             "SELECT substring(block_digests FROM $2::bigint::integer * 32 + 1 "
+                             "FOR $3::bigint::integer * 32) "
+                             "FROM artifact_objects WHERE key = $1"};
 
 // The key is NULL for a content in the database.
-constexpr Statement kBeginContent{
+constexpr Query kBeginContent{
     "begin_content",
     "WITH content AS (INSERT INTO artifact_uploads (part_of, copy_of, begun_at) "
     "VALUES ($1::uuid, nullif($2::bigint, 0), CASE WHEN $1::uuid IS NULL THEN now() ELSE "
@@ -39,22 +39,22 @@ constexpr Statement kBeginContent{
     "SELECT $3::text, id FROM content WHERE $3::text IS NOT NULL "
     "ON CONFLICT (key) DO UPDATE SET upload_id = excluded.upload_id) "
     "SELECT id FROM content"};
-constexpr Statement kAppendChunk{"append_chunk",
-                                 "INSERT INTO artifact_chunks (upload_id, number, bytes) "
-                                 "VALUES ($1, $2, $3) ON CONFLICT DO NOTHING"};
-constexpr Statement kFinishObject{
+constexpr Query kAppendChunk{"append_chunk",
+                             "INSERT INTO artifact_chunks (upload_id, number, bytes) "
+                             "VALUES ($1, $2, $3) ON CONFLICT DO NOTHING"};
+constexpr Query kFinishObject{
     "finish_object",
     "UPDATE artifact_objects SET block_digests = $2, "
     "unsettled_at = CASE WHEN $3::bigint > 0 THEN now() END WHERE key = $1 RETURNING key"};
 // A copy that has replaced its original has no copy_of. This also holds if that commit is still running.
-constexpr Statement kDropContent{
+constexpr Query kDropContent{
     "drop_content",
     "DELETE FROM artifact_uploads u WHERE u.id = $1 AND (u.copy_of IS NOT NULL) = ($2::bigint = 1) "
     "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id) "
     "AND NOT EXISTS (SELECT FROM artifact_parts p WHERE p.upload_id = u.id)"};
 
 // Gives the file or part of the content $1 the content $2, and retires $1.
-constexpr Statement kReplaceContent{
+constexpr Query kReplaceContent{
     "replace_content",
     "WITH file AS (UPDATE artifacts SET upload_id = $2, chunk_bytes = $3 "
     "WHERE upload_id = $1 RETURNING 1), "
@@ -64,25 +64,25 @@ constexpr Statement kReplaceContent{
     "SET copy_of = NULL, begun_at = CASE WHEN id = $1 THEN '-infinity' ELSE begun_at END "
     "WHERE id IN ($1, $2) AND EXISTS (SELECT FROM file UNION ALL SELECT FROM part)"};
 
-constexpr Statement kListRetired{"retired_contents",
-                                 "SELECT id FROM artifact_uploads WHERE begun_at = '-infinity'"};
-constexpr Statement kDropSomeChunks{"drop_some_chunks",
-                                    "DELETE FROM artifact_chunks WHERE (upload_id, number) IN ("
-                                    "SELECT c.upload_id, c.number FROM artifact_uploads u JOIN "
-                                    "artifact_chunks c ON c.upload_id = u.id "
-                                    "WHERE u.id = $1 OR u.copy_of = $1 LIMIT 64) RETURNING number"};
+constexpr Query kListRetired{"retired_contents",
+                             "SELECT id FROM artifact_uploads WHERE begun_at = '-infinity'"};
+constexpr Query kDropSomeChunks{"drop_some_chunks",
+                                "DELETE FROM artifact_chunks WHERE (upload_id, number) IN ("
+                                "SELECT c.upload_id, c.number FROM artifact_uploads u JOIN "
+                                "artifact_chunks c ON c.upload_id = u.id "
+                                "WHERE u.id = $1 OR u.copy_of = $1 LIMIT 64) RETURNING number"};
 
 // A request that timed out can still arrive. So the row of an object with such a request stays for a
 // while, and the object is deleted again: after growing pauses, and once more at the end.
-constexpr Statement kListDeleted{"deleted_objects",
-                                 "SELECT key, block_digests IS NOT NULL, "
-                                 "coalesce(unsettled_at < now() - interval '15 minutes', true) "
-                                 "FROM artifact_objects WHERE upload_id IS NULL"};
-constexpr Statement kSettleObject{"settle_object",
-                                  "UPDATE artifact_objects SET unsettled_at = NULL WHERE key = $1"};
-constexpr Statement kUnfinishObject{
-    "unfinish_object", "UPDATE artifact_objects SET block_digests = NULL WHERE key = $1"};
-constexpr Statement kForgetObject{"forget_object", "DELETE FROM artifact_objects WHERE key = $1"};
+constexpr Query kListDeleted{"deleted_objects",
+                             "SELECT key, block_digests IS NOT NULL, "
+                             "coalesce(unsettled_at < now() - interval '15 minutes', true) "
+                             "FROM artifact_objects WHERE upload_id IS NULL"};
+constexpr Query kSettleObject{"settle_object",
+                              "UPDATE artifact_objects SET unsettled_at = NULL WHERE key = $1"};
+constexpr Query kUnfinishObject{"unfinish_object",
+                                "UPDATE artifact_objects SET block_digests = NULL WHERE key = $1"};
+constexpr Query kForgetObject{"forget_object", "DELETE FROM artifact_objects WHERE key = $1"};
 
 }  // namespace
 
@@ -92,12 +92,12 @@ Contents::Contents(const PostgresOptions& options, std::shared_ptr<s3::Bucket> b
   if (has_bucket()) ownership_.emplace(pool_, *bucket_, role, options.claim_time);
 }
 
-base::Result<Rows> Contents::query(const Statement& statement, const Params& params) {
-  return pool_.use([&](Connection& c) { return c.query(statement, params); });
+base::Result<Rows> Contents::query(const Query& query, const Params& params) {
+  return pool_.use([&](Connection& c) { return c.query(query, params); });
 }
 
-base::Result<Rows> Contents::write(const Statement& statement, const Params& params) {
-  return pool_.write([&](Connection& c) { return c.query(statement, params); });
+base::Result<Rows> Contents::write(const Query& query, const Params& params) {
+  return pool_.write([&](Connection& c) { return c.query(query, params); });
 }
 
 base::Result<s3::Bucket*> Contents::bucket() const {

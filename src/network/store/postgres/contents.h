@@ -34,8 +34,8 @@ class Contents {
   Contents(const PostgresOptions& options, std::shared_ptr<s3::Bucket> bucket,
            Ownership::Role role);
 
-  base::Result<Rows> query(const Statement& statement, const Params& params = {});
-  base::Result<Rows> write(const Statement& statement, const Params& params = {});
+  base::Result<Rows> query(const Query& query, const Params& params = {});
+  base::Result<Rows> write(const Query& query, const Params& params = {});
   [[nodiscard]] bool has_bucket() const { return bucket_ != nullptr; }
   [[nodiscard]] base::Result<s3::Bucket*> bucket() const;
   // Whoever writes or deletes objects calls this. It fails unless the bucket is this database's.

@@ -5,18 +5,18 @@
 namespace zkp::network::store::postgres {
 namespace {
 
-constexpr Statement kRegisterVersion{
+constexpr Query kRegisterVersion{
     "register_version",
     "SELECT outcome, registered_id, versions, bytes, more_bytes FROM register_version($1, $2, $3, "
     "$4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)"};
 // It returns one row with the totals if there are no digests.
-constexpr Statement kInventory{
+constexpr Query kInventory{
     "inventory",
     "SELECT t.versions, t.file_bytes, name, "
     "(SELECT f.uses FROM project_files f WHERE f.digest = name AND f.project = $1), "
     "is_file_used(name) FROM (SELECT) one LEFT JOIN project_totals t ON t.project = $1 "
     "LEFT JOIN unnest($2::text[]) name ON true"};
-constexpr Statement kChargeBuiltIn{"charge_built_in", "SELECT charge_built_in($1, $2, $3, $4)"};
+constexpr Query kChargeBuiltIn{"charge_built_in", "SELECT charge_built_in($1, $2, $3, $4)"};
 
 }  // namespace
 

@@ -57,19 +57,17 @@ constexpr const char* kCreateVersion =
     "(only_row), version bigint NOT NULL, digest text NOT NULL DEFAULT ''); "
     "INSERT INTO schema_version (version) VALUES (0) ON CONFLICT DO NOTHING";
 
-constexpr Statement kHasVersion{"has_version", "SELECT to_regclass('schema_version') IS NOT NULL"};
+constexpr Query kHasVersion{"has_version", "SELECT to_regclass('schema_version') IS NOT NULL"};
 // The column min_known exists only if a migration has added it, and old databases have no digest.
-constexpr Statement kVersion{"version",
-                             "SELECT version, coalesce((to_jsonb(s) ->> 'least_known')::bigint, "
-                             "0), coalesce(to_jsonb(s) ->> 'digest', '') FROM schema_version AS s"};
-constexpr Statement kSetVersion{"set_version",
-                                "UPDATE schema_version SET version = $1, digest = $2"};
+constexpr Query kVersion{"version",
+                         "SELECT version, coalesce((to_jsonb(s) ->> 'least_known')::bigint, "
+                         "0), coalesce(to_jsonb(s) ->> 'digest', '') FROM schema_version AS s"};
+constexpr Query kSetVersion{"set_version", "UPDATE schema_version SET version = $1, digest = $2"};
 // Programs that wait for the conversion have another name.
 constexpr const char* kAnnounceConversion = "SET application_name = 'zkp conversion'";
-constexpr Statement kOtherSessions{
-    "other_sessions",
-    "SELECT count(*) FROM pg_stat_activity "
-    "WHERE datname = current_database() AND application_name = 'zkp'"};
+constexpr Query kOtherSessions{"other_sessions",
+                               "SELECT count(*) FROM pg_stat_activity "
+                               "WHERE datname = current_database() AND application_name = 'zkp'"};
 
 struct Schema {
   std::size_t version = 0;    // the number of migrations that were applied

@@ -22,7 +22,7 @@ constexpr std::size_t kIdLength = 36;
 constexpr const char* kBeginSession = "SET synchronous_commit = off";
 constexpr const char* kListen = "LISTEN zkp_notifications";
 constexpr const char* kUnlisten = "UNLISTEN zkp_notifications";
-constexpr Statement kNotify{"notify", "SELECT pg_notify('zkp_notifications', $1)"};
+constexpr Query kNotify{"notify", "SELECT pg_notify('zkp_notifications', $1)"};
 
 // A notification is a letter and, if it is about a task, the task's id.
 constexpr char kSubmitted = 'S', kCircuit = 'C';

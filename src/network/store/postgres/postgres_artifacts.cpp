@@ -15,8 +15,8 @@ namespace {
 using postgres::Contents;
 using postgres::NewContent;
 using postgres::Params;
+using postgres::Query;
 using postgres::Rows;
-using postgres::Statement;
 using postgres::StorageWatch;
 using postgres::Stored;
 
@@ -25,33 +25,33 @@ constexpr int kMaxObjectReads = 8;
 constexpr const char* kWriting = "writing";
 constexpr const char* kLinking = "linking";
 
-constexpr Statement kRemoveOld{"remove_old_uploads",
-                               "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
-                               "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
+constexpr Query kRemoveOld{"remove_old_uploads",
+                           "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
+                           "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
 // If the artifact exists, because another upload was faster or this is a retry, its content remains.
-constexpr Statement kFinish{"finish_upload",
-                            "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
-                            "VALUES ($1, $2, $3, $4) "
-                            "ON CONFLICT (digest) DO UPDATE SET used_at = now()"};
-constexpr Statement kTouch{
-    "touch_artifact", "UPDATE artifacts SET used_at = now() WHERE digest = $1 RETURNING digest"};
-constexpr Statement kListOld{"old_artifacts", "SELECT digest FROM artifacts WHERE used_at < $1"};
-constexpr Statement kRemove{
+constexpr Query kFinish{"finish_upload",
+                        "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
+                        "VALUES ($1, $2, $3, $4) "
+                        "ON CONFLICT (digest) DO UPDATE SET used_at = now()"};
+constexpr Query kTouch{"touch_artifact",
+                       "UPDATE artifacts SET used_at = now() WHERE digest = $1 RETURNING digest"};
+constexpr Query kListOld{"old_artifacts", "SELECT digest FROM artifacts WHERE used_at < $1"};
+constexpr Query kRemove{
     "remove_artifact",
     "WITH file AS (DELETE FROM artifacts WHERE digest = $1 AND used_at < $2 RETURNING upload_id) "
     "UPDATE artifact_uploads SET begun_at = '-infinity' FROM file WHERE id = upload_id RETURNING "
     "id"};
-constexpr Statement kFinishPart{
+constexpr Query kFinishPart{
     "finish_part",
     "INSERT INTO artifact_parts (part_of, number, upload_id, size_bytes, chunk_bytes) "
     "VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING"};
-constexpr Statement kPartsOf{"parts_of", "SELECT number FROM artifact_parts WHERE part_of = $1"};
-constexpr Statement kWithParts{
+constexpr Query kPartsOf{"parts_of", "SELECT number FROM artifact_parts WHERE part_of = $1"};
+constexpr Query kWithParts{
     "uploads_with_parts",
     "SELECT DISTINCT part_of::text FROM artifact_uploads WHERE part_of IS NOT NULL"};
-constexpr Statement kContentsOf{"contents_of_upload",
-                                "SELECT id FROM artifact_uploads WHERE part_of = $1"};
-constexpr Statement kRemovePart{"remove_part", "DELETE FROM artifact_uploads WHERE id = $1"};
+constexpr Query kContentsOf{"contents_of_upload",
+                            "SELECT id FROM artifact_uploads WHERE part_of = $1"};
+constexpr Query kRemovePart{"remove_part", "DELETE FROM artifact_uploads WHERE id = $1"};
 
 class PostgresUpload final : public ArtifactStore::Upload {
  public:

@@ -308,7 +308,7 @@ class PostgresStore final : public Store {
     // Not on the writer's connection, because transitions would wait for this long statement.
     const Call call = postgres::remove_finished(term, before, limit);
     ZKP_TRY(const Rows rows, readers_.write([&](Connection& connection) {
-      return connection.query(*call.statement, call.params);
+      return connection.query(*call.query, call.params);
     }));
     return static_cast<std::size_t>(rows.unsigned_number(0, 0));
   }

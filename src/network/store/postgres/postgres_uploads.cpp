@@ -12,32 +12,32 @@ namespace {
 // A subquery for each upload, so that no plan reads all tasks.
 #define STATUS_OF_TASK "(SELECT t.status FROM tasks t WHERE t.id = u.id)"
 
-constexpr Statement kBeginUpload{
+constexpr Query kBeginUpload{
     "begin_upload",
     "SELECT outcome, upload_id::text, open, of_visitor, bytes FROM begin_upload(ROW ($1::uuid, "
     "$2::text, $3::text, $4::text, $5::text, $6::bigint, $7::bigint, $8::text, $9::timestamptz"
     ")::new_upload, $10, $11, $12)"};
-constexpr Statement kFindUpload{"find_upload", "SELECT id::text, " UPLOAD_COLUMNS
-                                               ", expected_signals FROM uploads WHERE id = $1"};
-constexpr Statement kOpenUploads{
+constexpr Query kFindUpload{"find_upload", "SELECT id::text, " UPLOAD_COLUMNS
+                                           ", expected_signals FROM uploads WHERE id = $1"};
+constexpr Query kOpenUploads{
     "open_uploads", "SELECT id::text, " UPLOAD_COLUMNS
                     ", '' FROM uploads u WHERE project = $1 AND kind <> 'used' AND " STATUS_OF_TASK
                     " IS NULL ORDER BY u.id"};
-constexpr Statement kUploadIds{"upload_ids", "SELECT id::text FROM uploads WHERE kind <> 'used'"};
-constexpr Statement kExtendUpload{"extend_upload",
-                                  "SELECT outcome, bytes FROM extend_upload($1, $2, $3, $4, $5)"};
-constexpr Statement kMarkUsed{"mark_upload_used",
-                              "UPDATE uploads SET kind = 'used', circuit_id = $2, size_bytes = 0, "
-                              "fingerprint = '' WHERE id = $1"};
-constexpr Statement kExpectOfUpload{"expect_of_upload",
-                                    "UPDATE uploads SET expected_signals = $2 "
-                                    "WHERE id = $1 AND expected_signals IN ('', $2) RETURNING 1"};
-constexpr Statement kRemoveOpenUpload{
+constexpr Query kUploadIds{"upload_ids", "SELECT id::text FROM uploads WHERE kind <> 'used'"};
+constexpr Query kExtendUpload{"extend_upload",
+                              "SELECT outcome, bytes FROM extend_upload($1, $2, $3, $4, $5)"};
+constexpr Query kMarkUsed{"mark_upload_used",
+                          "UPDATE uploads SET kind = 'used', circuit_id = $2, size_bytes = 0, "
+                          "fingerprint = '' WHERE id = $1"};
+constexpr Query kExpectOfUpload{"expect_of_upload",
+                                "UPDATE uploads SET expected_signals = $2 "
+                                "WHERE id = $1 AND expected_signals IN ('', $2) RETURNING 1"};
+constexpr Query kRemoveOpenUpload{
     "remove_open_upload",
     "DELETE FROM uploads u WHERE id = $1 AND kind <> 'used' AND " STATUS_OF_TASK
     " IS NULL RETURNING 1"};
 // See input_bytes_of() in 0011_uploads.sql.
-constexpr Statement kRemoveEndedUploads{
+constexpr Query kRemoveEndedUploads{
     "remove_ended_uploads",
     "WITH ended AS (DELETE FROM uploads u WHERE coalesce(" STATUS_OF_TASK
     " IN ('completed', 'failed', 'cancelled'), expires_at < $1) RETURNING id, size_bytes), "
@@ -130,16 +130,16 @@ class PostgresUploads final : public UploadStore {
   }
 
  private:
-  base::Result<Rows> read(const Statement& statement, const Params& params) {
-    return pool_.use([&](Connection& c) { return c.query(statement, params); });
+  base::Result<Rows> read(const Query& query, const Params& params) {
+    return pool_.use([&](Connection& c) { return c.query(query, params); });
   }
-  base::Result<Rows> write(const Statement& statement, const Params& params) {
-    return pool_.write([&](Connection& c) { return c.query(statement, params); });
+  base::Result<Rows> write(const Query& query, const Params& params) {
+    return pool_.write([&](Connection& c) { return c.query(query, params); });
   }
-  base::Result<Rows> write_in_turn(const ProjectId& project, const Statement& statement,
+  base::Result<Rows> write_in_turn(const ProjectId& project, const Query& query,
                                    const Params& params) {
     const Turns::Turn turn(turns_, project.value);
-    return lockers_.write([&](Connection& c) { return c.query(statement, params); });
+    return lockers_.write([&](Connection& c) { return c.query(query, params); });
   }
 
   Pool& pool_;

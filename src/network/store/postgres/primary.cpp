@@ -13,13 +13,13 @@ constexpr std::chrono::milliseconds kAskEvery{500};
 constexpr int kQuestionsOfAConnection = 60;  // then the server's name is resolved again
 
 // A commit counts as hanging shortly before its caller gives up, and would send the next one.
-constexpr Statement kRole{"role",
-                          "SELECT pg_is_in_recovery(), "
-                          "current_setting('transaction_read_only')::boolean OR " ZKP_MADE_READ_ONLY
-                          ", EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
-                          "AND query_start < now() - interval '3 s')"};
+constexpr Query kRole{"role",
+                      "SELECT pg_is_in_recovery(), "
+                      "current_setting('transaction_read_only')::boolean OR " ZKP_MADE_READ_ONLY
+                      ", EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
+                      "AND query_start < now() - interval '3 s')"};
 // Some managed services lack these functions. They have one address, which they keep at the primary.
-constexpr Statement kTimeline{
+constexpr Query kTimeline{
     "timeline", "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint"};
 
 }  // namespace

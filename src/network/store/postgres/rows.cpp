@@ -22,10 +22,9 @@ using task::Task;
 // Lists leave out the columns that can be large: see Store::circuits_of().
 #define LISTED_CIRCUIT_COLUMNS CIRCUIT_COLUMNS_WITH("''", "'[]'")
 
-constexpr Statement kFindTask{"find_task",
-                              "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.id = $1"};
+constexpr Query kFindTask{"find_task", "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.id = $1"};
 // It returns one row with the counts if no task has one of the keys.
-constexpr Statement kStanding{
+constexpr Query kStanding{
     "standing",
     "SELECT " ZKP_TASK_COLUMNS
     ", t.idempotency_key, t.request_digest, p.of_all, p.of_project "
@@ -37,63 +36,62 @@ constexpr Statement kStanding{
 #define LIST(column, value, conditions)                                         \
   "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE (" column ", t.id) < (" value \
   ", $2) AND " column " >= " value conditions " ORDER BY " column " DESC, t.id DESC LIMIT $3"
-constexpr Statement kList{"list", LIST("t.project", "$1", "")};
-constexpr Statement kListStatus{"list_status", LIST("t.status", "$4", " AND t.project = $1")};
-constexpr Statement kListType{"list_type", LIST("t.circuit_type", "$4", " AND t.project = $1")};
-constexpr Statement kListStatusAndType{
+constexpr Query kList{"list", LIST("t.project", "$1", "")};
+constexpr Query kListStatus{"list_status", LIST("t.status", "$4", " AND t.project = $1")};
+constexpr Query kListType{"list_type", LIST("t.circuit_type", "$4", " AND t.project = $1")};
+constexpr Query kListStatusAndType{
     "list_status_and_type", LIST("t.status", "$4", " AND t.project = $1 AND t.circuit_type = $5")};
 #undef LIST
 
 // Greater than every id: ids are UUIDs of version 7.
 constexpr const char* kAfterAll = "ffffffff-ffff-ffff-ffff-ffffffffffff";
 
-constexpr Statement kInFlight{"in_flight",
-                              "SELECT " ZKP_TASK_COLUMNS
-                              " FROM tasks t WHERE t.status IN ('assigned', 'running') "
-                              "ORDER BY t.id"};
-constexpr Statement kNextDue{
+constexpr Query kInFlight{"in_flight", "SELECT " ZKP_TASK_COLUMNS
+                                       " FROM tasks t WHERE t.status IN ('assigned', 'running') "
+                                       "ORDER BY t.id"};
+constexpr Query kNextDue{
     "next_due",
     "SELECT least((SELECT min(deadline_at) FROM tasks WHERE finished_at IS NULL AND deadline_at IS "
     "NOT NULL), (SELECT min(not_before) FROM tasks WHERE status = 'pending' AND not_before > $1))"};
-constexpr Statement kCount{"count",
-                           "SELECT status, total_count(status) FROM unnest(ARRAY['pending', "
-                           "'assigned', 'running', 'completed', 'failed', 'cancelled']) status"};
+constexpr Query kCount{"count",
+                       "SELECT status, total_count(status) FROM unnest(ARRAY['pending', "
+                       "'assigned', 'running', 'completed', 'failed', 'cancelled']) status"};
 // The order of the ids is the order of submission.
-constexpr Statement kOldestPending{
+constexpr Query kOldestPending{
     "oldest_pending",
     "SELECT created_at FROM tasks WHERE id = (SELECT id FROM queued_tasks ORDER BY id LIMIT 1)"};
-constexpr Statement kQueueHeads{
+constexpr Query kQueueHeads{
     "runnable_heads",
     "SELECT " ZKP_TASK_COLUMNS
     ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots, h.proof_system, "
     "h.is_partial FROM runnable_heads($1, $2, $3, $4) h, "
     "LATERAL (SELECT (h.task).*) t ORDER BY t.queue_rank, t.id"};
-constexpr Statement kFindInputs{"find_inputs", "SELECT sealed FROM task_inputs WHERE task_id = $1"};
-constexpr Statement kFindExpected{"find_expected",
-                                  "SELECT expected_signals FROM task_inputs WHERE task_id = $1"};
-constexpr Statement kAttempts{
+constexpr Query kFindInputs{"find_inputs", "SELECT sealed FROM task_inputs WHERE task_id = $1"};
+constexpr Query kFindExpected{"find_expected",
+                              "SELECT expected_signals FROM task_inputs WHERE task_id = $1"};
+constexpr Query kAttempts{
     "attempts",
     "SELECT attempt, worker_id, term, assigned_at, started_at, ended_at, outcome FROM attempts "
     "WHERE task_id = $1 ORDER BY attempt"};
 
-constexpr Statement kFindCircuit{"find_circuit",
-                                 "SELECT " CIRCUIT_COLUMNS " FROM circuits c WHERE id = $1"};
-constexpr Statement kFindCircuitByKey{"find_circuit_by_key",
-                                      "SELECT " CIRCUIT_COLUMNS
-                                      " FROM circuits c WHERE key_digest = $1 AND ready "
-                                      "AND project IN ('', $2) ORDER BY failure <> '', id LIMIT 1"};
+constexpr Query kFindCircuit{"find_circuit",
+                             "SELECT " CIRCUIT_COLUMNS " FROM circuits c WHERE id = $1"};
+constexpr Query kFindCircuitByKey{"find_circuit_by_key",
+                                  "SELECT " CIRCUIT_COLUMNS
+                                  " FROM circuits c WHERE key_digest = $1 AND ready "
+                                  "AND project IN ('', $2) ORDER BY failure <> '', id LIMIT 1"};
 // COLLATE "C" sorts by bytes, like the other drivers, and not by the language of the database.
-constexpr Statement kCircuitsOfType{"circuits_of_type",
-                                    "SELECT " LISTED_CIRCUIT_COLUMNS
-                                    " FROM circuits c WHERE project = $1 AND circuit_type = $2 "
-                                    "ORDER BY version DESC, created_at DESC, id COLLATE \"C\" DESC "
-                                    "LIMIT $3"};
-constexpr Statement kCurrentCircuit{
-    "current_circuit", "SELECT " CIRCUIT_COLUMNS
-                       " FROM circuit_names m JOIN circuits c ON c.project = m.project "
-                       "AND c.circuit_type = m.circuit_type AND c.version = m.version "
-                       "WHERE m.project = $1 AND m.circuit_type = $2"};
-constexpr Statement kRegisteredCircuits{
+constexpr Query kCircuitsOfType{"circuits_of_type",
+                                "SELECT " LISTED_CIRCUIT_COLUMNS
+                                " FROM circuits c WHERE project = $1 AND circuit_type = $2 "
+                                "ORDER BY version DESC, created_at DESC, id COLLATE \"C\" DESC "
+                                "LIMIT $3"};
+constexpr Query kCurrentCircuit{"current_circuit",
+                                "SELECT " CIRCUIT_COLUMNS
+                                " FROM circuit_names m JOIN circuits c ON c.project = m.project "
+                                "AND c.circuit_type = m.circuit_type AND c.version = m.version "
+                                "WHERE m.project = $1 AND m.circuit_type = $2"};
+constexpr Query kRegisteredCircuits{
     "registered_circuits",
     "SELECT " LISTED_CIRCUIT_COLUMNS
     " FROM circuits c WHERE c.project = $1 AND c.circuit_type COLLATE \"C\" > $2 "
@@ -104,24 +102,24 @@ constexpr Statement kRegisteredCircuits{
     "ORDER BY c.circuit_type COLLATE \"C\" LIMIT $3"};
 // The minimum of a range is one look into an index. With EXISTS, the planner reads all pending tasks if
 // most have the same circuit.
-constexpr Statement kWantedCircuits{
+constexpr Query kWantedCircuits{
     "wanted_circuits",
     "SELECT " CIRCUIT_COLUMNS
     " FROM circuits c WHERE NOT ready AND failure = '' AND (SELECT min(t.circuit_id) FROM tasks t "
     "WHERE t.status = 'pending' AND t.circuit_id BETWEEN c.id AND c.id) IS NOT NULL "
     "ORDER BY id COLLATE \"C\""};
-constexpr Statement kFilesOfCircuits{
+constexpr Query kFilesOfCircuits{
     "files_of_circuits",
     "SELECT DISTINCT digest FROM circuits "
     "CROSS JOIN LATERAL (VALUES (circuit_digest), (key_digest), (program_digest)) f (digest) "
     "WHERE digest <> ''"};
-constexpr Statement kExistingNames{
+constexpr Query kExistingNames{
     "existing_names",
     "SELECT name FROM unnest($2::text[]) name WHERE (SELECT max(c.version) FROM circuits c "
     "WHERE c.project = $1 AND c.circuit_type = name) IS NOT NULL"};
-constexpr Statement kLastTerm{"last_term", "SELECT term FROM leadership"};
-constexpr Statement kNoteRestore{"note_restore", "SELECT note_restore()"};
-constexpr Statement kServerTime{"server_time", "SELECT clock_timestamp()"};
+constexpr Query kLastTerm{"last_term", "SELECT term FROM leadership"};
+constexpr Query kNoteRestore{"note_restore", "SELECT note_restore()"};
+constexpr Query kServerTime{"server_time", "SELECT clock_timestamp()"};
 
 base::Result<Task> task_of(const Rows& rows, int row) {
   Task task;
@@ -279,9 +277,9 @@ base::Result<std::vector<Task>> list_tasks(Connection& connection, const TaskFil
   params.count(filter.limit);
   if (filter.status) params.text(task::name_of(*filter.status));
   if (by_type) params.text(filter.circuit_type);
-  const Statement& statement =
+  const Query& query =
       filter.status ? (by_type ? kListStatusAndType : kListStatus) : (by_type ? kListType : kList);
-  ZKP_TRY(const Rows rows, connection.query(statement, params));
+  ZKP_TRY(const Rows rows, connection.query(query, params));
   return read_tasks(rows);
 }
 

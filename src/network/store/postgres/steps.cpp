@@ -7,12 +7,12 @@
 namespace zkp::network::store::postgres {
 namespace {
 
-constexpr Statement kClaimAll{"claim_all", "SELECT id::text FROM claim_all($1, $2, $3, $4, $5) id"};
-constexpr Statement kStartAll{"start_all", "SELECT id::text FROM start_all($1, $2, $3, $4) id"};
-constexpr Statement kCompleteAll{
-    "complete_all", "SELECT id::text FROM complete_all($1, $2, $3, $4, $5, $6, $7) id"};
-constexpr Statement kInputsOf{"inputs_of", "SELECT task_id::text, sealed FROM inputs_of($1)"};
-constexpr Statement kUnfinishedOf{
+constexpr Query kClaimAll{"claim_all", "SELECT id::text FROM claim_all($1, $2, $3, $4, $5) id"};
+constexpr Query kStartAll{"start_all", "SELECT id::text FROM start_all($1, $2, $3, $4) id"};
+constexpr Query kCompleteAll{"complete_all",
+                             "SELECT id::text FROM complete_all($1, $2, $3, $4, $5, $6, $7) id"};
+constexpr Query kInputsOf{"inputs_of", "SELECT task_id::text, sealed FROM inputs_of($1)"};
+constexpr Query kUnfinishedOf{
     "unfinished_of",
     "SELECT " ZKP_TASK_COLUMNS
     ", u.expected_signals FROM unfinished_of($1) u, LATERAL (SELECT (u.task).*) t"};
@@ -20,7 +20,7 @@ constexpr Statement kUnfinishedOf{
 // A statement for several tasks locks them in order, but two such statements would not. So it gets a
 // transaction of its own.
 template <class Step>
-Call call_for(const Statement& statement, Term term, const std::vector<Step>& steps) {
+Call call_for(const Query& query, Term term, const std::vector<Step>& steps) {
   std::vector<TaskId> ids;
   std::vector<std::uint64_t> attempts;
   for (const Step& step : steps) {
@@ -28,7 +28,7 @@ Call call_for(const Statement& statement, Term term, const std::vector<Step>& st
     attempts.push_back(step.attempt.value);
   }
   const Call::Turn turn = ids.size() == 1 ? Call::Turn::one_task : Call::Turn::alone;
-  Call call{&statement, {}, turn, ids.front().to_string()};
+  Call call{&query, {}, turn, ids.front().to_string()};
   call.params.count(term.value).ids(ids).counts(attempts);
   return call;
 }

@@ -7,23 +7,23 @@
 namespace zkp::network::store::postgres {
 namespace {
 
-constexpr Statement kReportProblem{
+constexpr Query kReportProblem{
     "report_storage_problem",
     "WITH expired AS (DELETE FROM storage_problems "
     "WHERE reported_at < now() - interval '1 hour' AND (program, name) <> ($1, $2)) "
     "INSERT INTO storage_problems (program, name, message) VALUES ($1, $2, $3) "
     "ON CONFLICT (program, name) DO UPDATE SET message = $3, reported_at = now()"};
-constexpr Statement kEndProblem{"end_storage_problem",
-                                "DELETE FROM storage_problems WHERE program = $1 AND name = $2"};
-constexpr Statement kListProblems{
+constexpr Query kEndProblem{"end_storage_problem",
+                            "DELETE FROM storage_problems WHERE program = $1 AND name = $2"};
+constexpr Query kListProblems{
     "storage_problems",
     "SELECT program, name, message FROM storage_problems "
     "WHERE reported_at > now() - interval '1 minute' ORDER BY reported_at DESC LIMIT 1000"};
-constexpr Statement kReportBucket{
+constexpr Query kReportBucket{
     "report_bucket",
     "INSERT INTO coordinator_buckets (coordinator, place) VALUES ($1, $2) "
     "ON CONFLICT (coordinator) DO UPDATE SET place = $2, seen_at = now()"};
-constexpr Statement kOldLeader{
+constexpr Query kOldLeader{
     "release_2_leads",
     "SELECT EXISTS (SELECT FROM artifact_objects WHERE upload_id IS NOT NULL) "
     "FROM release_2_terms JOIN leadership USING (term)"};

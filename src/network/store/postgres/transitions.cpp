@@ -17,51 +17,51 @@ using base::Time;
 using task::Status;
 using task::Task;
 
-constexpr Statement kSubmit{
+constexpr Query kSubmit{
     "submit",
     "SELECT outcome, earlier_id::text, pending, newly_wanted FROM submit_one($1, $2, $3, $4, $5, "
     "$6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)"};
-constexpr Statement kCancel{
-    "cancel", "SELECT " ZKP_TASK_COLUMNS
-              ", c.applied FROM cancel_task($1, $2) c, LATERAL (SELECT (c.task).*) t"};
-constexpr Statement kTakeLeadership{"begin_term", "SELECT begin_term($1)"};
-constexpr Statement kRelease{"release", "SELECT release_task($1, $2, $3, $4, $5, $6, $7, $8)"};
-constexpr Statement kLose{"lose", "SELECT lose_task($1, $2, $3, $4, $5, $6, $7, $8)"};
-constexpr Statement kFail{"fail", "SELECT fail_task($1, $2, $3, $4, $5, $6)"};
-constexpr Statement kProgress{
-    "progress", "SELECT task_id::text, task_status FROM note_progress($1, $2, $3, $4)"};
-constexpr Statement kFailOverdue{"fail_overdue",
-                                 "SELECT id::text FROM fail_overdue($1, $2, $3, $4, $5) id"};
-constexpr Statement kPublishCircuit{
-    "publish_circuit", "SELECT publish_circuit($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"};
+constexpr Query kCancel{"cancel",
+                        "SELECT " ZKP_TASK_COLUMNS
+                        ", c.applied FROM cancel_task($1, $2) c, LATERAL (SELECT (c.task).*) t"};
+constexpr Query kTakeLeadership{"begin_term", "SELECT begin_term($1)"};
+constexpr Query kRelease{"release", "SELECT release_task($1, $2, $3, $4, $5, $6, $7, $8)"};
+constexpr Query kLose{"lose", "SELECT lose_task($1, $2, $3, $4, $5, $6, $7, $8)"};
+constexpr Query kFail{"fail", "SELECT fail_task($1, $2, $3, $4, $5, $6)"};
+constexpr Query kProgress{"progress",
+                          "SELECT task_id::text, task_status FROM note_progress($1, $2, $3, $4)"};
+constexpr Query kFailOverdue{"fail_overdue",
+                             "SELECT id::text FROM fail_overdue($1, $2, $3, $4, $5) id"};
+constexpr Query kPublishCircuit{"publish_circuit",
+                                "SELECT publish_circuit($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"};
 // The condition is that of statement::has_final_names().
-constexpr Statement kSetInputs{
+constexpr Query kSetInputs{
     "set_inputs",
     "UPDATE circuits SET inputs_json = "
     "CASE WHEN inputs_json LIKE '%\"dimensions\":%' THEN inputs_json ELSE $2 END "
     "WHERE id = $1 AND version IS NOT NULL RETURNING id"};
 // It logs only a change: all parts of a statement see the tables as they were before it.
-constexpr Statement kSetCurrent{
+constexpr Query kSetCurrent{
     "set_current",
     "WITH change AS MATERIALIZED (SELECT set_current_version($1, $2, $3, $4) AS applied), "
     "logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $5::timestamptz, $6::text, $1, $7::text FROM change, circuit_names n "
     "WHERE applied AND n.project = $1 AND n.circuit_type = $2 AND n.version <> $4) "
     "SELECT applied FROM change"};
-constexpr Statement kFailCircuit{"fail_circuit",
-                                 "SELECT id::text FROM fail_circuit($1, $2, $3, $4, $5) id"};
-constexpr Statement kRemoveFinished{"remove_finished", "SELECT remove_finished($1, $2, $3)"};
+constexpr Query kFailCircuit{"fail_circuit",
+                             "SELECT id::text FROM fail_circuit($1, $2, $3, $4, $5) id"};
+constexpr Query kRemoveFinished{"remove_finished", "SELECT remove_finished($1, $2, $3)"};
 
 // A transition of one task by the leader.
-Call one_task(const Statement& statement, const Step& step) {
-  Call call{&statement, {}, Call::Turn::one_task, step.id.to_string()};
+Call one_task(const Query& query, const Step& step) {
+  Call call{&query, {}, Call::Turn::one_task, step.id.to_string()};
   call.params.count(step.term.value).id(step.id).count(step.attempt.value);
   return call;
 }
 
 }  // namespace
 
-constexpr Statement kEvictLeaders{"evict_leaders", "SELECT evict_leaders()"};
+constexpr Query kEvictLeaders{"evict_leaders", "SELECT evict_leaders()"};
 
 Call submit(const Submission& submission, std::size_t max_pending) {
   const task::Options& options = submission.options;

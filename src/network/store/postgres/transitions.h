@@ -26,7 +26,7 @@ base::Result<task::Task> read_cancelled(const Rows& rows, const TaskId& id);
 
 Call take_leadership(Term term);
 // Terminates the connections of a previous leader that block a new one.
-extern const Statement kEvictLeaders;
+extern const Query kEvictLeaders;
 
 // The leader's term, the attempt and the time of a transition.
 struct Step {

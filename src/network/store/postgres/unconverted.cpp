@@ -5,15 +5,15 @@
 namespace zkp::network::store {
 namespace {
 
-constexpr postgres::Statement kWithoutInputs{
+constexpr postgres::Query kWithoutInputs{
     "without_inputs", "SELECT id FROM circuits WHERE project = 'default' AND inputs_json = '[]'"};
-constexpr postgres::Statement kListHeld{
+constexpr postgres::Query kListHeld{
     "list_held",
     "SELECT id::text FROM tasks WHERE status = 'pending' AND not_before = $1 ORDER BY 1"};
-constexpr postgres::Statement kHeldInputs{
+constexpr postgres::Query kHeldInputs{
     "held_inputs",
     "SELECT sealed FROM task_inputs JOIN tasks ON id = task_id WHERE id = $1 AND not_before = $2"};
-constexpr postgres::Statement kResume{
+constexpr postgres::Query kResume{
     "resume",
     "WITH resumed AS (UPDATE tasks SET not_before = created_at, input_kind = $3, "
     "input_bytes = octet_length($4::bytea) WHERE id = $1 AND not_before = $2 RETURNING id) "

@@ -18,12 +18,12 @@ constexpr int kMaxTries = 3;
 constexpr std::chrono::milliseconds kFirstReconnect{50}, kLongestReconnect{1000};
 
 // Each transaction ends with these two.
-constexpr Statement kObeyReadOnly{
+constexpr Query kObeyReadOnly{
     "obey_read_only",
     "SELECT set_config('transaction_read_only', 'on', true) WHERE " ZKP_MADE_READ_ONLY};
 // A repeated call writes nothing, but acknowledges the first one, which the standby may still lack. A lock is
 // written to the log, so the commit waits until the standby has everything before it.
-constexpr Statement kAwaitStandby{
+constexpr Query kAwaitStandby{
     "await_standby",
     "SELECT FROM leadership WHERE pg_current_xact_id_if_assigned() IS NULL FOR KEY SHARE"};
 
@@ -32,7 +32,7 @@ constexpr Statement kAwaitStandby{
 base::Result<Rows> run_apart(Pool& pool, const Call& call) {
   const Params none;
   const std::array<Connection::Step, 3> steps = {
-      {{call.statement, &call.params}, {&kObeyReadOnly, &none}, {&kAwaitStandby, &none}}};
+      {{call.query, &call.params}, {&kObeyReadOnly, &none}, {&kAwaitStandby, &none}}};
   return pool.write_once([&](Connection& connection) -> base::Result<Rows> {
     const auto deadline = std::chrono::steady_clock::now() + pool.call_timeout();
     for (int tries = 1;; ++tries) {
@@ -145,7 +145,7 @@ void Writer::execute(Batch batch) {
   const Clock::time_point deadline = Clock::now() + options_.call_timeout;
   while (!batch.empty()) {
     std::vector<Connection::Step> steps;
-    for (const Job& job : batch) steps.push_back({job.call.statement, &job.call.params});
+    for (const Job& job : batch) steps.push_back({job.call.query, &job.call.params});
     const Params none;
     steps.insert(steps.end(), {{&kObeyReadOnly, &none}, {&kAwaitStandby, &none}});
     Connection::Outcome outcome = connection_->transact(steps, deadline);

@@ -26,7 +26,7 @@ struct Call {
   //   many_tasks  skips locked rows
   enum class Turn { alone, one_task, submission, many_tasks };
 
-  const Statement* statement;
+  const Query* query;
   Params params;
   Turn turn = Turn::many_tasks;
   std::string lock_order;  // the order of calls with the same turn

@@ -10,14 +10,14 @@ namespace {
 using base::ErrorCode;
 using testing::HasSubstr;
 
-constexpr Statement kInsert{"insert", "INSERT INTO numbers VALUES ($1) RETURNING number"};
+constexpr Query kInsert{"insert", "INSERT INTO numbers VALUES ($1) RETURNING number"};
 // Locks row 1, then row 2.
-constexpr Statement kTouchBoth{
+constexpr Query kTouchBoth{
     "touch_both",
     "WITH one AS (SELECT FROM numbers WHERE number = 1 FOR UPDATE) UPDATE numbers SET touched = "
     "touched + 1 WHERE number = 2 AND EXISTS (SELECT FROM one)"};
-constexpr Statement kEcho{"echo", "SELECT $1::text"};
-constexpr Statement kGate{"gate", "SELECT pg_advisory_xact_lock(1)"};
+constexpr Query kEcho{"echo", "SELECT $1::text"};
+constexpr Query kGate{"gate", "SELECT pg_advisory_xact_lock(1)"};
 
 class WriterTest : public PostgresTest {
  protected:
@@ -27,8 +27,8 @@ class WriterTest : public PostgresTest {
     writer_ = std::make_unique<Writer>(options_);
   }
 
-  static Call call(const Statement& statement, std::int64_t number, const char* order = "") {
-    Call call{&statement, {}, Call::Turn::one_task, order};
+  static Call call(const Query& query, std::int64_t number, const char* order = "") {
+    Call call{&query, {}, Call::Turn::one_task, order};
     call.params.number(number);
     return call;
   }
