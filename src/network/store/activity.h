@@ -8,29 +8,32 @@
 #include "base/time.h"
 #include "network/task/task.h"
 
-// What happened to the tasks of a project in an interval. It is small, whatever the number of tasks:
-// drivers count tasks with equal values. Activities of adjacent intervals add up to that of the whole.
+// A summary of what happened to the tasks of a project in an interval, for statistics. It stays
+// small however many tasks there are, because tasks with equal values are only counted. The
+// summaries of adjacent intervals add up to the summary of their union.
 namespace zkp::network::store {
 
-// How many tasks took how long. Times are in ms, and rounded by to_three_digits().
+// A histogram: it maps a duration in ms, rounded by to_three_digits(), to a number of tasks.
 using Durations = std::map<std::int64_t, std::uint64_t>;
 
-// Rounds down: 1234 to 1230, and 56789 to 56700. Numbers below 1000 remain, and those from 100,000 are
-// rounded to thousands. Negative numbers, which clocks that differ can cause, become 0.
+// Rounds down to three digits: 1234 to 1230, and 56789 to 56700. Numbers below 1000 stay as they
+// are, and numbers above 100,000 are rounded to thousands. Negative numbers, which differing clocks
+// can cause, become 0.
 std::int64_t to_three_digits(std::int64_t ms);
 
-// The nearest rank: the smallest time that at least `percent` % of the tasks do not exceed. Nothing if
-// there are no tasks. REQUIRES: 0 < percent <= 100.
+// Returns the smallest duration that at least `percent` % of the tasks do not exceed (the
+// nearest-rank method), or nullopt if there are no tasks.
+// REQUIRES: `percent` is between 1 and 100.
 std::optional<std::int64_t> percentile(const Durations& durations, unsigned percent);
 
 struct Interval {
   base::Time from;
-  // Exclusive. Without it, the interval has no end, and includes the tasks that have not ended.
+  // The exclusive end. An interval without an end also includes the tasks that have not ended.
   std::optional<base::Time> until;
   // The unit of Activity::left_queue. Steps are counted from 1970-01-01T00:00:00Z.
   base::Duration step;
 
-  // The latest time that a TaskId can contain, if there is no end.
+  // Returns `until` or, if there is no end, the latest time that a TaskId can contain.
   [[nodiscard]] base::Time end() const {
     return until.value_or(base::from_unix_ms((std::int64_t{1} << 48) - 1));
   }
@@ -43,17 +46,21 @@ struct Interval {
 struct Activity {
   struct Circuit {
     std::uint64_t completed = 0, failed = 0;
-    Durations prove_ms;  // from the start of the last attempt until completion
+    // The times from the start of the last attempt until completion.
+    Durations prove_ms;
     friend bool operator==(const Circuit&, const Circuit&) = default;
   };
 
   std::uint64_t submitted = 0;
-  std::uint64_t waiting = 0;  // now: pending or assigned. Only for an interval without an end
-  // Of the tasks that ended in the interval:
-  std::map<std::string, Circuit>
-      circuits;          // by CircuitName::name; without those that only had cancellations
-  Durations latency_ms;  // from submission until completion
-  // In which step their last attempt started, or they ended without a start. That can be before the interval.
+  // The number of tasks that are now pending or assigned. It is 0 if the interval has an end.
+  std::uint64_t waiting = 0;
+  // The remaining fields describe the tasks that ended in the interval. This one is keyed by
+  // CircuitName::name, and leaves out the circuits that only had cancellations.
+  std::map<std::string, Circuit> circuits;
+  // The times from submission until completion.
+  Durations latency_ms;
+  // For each step, the number of tasks that left the queue in it: their last attempt started, or
+  // they ended without a start. The step can be before the interval.
   std::map<std::int64_t, std::uint64_t> left_queue;
 
   void add(const Activity& other);

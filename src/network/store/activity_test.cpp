@@ -19,7 +19,6 @@ TEST(Activity, APercentileIsTheNearestRank) {
   EXPECT_EQ(percentile({}, 50), std::nullopt);
   EXPECT_EQ(percentile({{7, 1}}, 1), 7);
   EXPECT_EQ(percentile({{7, 1}}, 100), 7);
-  // Of 15, 20, 35, 40, 50.
   const Durations five{{15, 1}, {20, 1}, {35, 1}, {40, 1}, {50, 1}};
   EXPECT_EQ(percentile(five, 20), 15);
   EXPECT_EQ(percentile(five, 21), 20);

@@ -14,7 +14,7 @@ TEST(ApiKey, OnlyItsOwnTextMatches) {
   ASSERT_TRUE(sent);
   EXPECT_TRUE(sent->matches(key));
   EXPECT_FALSE(sent->matches(other));
-  // The id of one key with the secret of another.
+  // This text combines the id of one key with the secret of another.
   const auto mixed = parse_api_key(text.substr(0, 21) + other_text.substr(21));
   ASSERT_TRUE(mixed);
   EXPECT_EQ(mixed->id, key.id);

@@ -10,12 +10,13 @@
 #include "network/store/api_key.h"
 #include "network/task/queue.h"
 
-// The audit log: who changed API keys, allowances and circuits. The store writes an entry in the transaction
-// of the change, and none if a call changes nothing. It never changes or deletes entries.
+// The audit log records who changed API keys, allowances and circuits. The store writes an entry in
+// the transaction of the change, and writes none if a call changes nothing. It never changes or
+// deletes entries.
 namespace zkp::network::store {
 
-// Who makes a change: "key 0123456789abcdef" for a client, "operator ann" for a person with access to
-// the database.
+// Who makes a change: "key 0123456789abcdef" for a client, "operator ann" for a person with access
+// to the database.
 struct Author {
   std::string name;
   friend bool operator==(const Author&, const Author&) = default;
@@ -28,21 +29,23 @@ struct AuditEntry {
   base::Time at{};
   Author author;
   statement::ProjectId project;
-  std::string change;   // for people
-  std::int64_t id = 0;  // greater than those of earlier entries
+  // A description of the change for people.
+  std::string change;
+  std::int64_t id = 0;  // It is greater than the ids of earlier entries.
   friend bool operator==(const AuditEntry&, const AuditEntry&) = default;
 };
 
 struct AuditFilter {
-  std::optional<statement::ProjectId> project = {};  // without one: all projects
-  // Only earlier entries: the id of the last entry of the previous page.
+  std::optional<statement::ProjectId> project = {};  // Without it, all projects are listed.
+  // The id of the last entry of the previous page. Only earlier entries are listed.
   std::int64_t before = std::numeric_limits<std::int64_t>::max();
   std::size_t limit = 50;
 };
-// Reads AuditFilter::before. An empty text is the first page. invalid_argument if it is no number.
+// Parses AuditFilter::before. An empty text means the first page. Fails with invalid_argument if
+// the text is not a number.
 base::Result<std::int64_t> parse_audit_cursor(std::string_view text);
 
-// The texts for AuditEntry::change. All drivers use them.
+// These functions return the texts for AuditEntry::change.
 std::string text_of_creation(const ApiKey& key);
 std::string text_of_revocation(const std::string& key_id);
 std::string text_of_allowance(const task::Allowance& allowance);

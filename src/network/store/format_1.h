@@ -6,23 +6,25 @@
 #include "network/store/store.h"
 
 // A database of release 1 is converted in two steps (docs/decisions/0033). The first program that
-// opens it converts the tables, and holds the unfinished tasks: workers cannot read their inputs.
-// Then a gateway, which has the keys, converts the inputs of each task and resumes it.
+// opens it converts the tables, and puts the unfinished tasks on hold, because workers cannot read
+// their inputs. Then a gateway, which has the keys, converts the inputs of each task and resumes
+// the task.
 namespace zkp::network::store {
 
 // A held task is pending, with this as its not_before.
 inline constexpr base::Time kHeldUntil{std::chrono::sys_days{std::chrono::year{2200} / 1 / 1}};
 
-// What the first step has left. One thread at a time; several processes may work on the same tasks.
+// The work that remains after the first step. Only one thread at a time may use an object, but
+// several processes may work on the same tasks.
 class Unconverted {
  public:
   virtual ~Unconverted() = default;
 
-  // The registered circuits of the project `default` whose input signals are not known.
+  // Lists the registered circuits of the project `default` whose input signals are not known.
   virtual base::Result<std::vector<CircuitId>> circuits() = 0;
-  // The held tasks, oldest first.
+  // Lists the held tasks, oldest first.
   virtual base::Result<std::vector<TaskId>> tasks() = 0;
-  // In format 1. nullopt if the task is not held any more.
+  // Returns the inputs in format 1, or nullopt if the task is no longer held.
   virtual base::Result<std::optional<base::Bytes>> sealed_inputs(const TaskId& id) = 0;
 
   struct Inputs {
@@ -30,7 +32,8 @@ class Unconverted {
     base::Bytes sealed;
     statement::ExpectedSignals expected;
   };
-  // Replaces the inputs and lets the task be claimed, in one commit. Does nothing if it is not held.
+  // Replaces the inputs and lets the task be claimed, in one commit. Does nothing if it is not
+  // held.
   virtual base::Status resume(const TaskId& id, const Inputs& inputs) = 0;
 };
 

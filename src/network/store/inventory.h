@@ -7,39 +7,44 @@
 
 #include "base/result.h"
 
-// What the circuits of a project take, and how much they may take.
+// The storage that the circuits of a project use, and the limits on it.
 namespace zkp::network::store {
 
 inline constexpr std::uint64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
 
 struct Inventory {
-  std::uint64_t versions = 0;    // of all registered circuits
-  std::uint64_t file_bytes = 0;  // a file that several versions have counts once
+  // The number of versions of all its registered circuits.
+  std::uint64_t versions = 0;
+  std::uint64_t file_bytes = 0;  // A file counts once, even if several versions have it.
   struct File {
-    std::uint64_t uses = 0;  // versions of the project that have it
-    bool is_used = false;    // by any circuit of any project
+    // The number of the project's versions that have the file.
+    std::uint64_t uses = 0;
+    bool is_used = false;  // Some circuit of some project has the file.
     friend bool operator==(const File&, const File&) = default;
   };
-  std::map<std::string, File> files;  // by digest; it has those that the caller has asked for
+  // The files that the caller has asked about, by digest.
+  std::map<std::string, File> files;
   friend bool operator==(const Inventory&, const Inventory&) = default;
 };
 
 // The files of a new version, and the limits of its project.
 struct VersionTerms {
-  std::map<std::string, std::uint64_t> file_bytes;  // by digest
+  // The size of each file, by digest.
+  std::map<std::string, std::uint64_t> file_bytes;
   std::uint64_t max_versions = kNoLimit, max_bytes = kNoLimit;
 
   // Returns the size of the files that the project does not have yet.
   [[nodiscard]] std::uint64_t more_bytes(const Inventory& inventory) const;
-  // resource_exhausted if there is no room for another version with `more_bytes` of new files.
+  // Fails with resource_exhausted unless there is room for a version with `more_bytes` of new
+  // files.
   [[nodiscard]] base::Status check(const Inventory& inventory, std::uint64_t more_bytes) const;
 };
 
-// What the key of a built-in circuit will take, and how much such keys of one project may take.
+// The expected size of a built-in circuit's key, and the limit for all such keys of one project.
 struct BuiltInCharge {
   std::uint64_t size_bytes = 0, max_bytes = kNoLimit;
 
-  // resource_exhausted if it does not fit beside the keys that the project has paid for.
+  // Fails with resource_exhausted unless the key fits beside those already charged to the project.
   [[nodiscard]] base::Status check(std::uint64_t charged_bytes) const;
 };
 

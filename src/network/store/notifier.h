@@ -12,9 +12,8 @@
 
 namespace zkp::network::store {
 
-// Delivers a driver's notifications to its listeners, in the order of posting.
-// The queue is bounded: if listeners are too slow, the oldest notifications are dropped.
-// Thread-safe.
+// Delivers a driver's notifications to its listeners, in the order of posting. The queue is
+// bounded: if listeners are too slow, the oldest notifications are dropped. It is thread-safe.
 class Notifier {
  public:
   // Which thread calls the listeners: the notifier's own or, for simulations, the one that posts.
@@ -24,7 +23,7 @@ class Notifier {
   Notifier(const Notifier&) = delete;
   Notifier& operator=(const Notifier&) = delete;
 
-  // With its own thread, does not wait for listeners.
+  // With Delivery::own_thread, this does not wait for the listeners.
   void post(const std::vector<Notification>& notifications);
   // The subscription may outlive the notifier.
   [[nodiscard]] std::unique_ptr<Store::Subscription> subscribe(Store::Listener listener);
@@ -42,7 +41,8 @@ class Notifier {
   std::condition_variable_any changed_;
   std::deque<Notification> notifications_;
   Entries entries_;
-  std::jthread thread_;  // with Delivery::own_thread. Last: uses everything above
+  // It runs only with Delivery::own_thread, and comes last because it uses the other members.
+  std::jthread thread_;
 };
 
 }  // namespace zkp::network::store

@@ -5,8 +5,8 @@
 
 namespace zkp::network::store {
 
-// Ends a page of a list whose items were read with a limit of `limit` + 1. Returns whether there is another
-// page.
+// Cuts a list that was read with a limit of `limit` + 1 down to one page. Returns whether there is
+// another page.
 template <class Item>
 bool end_page(std::vector<Item>& items, std::size_t limit) {
   if (items.size() <= limit) return false;

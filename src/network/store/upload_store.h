@@ -14,20 +14,24 @@
 
 // The records of files that clients send in parts. The parts themselves are in the ArtifactStore.
 //
-// An upload has the id of the task that will use it, so it has at most one task. It is open until that
-// task exists, and ends with it. An open upload ends when it expires or is removed, and then gets no task.
+// An upload has the id of the task that will use it, so it has at most one task. It is "open" until
+// that task exists, and it ends when that task ends. An open upload ends when it expires or is
+// removed, and then cannot get a task.
 namespace zkp::network::store {
 
 struct Upload {
   task::TaskId id;
   statement::ProjectId project;
-  std::string visitor;  // who may use it besides the project's API keys; may be empty
-  std::string kind;     // "witness", "zkey", ...
-  std::optional<statement::CircuitId> circuit;  // of a witness or a share
+  // The website visitor who may use the upload besides the project's API keys, or empty.
+  std::string visitor;
+  std::string kind;  // Examples are "witness" and "zkey".
+  // The circuit, if the file is a witness or a secret share of one.
+  std::optional<statement::CircuitId> circuit;
   task::Parts parts;
-  std::string fingerprint;  // a keyed hash of the file and of who sends it; may be empty
+  // A keyed hash of the file and its sender, or empty.
+  std::string fingerprint;
   base::Time expires_at{};
-  statement::ExpectedSignals expected = {};  // empty until set_expected()
+  statement::ExpectedSignals expected = {};  // It is empty until set_expected().
   friend bool operator==(const Upload&, const Upload&) = default;
 };
 
@@ -36,39 +40,41 @@ struct Upload {
 inline constexpr const char* kUsedUpload = "used";
 
 struct UploadCounts {
-  std::uint64_t open = 0, of_visitor = 0;  // open uploads
-  // A project holds its open uploads, and the uploads and large inputs of its unfinished tasks.
+  // The numbers of open uploads of the project, and of the new upload's visitor.
+  std::uint64_t open = 0, of_visitor = 0;
+  // The total size of the project's open uploads, and of the uploads and large inputs of its
+  // unfinished tasks.
   std::uint64_t held_bytes = 0;
 };
 struct UploadLimits {
   std::uint64_t max_open = kNoLimit, max_of_visitor = kNoLimit, max_bytes = kNoLimit;
 
-  // resource_exhausted if the project has no room for this further upload.
+  // Fails with resource_exhausted if the project has no room for this additional upload.
   [[nodiscard]] base::Status check(const Upload& upload, const UploadCounts& counts) const;
 };
-// resource_exhausted if a project that holds `held_bytes` has no room for `more_bytes`.
+// Fails with resource_exhausted if a project that holds `held_bytes` has no room for `more_bytes`.
 base::Status check_input_bytes(std::uint64_t held_bytes, std::uint64_t more_bytes,
                                std::uint64_t max_bytes);
 
-// Thread-safe. Calls block, and can be repeated. Store::uploads() has one.
+// All calls are idempotent. store.h has the other rules that hold for them.
 class UploadStore {
  public:
   virtual ~UploadStore() = default;
 
-  // Returns the upload's id. If the project has one with the same id, or an open one with the same
-  // fingerprint, returns that one's id and prolongs it. Otherwise it fails if UploadLimits::check() does.
-  // conflict if the circuit was deleted.
+  // Adds an upload and returns its id. If the project has an upload with the same id, or an open
+  // one with the same fingerprint, this extends the expiry of that upload and returns its id
+  // instead. Fails if UploadLimits::check() does, and with `conflict` if the circuit was deleted.
   virtual base::Result<task::TaskId> add(const Upload& upload, const UploadLimits& limits = {}) = 0;
-  virtual base::Result<Upload> find(const task::TaskId& id) = 0;  // not_found
+  virtual base::Result<Upload> find(const task::TaskId& id) = 0;  // It can fail with not_found.
   // Returns the project's open uploads, oldest first, and without `expected`.
   virtual base::Result<std::vector<Upload>> open_of(const statement::ProjectId& project) = 0;
   // Returns the uploads that may have parts.
   virtual base::Result<std::set<task::TaskId>> ids() = 0;
 
-  // Raises the size and the time of expiry to those of `upload`. not_found if it has ended. If the
-  // size grows, it fails if check_input_bytes() does.
+  // Raises the size and the expiry to those of `upload`. Fails with not_found if the upload has
+  // ended. If the size grows, it also fails if check_input_bytes() does.
   virtual base::Status extend(const Upload& upload, std::uint64_t max_bytes = kNoLimit) = 0;
-  // The first call counts. Returns whether the upload exists and has these signals.
+  // Stores the signals, unless the upload has some. Returns whether it exists and now has these.
   virtual base::Result<bool> set_expected(const task::TaskId& id,
                                           const statement::ExpectedSignals& expected) = 0;
 

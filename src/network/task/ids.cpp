@@ -28,8 +28,8 @@ TaskId TaskId::make(base::Time now, base::Random& random) {
   TaskId id;
   random.fill(id.bytes_);
   std::copy_n(first_at(now).bytes_.begin(), 6, id.bytes_.begin());
-  id.bytes_[6] = static_cast<std::uint8_t>((id.bytes_[6] & 0x0f) | 0x70);  // version 7
-  id.bytes_[8] = static_cast<std::uint8_t>((id.bytes_[8] & 0x3f) | 0x80);  // variant 10
+  id.bytes_[6] = static_cast<std::uint8_t>((id.bytes_[6] & 0x0f) | 0x70);  // The version is 7.
+  id.bytes_[8] = static_cast<std::uint8_t>((id.bytes_[8] & 0x3f) | 0x80);  // The variant is 10.
   return id;
 }
 

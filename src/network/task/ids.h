@@ -11,17 +11,18 @@
 #include "base/result.h"
 #include "base/time.h"
 
+// The identifiers of tasks, attempts, workers and Raft terms. Each has its own type.
 namespace zkp::network::task {
 
 // The id of a task: a UUID of version 7 (RFC 9562). Ids sort by the time of submission.
 class TaskId {
  public:
-  TaskId() = default;  // all zeros: the id of no task
+  TaskId() = default;  // The id is all zeros, which no task has.
   static TaskId make(base::Time now, base::Random& random);
-  // At most as large as every id of a task that was submitted at this time or later.
+  // Returns a lower bound for the ids of all tasks that were submitted at this time or later.
   static TaskId first_at(base::Time time);
-  // Parses the 36 characters of RFC 9562, in lower or upper case. invalid_argument for any other
-  // text.
+  // Parses the 36 characters of RFC 9562, in lower or upper case. Fails with invalid_argument for
+  // any other text.
   static base::Result<TaskId> parse(std::string_view text);
   [[nodiscard]] std::string to_string() const;
 
@@ -39,8 +40,8 @@ struct Count {
   friend auto operator<=>(const Count&, const Count&) = default;
   [[nodiscard]] Count next() const { return {value + 1}; }
 };
-using Term = Count<struct TermTag>;        // a leader's term in Raft, from 1
-using Attempt = Count<struct AttemptTag>;  // an attempt at one task, from 1; 0: none yet
+using Term = Count<struct TermTag>;        // Raft numbers its terms from 1.
+using Attempt = Count<struct AttemptTag>;  // Attempts count from 1, and 0 means none yet.
 
 // A name with its own type.
 template <class Tag>
@@ -48,7 +49,7 @@ struct Name {
   std::string value;
   friend auto operator<=>(const Name&, const Name&) = default;
 };
-using WorkerId = Name<struct WorkerTag>;  // "worker-1"
+using WorkerId = Name<struct WorkerTag>;  // An example is "worker-1".
 
 }  // namespace zkp::network::task
 

@@ -9,35 +9,38 @@
 #include "network/task/task.h"
 #include "statement/proof_systems.h"
 
-// A queue is the pending tasks of one project that need the same from a worker. If no worker can run its
-// first task, none can run the others. So the leader reads only the heads of the queues, however long
-// they are.
+// A queue consists of the pending tasks of one project that have the same requirements for a
+// worker. If no worker can run the first task of a queue, no worker can run the others. The leader
+// therefore reads only the heads of the queues, however long the queues are.
 namespace zkp::network::task {
 
+// The project, the circuit and the memory floor that the tasks of a queue have in common.
 using QueueId = std::tuple<ProjectId, CircuitId, std::uint64_t>;
 inline QueueId queue_of(const Task& task) {
   return {task.project, task.statement.circuit, task.memory_floor_bytes};
 }
 
-// Within a project, the task with the lowest place is first.
+// Returns the task's sort key. Within a project, the task with the lowest key runs first.
 inline std::pair<std::int64_t, TaskId> place_of(const Task& task) {
   return {queue_rank(task.created_at, task.priority), task.id};
 }
 
-// The least memory of a worker for a task: see QueuedTask::memory_bytes and Task::memory_floor_bytes.
+// Returns the minimum memory of a worker that can run a task. The arguments are
+// QueuedTask::memory_bytes and Task::memory_floor_bytes.
 inline std::uint64_t min_memory_bytes(std::uint64_t predicted_bytes, std::uint64_t floor_bytes) {
   return std::max(predicted_bytes, floor_bytes == 0 ? 0 : floor_bytes + 1);
 }
 
-// The memory that a worker needs for a task's inputs, beside that of the proof. It holds them encrypted,
-// decrypted and parsed. The size of an upload is not in the task, but it is limited by its circuit.
+// Returns the memory that a worker needs for a task's inputs, in addition to that of the proof. The
+// worker holds the inputs encrypted, decrypted and parsed. An upload is not counted: the task does
+// not know its size, but its circuit limits that size.
 inline std::uint64_t memory_for_inputs(const Task& task) {
   constexpr std::uint64_t kPerJsonByte = 32, kPerWitnessByte = 3;
   const bool is_json = task.statement.inputs == statement::InputKind::signals;
   return task.input_bytes * (is_json ? kPerJsonByte : kPerWitnessByte);
 }
 
-// For each proof system that a worker knows, the memory of the largest such worker.
+// Maps each proof system that some worker supports to the memory of the largest such worker.
 using Abilities = std::map<std::string, std::uint64_t, std::less<>>;
 
 inline bool can_run(const Abilities& abilities, std::string_view proof_system,
@@ -46,22 +49,27 @@ inline bool can_run(const Abilities& abilities, std::string_view proof_system,
   return largest != abilities.end() && largest->second >= memory_bytes;
 }
 
-// How much of the workers a project gets.
+// A project's quota of the workers' slots. A slot runs one task at a time.
 struct Allowance {
-  std::uint64_t weight = 1;     // busy projects get slot time in proportion to it
-  std::uint64_t max_slots = 0;  // at the same time; 0: no limit
+  // Busy projects get slot time in proportion to their weights.
+  std::uint64_t weight = 1;
+  // The maximum number of slots in use at the same time, or 0 for no limit.
+  std::uint64_t max_slots = 0;
   friend bool operator==(const Allowance&, const Allowance&) = default;
 };
 
-// A task at the head of its queue, with what the leader must know about its circuit and its project.
+// A task at the head of its queue, with the facts that the leader needs about its circuit and its
+// project.
 struct QueuedTask {
   Task task;
-  bool has_key = true;  // else the task cannot be proved yet
+  bool has_key = true;  // Without a key, the task cannot be proved yet.
   std::string key_digest;
-  std::uint64_t memory_bytes = 0;  // predicted peak of a proof
+  // The predicted peak memory of one proof.
+  std::uint64_t memory_bytes = 0;
   Allowance allowance;
   std::string proof_system = statement::kGroth16;
-  // The project has very many queues, so only its first tasks were read, whatever their queues are.
+  // True if the project has so many queues that only its first tasks were read, from whichever
+  // queues.
   bool is_partial = false;
 };
 

@@ -12,7 +12,8 @@
 #include "network/task/ids.h"
 #include "statement/statement.h"
 
-// A task, its states and its retry rules. Pure functions and values: no I/O, no clock, no threads.
+// A task is a request for one proof. This header has its states and its retry rules, as pure
+// functions and values without I/O, clocks or threads.
 namespace zkp::network::task {
 
 //   pending -> assigned -> running -> completed | failed | cancelled
@@ -34,10 +35,11 @@ enum class FailureCode : std::uint8_t {
   attempts_exhausted,
   out_of_memory,
   internal,
-  // Of attempts only: the worker lacks a key, or disk space. This does not count against the task.
+  // The worker lacks a key or disk space. This ends only the attempt, and does not count against
+  // the task.
   declined,
 };
-// Those with which a task can end.
+// The codes with which a task can end.
 inline constexpr std::array kFailureCodes = {
     FailureCode::invalid_input,     FailureCode::unsatisfied,        FailureCode::witness_error,
     FailureCode::deadline_exceeded, FailureCode::attempts_exhausted, FailureCode::out_of_memory,
@@ -45,24 +47,27 @@ inline constexpr std::array kFailureCodes = {
 };
 const char* name_of(FailureCode code);
 base::Result<FailureCode> parse_failure_code(std::string_view text);
-// Whether another attempt can succeed. False for errors in the inputs, for example.
+// Returns whether another attempt can succeed. It cannot after an error in the inputs, for example.
 bool is_retryable(FailureCode code);
 
 struct Failure {
   FailureCode code = FailureCode::internal;
-  std::string message;  // for people; contains no private inputs
+  // An explanation for people. It contains no private inputs.
+  std::string message;
   friend bool operator==(const Failure&, const Failure&) = default;
 };
 
 struct Options {
   static constexpr int kMinPriority = 0, kMaxPriority = 9, kMaxAttempts = 10;
   int priority = 5;
-  int max_attempts = 3;  // counts only failures that workers report, not lost workers
-  std::optional<base::Duration> deadline;  // from submission to a terminal state
+  // Only the failures that workers report count towards this limit; lost workers do not.
+  int max_attempts = 3;
+  // The maximum time from the submission to a terminal state.
+  std::optional<base::Duration> deadline;
 };
 
-// A task may be what kills its workers. After kLossesBeforeIsolation lost workers, it gets a worker
-// for itself, so that no other task shares the blame. It fails when it has lost kMaxLosses.
+// A task can be the reason why its workers crash. After it has lost kLossesBeforeIsolation workers,
+// it runs alone on a worker, so that no other task is blamed. It fails when it has lost kMaxLosses.
 inline constexpr int kLossesBeforeIsolation = 2, kMaxLosses = 4;
 
 using statement::CircuitId;
@@ -74,41 +79,48 @@ struct Task {
   TaskId id;
   ProjectId project;
   statement::Statement statement;
-  base::Trace trace;  // of the request that submitted it; none if an old gateway accepted it
-  bool is_of_visitor = false;  // a website's visitor has submitted it with a token
-  bool has_upload = false;     // its inputs are the upload with the same id
+  // The trace of the request that submitted the task. It is empty if an old gateway accepted the
+  // task.
+  base::Trace trace;
+  bool is_of_visitor = false;  // A website's visitor has submitted the task with a token.
+  bool has_upload = false;     // The inputs are the upload that has the task's id.
   Status status = Status::pending;
   int priority = 5;
   int max_attempts = 3;
-  Attempt attempt;      // the latest one
-  int failures = 0;     // reported by workers; the task fails when it reaches max_attempts
-  int losses = 0;       // attempts whose worker was lost; the task fails at kMaxLosses
-  WorkerId worker;      // of the latest attempt; empty until a worker gets it
-  double progress = 0;  // 0 to 1
+  // The latest attempt.
+  Attempt attempt;
+  // The number of failures that workers have reported. The task fails at max_attempts.
+  int failures = 0;
+  // The number of attempts whose worker was lost. The task fails at kMaxLosses.
+  int losses = 0;
+  // The worker of the latest attempt, or empty before the first one.
+  WorkerId worker;
+  double progress = 0;  // It runs from 0 to 1.
   base::Time created_at{};
-  base::Time not_before{};  // a pending task is not claimed earlier
+  base::Time not_before{};  // A pending task is not claimed earlier.
   std::optional<base::Time> deadline_at, assigned_at, started_at, finished_at;
-  std::uint64_t input_bytes = 0;         // size of the encrypted inputs
-  std::uint64_t memory_floor_bytes = 0;  // the task needs a worker with more memory than this
-  // If completed:
+  // The size of the encrypted inputs.
+  std::uint64_t input_bytes = 0;
+  std::uint64_t memory_floor_bytes = 0;  // The task needs a worker with more memory than this.
+  // A completed task has its proof, and the digests of the files with which the proof was made.
   std::optional<Proof> proof;
-  std::string circuit_digest, key_digest;  // "sha256:..."
-  // If failed:
+  std::string circuit_digest, key_digest;
+  // Only a failed task has a failure.
   std::optional<Failure> failure;
   friend bool operator==(const Task&, const Task&) = default;
 };
 
-// What each line of the log about a task contains.
+// Returns the fields that every log line about a task contains.
 base::LogFields log_fields(const Task& task);
 
-// The position in the queue: the lowest rank is claimed first. The rank is the time of submission
-// in ms, minus one minute for each step of priority. A task therefore waits at most (difference of
-// priorities) minutes for later tasks with a higher priority, and never starves.
+// Returns a task's position in the queue; the lowest rank is claimed first. The rank is the time of
+// submission in ms, minus one minute for each step of priority. Later tasks with a higher priority
+// can therefore overtake a task for at most a few minutes, and no task starves.
 std::int64_t queue_rank(base::Time created_at, int priority);
 
-// The delay before the next attempt after this number of failures. It doubles from 200 ms up to 30
-// s, and is multiplied by a factor in [0.5, 1) that depends on `jitter` (64 random bits). Zero if
-// there was no failure.
+// Returns the delay before the next attempt after this number of failures, or zero if there was
+// none. The delay doubles from 200 ms up to 30 s, and is multiplied by a factor in [0.5, 1) that
+// depends on `jitter`, which has 64 random bits.
 base::Duration back_off(int failures, std::uint64_t jitter);
 
 }  // namespace zkp::network::task

@@ -17,7 +17,7 @@ constexpr std::array kStatuses = {Status::pending,   Status::assigned, Status::r
                                   Status::completed, Status::failed,   Status::cancelled};
 
 TEST(TaskId, ContainsTimeVersionAndVariant) {
-  // RFC 9562, appendix A.6: the time of the example for version 7 is 0x017f22e279b0 ms.
+  // The example for version 7 in RFC 9562, appendix A.6, has the time 0x017f22e279b0 ms.
   base::SeededRandom random(1);
   const std::string text = TaskId::make(base::from_unix_ms(0x017f22e279b0), random).to_string();
   EXPECT_EQ(text.substr(0, 15), "017f22e2-79b0-7");
@@ -35,7 +35,8 @@ TEST(TaskId, SortsByTheTimeOfSubmission) {
 }
 
 TEST(TaskId, ParsesBothCases) {
-  const std::string text = "017f22e2-79b0-7cc3-98c4-dc0c0c07398f";  // RFC 9562, appendix A.6
+  // This is the example in RFC 9562, appendix A.6.
+  const std::string text = "017f22e2-79b0-7cc3-98c4-dc0c0c07398f";
   const auto id = TaskId::parse(text);
   ASSERT_TRUE(id.ok());
   EXPECT_EQ(id->to_string(), text);

@@ -13,7 +13,7 @@ constexpr Term kTerm{1};
 constexpr Attempt kFirst{1};
 const base::Time kNow = base::from_unix_ms(1'800'000'000'000);
 
-// A task in this state, after its first attempt was assigned to a worker.
+// Returns a task in this state, whose first attempt was assigned to a worker.
 TaskRecord record_in(Status status) {
   TaskRecord record;
   record.task.not_before = kNow;
@@ -44,8 +44,9 @@ TaskRecord record_in(Status status) {
 struct Transition {
   const char* name;
   std::function<Outcome(TaskRecord&, Attempt)> apply;
-  std::set<Status> from;     // the states in which it is applied to the latest attempt
-  bool any_attempt = false;  // whether it is also applied to other attempts
+  // The states in which the transition applies to the latest attempt.
+  std::set<Status> from;
+  bool any_attempt = false;  // The transition also applies to other attempts.
 };
 const std::array kTransitions = {
     Transition{

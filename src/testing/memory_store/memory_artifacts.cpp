@@ -84,7 +84,8 @@ class MemoryArtifacts final : public ArtifactStore {
  private:
   struct File {
     std::shared_ptr<const base::Bytes> bytes;
-    base::Time used_at;  // when it was last stored or touched
+    // When the file was last stored or touched.
+    base::Time used_at;
   };
 
   class MemoryUpload final : public Upload {

@@ -6,7 +6,7 @@
 
 namespace zkp::network::store {
 
-// Keeps artifacts in memory. For tests.
+// Returns an ArtifactStore for tests, which keeps its files in memory.
 [[nodiscard]] std::unique_ptr<ArtifactStore> make_memory_artifacts();
 
 }  // namespace zkp::network::store

@@ -5,22 +5,24 @@
 #include "network/store/notifier.h"
 #include "network/store/store.h"
 
+// A store for tests and simulations: SQLite's driver with a database in memory.
 namespace zkp::network::store {
 
 struct MemoryOptions {
-  const base::Clock* clock = nullptr;  // must outlive the store; null: the system clock
+  // The store's clock, which must outlive it, or null for the system clock.
+  const base::Clock* clock = nullptr;
   Notifier::Delivery notifications = Notifier::Delivery::own_thread;
 };
 
-// Keeps tasks and circuits in memory. For tests and simulations.
 [[nodiscard]] std::unique_ptr<Store> make_memory_store(const MemoryOptions& options = {});
 
 struct StoreCopy {
   Store& from;
   Store& to;
 };
-// Replaces the content, like a backup or a restore. Sends no notifications.
-// REQUIRES: both are from make_memory_store().
+// Replaces the content of one store with that of another, like a backup or a restore. It sends no
+// notifications.
+// REQUIRES: both stores were made by make_memory_store().
 void copy_memory_store(const StoreCopy& copy);
 
 }  // namespace zkp::network::store

@@ -41,7 +41,7 @@ class ArtifactConformance : public testing::TestWithParam<ArtifactDriver> {
     EXPECT_TRUE(upload->append(base::as_bytes(content.substr(half))).ok());
     return upload->finish().value();
   }
-  // A time after all earlier calls and before all later ones, for drivers with coarse clocks too.
+  // Returns a time after all earlier calls and before all later ones, even for a coarse clock.
   static base::Time between() {
     const base::SystemClock clock;
     const base::Time time = clock.now() + 10ms;

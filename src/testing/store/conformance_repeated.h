@@ -10,12 +10,13 @@
 
 namespace zkp::network::store {
 
+// A base class that constructs the owned store before the FaultyStore that refers to it.
 struct StoreOwner {
   std::unique_ptr<Store> owned;
 };
 
 // Makes every call twice and returns the second result, like a leader that repeats a call because
-// the response was lost. The conformance tests pass also with this store.
+// the response was lost. The conformance tests must pass with this store too.
 class RepeatedStore final : private StoreOwner, public FaultyStore {
  public:
   explicit RepeatedStore(std::unique_ptr<Store> store)

@@ -10,14 +10,15 @@
 #include "base/random.h"
 #include "testing/store/faulty_store.h"
 
+// Makes the calls of a FaultyStore fail at random.
 namespace zkp::network::store {
 
 // The probabilities of faults, from 0 to 1.
 struct FaultRates {
   double not_sent = 0, answer_lost = 0;
-  double delayed = 0;  // by up to max_delay
+  double delayed = 0;  // A delayed call waits for up to max_delay.
   base::Duration max_delay{10};
-  std::set<std::string, std::less<>> spared = {};  // calls that never fail
+  std::set<std::string, std::less<>> spared = {};  // These calls never fail.
 };
 
 // Returns a rule for FaultyStore. The same seed and order of calls produce the same faults.

@@ -4,21 +4,22 @@ namespace zkp::network::store::postgres {
 namespace {
 
 #define MS(time) "(date_part('epoch', " time ") * 1000)::bigint"
-// See to_three_digits().
+// This rounds like to_three_digits().
 #define THREE_DIGITS(ms)                                                                    \
   "CASE WHEN " ms " < 0 THEN 0 WHEN " ms " < 1000 THEN " ms " WHEN " ms " < 10000 THEN " ms \
   " / 10 * 10 WHEN " ms " < 100000 THEN " ms " / 100 * 100 ELSE " ms " / 1000 * 1000 END"
 #define TIMES \
   "SELECT project, circuit_type, status, created_at, started_at, finished_at FROM tasks "
 
-// One statement, so that all numbers are of the same moment. Each row is a count of one kind:
+// This is one statement, so that all numbers describe the same moment. Each row counts tasks in one
+// of these ways:
 //   circuit    by circuit_type, status and the time of the proof
 //   latency    by the time since submission
-//   left       by the step in which tasks left the queue; NULL if they still wait
-//   submitted
-// If $3 is NULL, the tasks that have not ended are included. OFFSET 0 keeps the planner from calculating
-// the times several times, and from reading all tasks of the project. (SELECT $2) keeps it from planning each
-// call anew once the table is large.
+//   left       by the step in which tasks left the queue, or NULL if they are still waiting
+//   submitted  all that were submitted in the interval
+// If $3 is NULL, the tasks that have not ended are included. OFFSET 0 keeps the planner from
+// calculating the times several times, and from reading all tasks of the project. (SELECT $2) keeps
+// it from planning each call anew once the table is large.
 constexpr Query kActivity{
     "activity",
     "SELECT CASE 0 WHEN grouping(circuit_type) THEN 'circuit' WHEN grouping(latency) THEN 'latency' "

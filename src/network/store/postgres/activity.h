@@ -6,7 +6,7 @@
 
 namespace zkp::network::store::postgres {
 
-// See Store::activity.
+// Implements TaskStore::activity() with one query, so that the server does the counting.
 base::Result<Activity> activity(Connection& connection, const statement::ProjectId& project,
                                 const Interval& interval);
 

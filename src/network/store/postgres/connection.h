@@ -16,19 +16,22 @@
 #include "network/store/postgres/servers.h"
 #include "network/store/postgres/values.h"
 
-// A small interface to libpq. Errors are returned as Result, every call has a timeout, and
-// statements are prepared once. A transaction takes one round trip (pipeline mode).
+// A small interface to libpq. Errors are returned as Result, every call has a timeout, and each
+// query becomes a prepared statement when it is first used. A transaction takes one round trip
+// (pipeline mode).
 namespace zkp::network::store::postgres {
 
-// Names are unique. With an empty one, the statement is not kept in the session.
-// REQUIRES: both texts outlive all connections that use the statement.
+// An SQL text and the unique name of its prepared statement. With an empty name, the session does
+// not keep the statement.
+// REQUIRES: both texts outlive all connections that use the query.
 struct Query {
   const char* name;
   const char* sql;
 };
 
-// Whether ALTER DATABASE or ALTER ROLE makes new sessions read-only, and whether that is new since this
-// session began. Open sessions could go on writing to a server that the operator is giving up.
+// The first SQL expression says whether ALTER DATABASE or ALTER ROLE makes new sessions read-only.
+// The second says whether that has happened since this session began. Without this check, open
+// sessions would go on writing to a server that the operator is retiring.
 #define ZKP_SET_READ_ONLY                                                                         \
   "coalesce((SELECT split_part(s, '=', 2)::boolean FROM pg_db_role_setting, unnest(setconfig) s " \
   "WHERE s LIKE 'default_transaction_read_only=%' AND setrole IN (0, "                            \
@@ -37,25 +40,27 @@ struct Query {
   "ORDER BY setrole DESC, setdatabase DESC LIMIT 1), false)"
 #define ZKP_MADE_READ_ONLY ZKP_SET_READ_ONLY " > current_setting('zkp.set_read_only')::boolean"
 
-// A connection to a server. One thread at a time.
+// A connection to a server. Only one thread at a time may use it.
 class Connection {
  public:
-  // unavailable if no server responds in time. invalid_argument behind a pooler that shares sessions.
+  // Fails with `unavailable` if no server responds in time, and with invalid_argument behind a
+  // pooler that lets clients share sessions.
   static base::Result<std::unique_ptr<Connection>> open(const PostgresOptions& options,
                                                         const PostgresSettings& settings = {});
 
-  // As of open().
+  // The facts about the session at the time of open().
   struct Session {
     base::Time server_started_at{};
     bool is_read_only = false;
-    std::int64_t process = 0;  // of the server
+    // The id of the server's process for this session.
+    std::int64_t process = 0;
   };
   [[nodiscard]] const Session& session() const { return session_; }
   // After a stop request, the connection is not alive, and a running call fails.
   void break_on(std::stop_token stop) { stop_ = std::move(stop); }
 
-  // False if the server has closed the connection or has not responded in time. Sends nothing: if
-  // the server vanished without closing the connection, only the next call notices it.
+  // Returns false if the server has closed the connection or has not responded in time. It sends
+  // nothing, so if the server vanished without closing the connection, only the next call notices.
   //
   // If a call fails and the connection is still alive, the server has rejected the call. If it is
   // not alive, the call may or may not have been committed.
@@ -69,9 +74,11 @@ class Connection {
     const Params* params;
   };
   struct Outcome {
-    std::vector<Rows> rows;  // of each step, if there is no error
+    // The result of each step, if there is no error.
+    std::vector<Rows> rows;
     std::optional<base::Error> error;
-    // The step that the server rejected. Not set if the commit failed or the connection broke.
+    // The step that the server rejected. It is not set if the commit failed or the connection
+    // broke.
     std::optional<std::size_t> failed_step;
     // Another transaction caused the error (a deadlock, for example), so a retry can succeed.
     bool may_retry = false;
@@ -84,7 +91,7 @@ class Connection {
   // Runs statements without parameters, separated by ';'. Waits up to `timeout`.
   base::Status script(const char* sql, std::chrono::milliseconds timeout);
 
-  // Becomes readable when the server has sent something, such as a notification.
+  // Returns the socket, which becomes readable when the server sends a notification, for example.
   [[nodiscard]] int socket() const { return PQsocket(handle_.get()); }
   // Returns the payloads that other connections have sent to the channels of this one.
   std::vector<std::string> notifications();
@@ -118,8 +125,9 @@ class Connection {
   Session session_;
   std::stop_token stop_;
   bool broken_ = false;
-  bool is_unreplicated_ = false;              // the last commit
-  std::unordered_set<const char*> prepared_;  // the names of the prepared statements
+  bool is_unreplicated_ = false;  // The standby has not confirmed the last commit.
+  // The names of the prepared statements.
+  std::unordered_set<const char*> prepared_;
 };
 
 }  // namespace zkp::network::store::postgres

@@ -14,20 +14,20 @@
 
 namespace zkp::network::store::postgres {
 
-// The payload of a NOTIFY, for decode_notifications().
-// REQUIRES: at most kMaxInPayload notifications.
+// The maximum number of notifications in the payload of one NOTIFY.
 inline constexpr std::size_t kMaxInPayload = 200;
 std::string encode_notifications(std::span<const Notification> notifications);
 // Skips unknown kinds: a newer version of the program may have sent them.
 std::vector<Notification> decode_notifications(std::string_view payload);
 
 // Exchanges notifications with other processes through PostgreSQL's LISTEN and NOTIFY. It has its
-// own connection and thread, and sends at most one NOTIFY every 10 ms. The transactions themselves
-// do not send it, because PostgreSQL commits transactions with a NOTIFY one after the other. While
-// the server is unreachable, notifications are lost.
-// Each NOTIFY costs a transaction for each connection that listens. So the channel listens only
-// while the notifier has listeners, and news that a task is assigned or runs waits up to 100 ms for
-// other news.
+// own connection and thread, and sends at most one NOTIFY every 10 ms. The writing transactions do
+// not send it themselves, because PostgreSQL commits transactions with a NOTIFY one after the
+// other. While the server is unreachable, notifications are lost.
+//
+// Each NOTIFY costs a transaction for each connection that listens. The channel therefore listens
+// only while the notifier has listeners, and a notification that a task is assigned or running
+// waits up to 100 ms to be combined with others.
 class NotificationChannel {
  public:
   // Posts what other processes send to `notifier`, which must outlive the channel.
@@ -37,9 +37,9 @@ class NotificationChannel {
   NotificationChannel& operator=(const NotificationChannel&) = delete;
 
   // Queues notifications for the other processes and returns at once. If the queue is full, the
-  // oldest ones are dropped. Thread-safe.
+  // oldest ones are dropped. It is thread-safe.
   void send(const std::vector<Notification>& notifications);
-  // Call this when the notifier has got a listener. Thread-safe.
+  // Tells the channel that the notifier has a new listener. It is thread-safe.
   void wake() const;
 
  private:
@@ -54,11 +54,12 @@ class NotificationChannel {
   const PostgresOptions options_;
   const std::shared_ptr<Primary> primary_ = Primary::of(options_);
   Notifier& notifier_;
-  int wake_up_;  // an eventfd
+  int wake_up_;  // This is an eventfd.
   std::mutex mutex_;
   std::deque<Notification> outgoing_;
-  Clock::time_point due_ = Clock::time_point::max();  // when to send outgoing_
-  std::jthread thread_;                               // last: uses everything above
+  // The time at which to send outgoing_.
+  Clock::time_point due_ = Clock::time_point::max();
+  std::jthread thread_;  // It comes last because it uses the other members.
 };
 
 }  // namespace zkp::network::store::postgres

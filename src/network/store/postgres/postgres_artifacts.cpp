@@ -20,7 +20,7 @@ using postgres::Rows;
 using postgres::StorageWatch;
 using postgres::Stored;
 
-// A storage that does not answer holds no more of the callers' threads than this.
+// If the storage does not answer, it blocks at most this many of the callers' threads.
 constexpr int kMaxObjectReads = 8;
 constexpr const char* kWriting = "writing";
 constexpr const char* kLinking = "linking";
@@ -28,7 +28,8 @@ constexpr const char* kLinking = "linking";
 constexpr Query kRemoveOld{"remove_old_uploads",
                            "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
                            "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
-// If the artifact exists, because another upload was faster or this is a retry, its content remains.
+// If the artifact exists, because another upload was faster or this is a retry, its content
+// remains.
 constexpr Query kFinish{"finish_upload",
                         "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
                         "VALUES ($1, $2, $3, $4) "
@@ -89,7 +90,8 @@ class PostgresUpload final : public ArtifactStore::Upload {
   const std::shared_ptr<Contents> contents_;
   const std::shared_ptr<StorageWatch> watch_;
   const std::unique_ptr<NewContent> content_;
-  const std::optional<Stored> lost_;  // the file whose bytes this replaces
+  // The file whose lost bytes this upload replaces, if any.
+  const std::optional<Stored> lost_;
   base::Sha256Stream digest_;
 };
 
@@ -167,7 +169,8 @@ class PostgresArtifacts final : public ArtifactStore {
     return uploads;
   }
 
-  // One at a time, because the chunks of a large upload take too long for one statement.
+  // Removes one part at a time, because the chunks of a large upload take too long for one
+  // statement.
   base::Status remove_parts(const task::TaskId& upload) override {
     for (bool has_parts = true; has_parts;) {
       ZKP_TRY(const Rows parts, contents_->query(kContentsOf, Params().id(upload)));
@@ -192,7 +195,7 @@ class PostgresArtifacts final : public ArtifactStore {
       auto bytes = read_stored(stored, offset, max);
       if (bytes.ok()) return watch_->note(name, std::move(bytes));
       const std::int64_t tried = stored.content;
-      ZKP_TRY(stored, contents_->find(name));  // it may have been moved
+      ZKP_TRY(stored, contents_->find(name));  // The file may have been moved.
       if (stored.content == tried) return watch_->note(name, std::move(bytes));
     }
   }
@@ -252,7 +255,7 @@ class PostgresArtifacts final : public ArtifactStore {
     return bytes;
   }
 
-  // Both are shared with the uploads.
+  // Running uploads also own these two.
   const std::shared_ptr<Contents> contents_;
   const std::shared_ptr<StorageWatch> watch_;
   std::atomic<int> object_reads_ = 0;

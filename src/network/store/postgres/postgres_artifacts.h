@@ -10,16 +10,18 @@ namespace zkp::network::s3 {
 class Bucket;
 }
 
+// The ArtifactStore of a cluster.
 namespace zkp::network::store {
 
 struct ObjectStorage {
-  std::shared_ptr<s3::Bucket> bucket;  // null: new bytes go into the database
-  std::string program;                 // this one's name, for ArtifactStore::problems()
+  std::shared_ptr<s3::Bucket> bucket;  // If it is null, new bytes go into the database.
+  // The name of this program, for ArtifactStore::problems().
+  std::string program;
   bool is_coordinator = false;
 };
 
-// Keeps the list of artifacts in the database of open_postgres_store(), and their bytes there or in
-// object storage. No process needs memory for a whole file.
+// Opens a store that lists its artifacts in the database of open_postgres_store(), and keeps their
+// bytes there or in object storage. It never holds an entire file in memory.
 [[nodiscard]] base::Result<std::unique_ptr<ArtifactStore>> open_postgres_artifacts(
     const PostgresOptions& options, const ObjectStorage& objects = {});
 

@@ -5,11 +5,12 @@
 #include "network/store/postgres/postgres_options.h"
 #include "network/store/store.h"
 
+// The store for a cluster: a PostgreSQL database that all gateways and coordinators use.
 namespace zkp::network::store {
 
-// Opens the store in a PostgreSQL database (14 or newer), and updates the schema. Several processes
-// can share the database. unavailable if no server responds, failed_precondition if this program is
-// too old for the schema.
+// Opens the store in a database of PostgreSQL 14 or newer, and updates the schema. Fails with
+// `unavailable` if no server responds, and with failed_precondition if this program is too old for
+// the schema.
 //
 // One thread writes, and combines the writes of all waiting callers into one commit. Reads use
 // other connections, and another thread exchanges notifications. While the server is unreachable,
@@ -18,7 +19,7 @@ namespace zkp::network::store {
 [[nodiscard]] base::Result<std::unique_ptr<Store>> open_postgres_store(
     const PostgresOptions& options);
 
-// failed_precondition if no network has ever used the database. It creates nothing.
+// Fails with failed_precondition if no network has ever used the database. It creates nothing.
 base::Status check_is_used(const PostgresOptions& options);
 
 }  // namespace zkp::network::store

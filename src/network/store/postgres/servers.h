@@ -6,21 +6,26 @@
 
 #include "base/result.h"
 
+// Parses a libpq connection string into the servers that it names.
 namespace zkp::network::store {
 
 // Keywords of libpq with values, which replace those of a connection string.
 using PostgresSettings = std::map<std::string, std::string>;
 
-// To which servers a connection string leads. libpq also reads the variables PG... and its service
-// file.
+// The servers to which a connection string leads. libpq also reads the variables PG... and its
+// service file.
 struct PostgresServers {
-  std::vector<std::string> hosts;      // names or IP addresses; without sockets
-  std::string ssl_mode;                // of libpq, such as "prefer"
-  std::vector<PostgresSettings> each;  // how to reach one server; never empty
+  // The names or IP addresses of the hosts, without Unix sockets.
+  std::vector<std::string> hosts;
+  // The sslmode of libpq, such as "prefer".
+  std::string ssl_mode;
+  // The settings that reach each server. The list is never empty.
+  std::vector<PostgresSettings> each;
 };
 
-// Neither connects nor resolves names. invalid_argument if no connection could ever succeed. The message
-// has no part of the password, even if that is not quoted correctly.
+// Parses the string without connecting or resolving names. Fails with invalid_argument if no
+// connection could ever succeed. The message contains no part of the password, even if the password
+// is not quoted correctly.
 base::Result<PostgresServers> servers_of(const std::string& connection);
 
 }  // namespace zkp::network::store

@@ -17,13 +17,14 @@ class Contents;
 struct Stored;
 }  // namespace postgres
 
-// What operators do with the files and parts of a cluster, while it serves. Each call can be killed
-// at any moment and repeated, and several can run at the same time. None writes or deletes an object
-// unless the bucket belongs to the database (ownership.h).
+// The maintenance that operators run on the files and parts of a cluster while it serves (`zkp
+// storage`). Each call can be killed at any moment and repeated, and several can run at the same
+// time. No call writes or deletes an object unless the bucket belongs to the database (see
+// ownership.h).
 class StorageWork {
  public:
-  // REQUIRES: the database has the current schema. With `adopts`, it may take any bucket that no
-  // running network uses.
+  // With `adopts`, the object may take any bucket that no running network uses.
+  // REQUIRES: the database has the current schema.
   StorageWork(const PostgresOptions& options, std::shared_ptr<s3::Bucket> bucket,
               std::stop_token stop, bool adopts = false);
 
@@ -32,41 +33,45 @@ class StorageWork {
 
   enum class Place { database, objects };
   struct Damage {
-    std::string name, key;  // the key is empty for a file in the database
+    std::string name, key;  // The key is empty for a file in the database.
     std::string cause;
   };
 
   struct Moved {
     std::uint64_t files = 0, bytes = 0;
-    std::vector<Damage> left;  // files that could not be read
+    // The files that could not be read.
+    std::vector<Damage> left;
   };
-  // Each file is copied, read back and compared before its original is deleted.
-  // failed_precondition if a coordinator could not read it afterwards.
+  // Moves all files to one place. Each file is copied, read back and compared before its original
+  // is deleted. Fails with failed_precondition if a coordinator could not read the files there.
   using OnMoved = std::function<void(const std::string& name, std::uint64_t size_bytes)>;
   base::Result<Moved> move(Place to, const OnMoved& on_moved);
 
   struct CheckOptions {
-    bool reads = true;       // else only the sizes of objects are compared
-    bool removes = false;    // those unknown objects and uploads whose keys a network has made
-    bool is_forced = false;  // also if they are most of the bucket, or files are missing
+    // Whether to read all bytes. Otherwise only the sizes of objects are compared.
+    bool reads = true;
+    // Whether to remove the unknown objects and uploads whose keys a network has made.
+    bool removes = false;
+    // Whether to remove them even if they are most of the bucket, or if files are missing.
+    bool is_forced = false;
   };
   struct Checked {
     std::uint64_t in_database = 0, in_objects = 0, bytes = 0;
     std::vector<Damage> missing, damaged;
-    // Keys that the database does not know: of objects, and of multipart uploads.
+    // The keys of the objects, and of the multipart uploads, that the database does not know.
     std::vector<std::string> unknown, unfinished;
     std::uint64_t being_written = 0;
     // These count only the objects that a network has made.
     std::uint64_t bytes_in_objects = 0, unknown_bytes = 0;
     std::vector<std::string> removed;
     bool is_removal_refused = false;
-    base::Status
-        relation;  // An error says that the unknown objects are not for this database to delete.
+    // An error here means that this database must not delete the unknown objects.
+    base::Status relation;
   };
   base::Result<Checked> check(const CheckOptions& options);
 
-  // Replaces the stored bytes of the file that has the digest of these, and returns the digest.
-  // not_found if there is none.
+  // Replaces the stored bytes of the file that has the same digest as `file`, and returns the
+  // digest. Fails with not_found if there is no such file.
   base::Result<std::string> repair(base::ByteView file);
 
  private:

@@ -33,7 +33,7 @@ class ServerEnvironment final : public testing::Environment {
   std::unique_ptr<TestServer> server_;
 };
 
-// Owned by GoogleTest.
+// GoogleTest owns the environment.
 inline const auto* const kEnvironment =
     static_cast<const ServerEnvironment*>(testing::AddGlobalTestEnvironment(new ServerEnvironment));
 

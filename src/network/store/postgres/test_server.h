@@ -21,7 +21,7 @@
 #include "network/store/postgres/connection.h"
 #include "network/store/postgres/migrations.h"
 
-// Only for tests and benchmarks.
+// A private PostgreSQL server for tests and benchmarks.
 namespace zkp::network::store::postgres {
 
 // Runs a PostgreSQL server in a temporary folder. It listens only on a Unix socket in that folder.
@@ -30,10 +30,10 @@ namespace zkp::network::store::postgres {
 class TestServer {
  public:
   struct Options {
-    bool fsync = false;  // tests do not need it, and are faster without
+    bool fsync = false;  // Tests do not need it, and are faster without it.
   };
 
-  // unavailable if PostgreSQL is not installed.
+  // Fails with `unavailable` if PostgreSQL is not installed.
   static base::Result<std::unique_ptr<TestServer>> start(Options options) {
     const std::filesystem::path programs = find_programs();
     if (programs.empty()) {
@@ -117,8 +117,8 @@ class TestServer {
   }
   [[nodiscard]] std::filesystem::path log() const { return folder_ / "output"; }
 
-  // Each test makes and deletes a database, which can take seconds on a busy disk. So the server
-  // keeps its files in memory if there is room, unless it shall measure the disk.
+  // Each test creates and deletes a database, which can take seconds on a busy disk. The server
+  // therefore keeps its files in memory if there is room, unless a benchmark measures the disk.
   static std::filesystem::path parent_folder(const Options& options) {
     constexpr std::uintmax_t kRoomBytes = std::uintmax_t{4} << 30;
     std::error_code error;
@@ -134,7 +134,7 @@ class TestServer {
         folder, options.fsync ? "on" : "off");
   }
 
-  // The folder with the programs of the newest installed version. Empty if there is none.
+  // Returns the folder with the programs of the newest installed version, or an empty path.
   static std::filesystem::path find_programs() {
     std::vector<std::filesystem::path> found;
     if (std::FILE* output = ::popen("pg_config --bindir 2>/dev/null", "r")) {

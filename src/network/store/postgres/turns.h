@@ -7,11 +7,11 @@
 
 namespace zkp::network::store::postgres {
 
-// Lets one call of each project run at a time. Calls that need a project's lock in the database wait
-// here instead, where they hold no connection that other projects need. Thread-safe.
+// A mutex for each project. Calls that need a project's lock in the database wait here first, where
+// they hold no connection that other projects need. It is thread-safe.
 class Turns {
  public:
-  // Waits until the project has no other Turn.
+  // Holds a project's mutex for its lifetime. The constructor waits until the mutex is free.
   class Turn {
    public:
     Turn(Turns& turns, std::string project) : turns_(turns), project_(std::move(project)) {

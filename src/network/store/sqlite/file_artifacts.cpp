@@ -176,7 +176,7 @@ class FileArtifacts final : public ArtifactStore {
   }
 
   const path folder_;
-  std::mutex removal_;  // a file that is touched is not removed
+  std::mutex removal_;  // It keeps a file from being removed while it is touched.
 };
 
 }  // namespace

@@ -7,8 +7,9 @@
 
 namespace zkp::network::store {
 
-// Keeps artifacts as files in a folder, named by their digests. Makes a missing folder, and removes
-// interrupted uploads. REQUIRES: no other process uses the folder.
+// Opens an ArtifactStore that keeps its files in a folder, named by their digests. It creates a
+// missing folder, and removes interrupted uploads.
+// REQUIRES: no other process uses the folder.
 [[nodiscard]] base::Result<std::unique_ptr<ArtifactStore>> open_file_artifacts(
     const std::filesystem::path& folder);
 
