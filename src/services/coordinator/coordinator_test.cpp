@@ -7,7 +7,7 @@
 #include "services/coordinator/setup_check.h"
 #include "services/coordinator/test_cluster.h"
 
-// The coordinator with a real store, real keys and proofs, and workers that the test plays.
+// Tests the coordinator with a memory store, real keys and proofs, and fake workers.
 namespace zkp::services::coordinator {
 namespace {
 
@@ -47,7 +47,7 @@ TEST_F(CoordinatorTest, CarriesATaskToItsProofWithoutWaitingForAnyTimer) {
   EXPECT_EQ(cluster.scheduler.tasks_assigned, 1U);
 }
 
-TEST_F(CoordinatorTest, OfTwoProcessesWithOneIdTheSecondIsRefused) {
+TEST_F(CoordinatorTest, RefusesASecondProcessWithTheSameId) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = std::chrono::hours(1);
   const auto coordinator = lead(1, options);
@@ -55,10 +55,7 @@ TEST_F(CoordinatorTest, OfTwoProcessesWithOneIdTheSecondIsRefused) {
   first.set_process_id("first");
   second.set_process_id("second");
   const WorkerPtr there = join(*coordinator, first);
-  const auto refused = std::make_shared<TestWorker>();
-  v1::WorkerEvent event;
-  *event.mutable_hello() = second;
-  say(*coordinator, refused, std::move(event));
+  const WorkerPtr refused = send_hello(*coordinator, second);
   EXPECT_EQ(refused->next(v1::Instruction::kRefused).refused().reason(),
             "two processes call themselves worker-1: one at test is connected, and one at test is "
             "refused; each needs an id of its own");
@@ -70,14 +67,12 @@ TEST_F(CoordinatorTest, OfTwoProcessesWithOneIdTheSecondIsRefused) {
 
 TEST_F(CoordinatorTest, AWorkerOfAnotherProtocolIsRefused) {
   const auto coordinator = lead(1);
-  v1::WorkerEvent event;
-  v1::Hello& said = *event.mutable_hello() = hello("worker-1");
+  v1::Hello said = hello("worker-1");
   for (const auto& [protocol, reason] :
        {std::pair{3U, "protocol 3, and the coordinator protocol 2. Upgrade the coordinator"},
         {0U, "protocol 1, and the coordinator protocol 2. Upgrade the worker"}}) {
-    const auto refused = std::make_shared<TestWorker>();
     said.set_protocol(protocol);
-    say(*coordinator, refused, event);
+    const WorkerPtr refused = send_hello(*coordinator, said);
     EXPECT_THAT(refused->next(v1::Instruction::kRefused).refused().reason(),
                 testing::EndsWith(reason));
     refused->wait_until_closed();
@@ -86,7 +81,7 @@ TEST_F(CoordinatorTest, AWorkerOfAnotherProtocolIsRefused) {
   (void)join(*coordinator, said);
 }
 
-TEST_F(CoordinatorTest, AProcessThatFellSilentGivesWayToAnotherOne) {
+TEST_F(CoordinatorTest, ANewProcessReplacesASilentOne) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = milliseconds(20);
   options.scheduler.heartbeats_missed = 100'000;
@@ -95,16 +90,12 @@ TEST_F(CoordinatorTest, AProcessThatFellSilentGivesWayToAnotherOne) {
   first.set_process_id("first");
   second.set_process_id("second");
   const WorkerPtr silent = join(*coordinator, first);
-  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (coordinator->cluster().worker_counts.suspect == 0) {
-    ASSERT_LT(std::chrono::steady_clock::now(), until);
-    std::this_thread::yield();
-  }
+  ASSERT_TRUE(eventually([&] { return coordinator->cluster().worker_counts.suspect > 0; }));
   join(*coordinator, second);
   silent->wait_until_closed();
 }
 
-TEST_F(CoordinatorTest, AProofOfSomethingElseIsNotBelieved) {
+TEST_F(CoordinatorTest, RejectsAProofOfOtherInputs) {
   publish_key();
   const auto coordinator = lead();
   const WorkerPtr liar = join(*coordinator, hello("liar"));
@@ -129,18 +120,12 @@ TEST_F(CoordinatorTest, AProofOfOtherPublicInputsFailsTheTaskOfARegisteredCircui
   publish_key();
   const auto circuit = store_->register_circuit({statement::kDefaultProject, "mine"},
                                                 store_->find_circuit({"test/1"}).value(), {});
-  network::store::Submission submission;
-  submission.now = clock_.now();
-  submission.id = network::task::TaskId::make(submission.now, random_);
-  submission.project = statement::kDefaultProject;
-  submission.statement.circuit = circuit.value().id;
-  submission.expected.json = R"(["8"])";
-  ASSERT_TRUE(store_->submit(submission, 100).ok());
+  const auto id = submit({circuit.value().id}, R"(["8"])");
   const auto coordinator = lead();
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   succeed(*coordinator, worker, next_assignment(worker), prove(inputs_of("7")));
   worker->next(v1::Instruction::kAck);
-  EXPECT_EQ(wait_for(submission.id, Status::failed).failure->code, FailureCode::internal);
+  EXPECT_EQ(wait_for(id, Status::failed).failure->code, FailureCode::internal);
   EXPECT_EQ(coordinator->cluster().worker_counts.quarantined, 0U);
 }
 
@@ -148,13 +133,7 @@ TEST_F(CoordinatorTest, AnAssignmentHasWhatAWorkerNeedsToPrepareTheKey) {
   publish_key();
   network::store::Circuit files = store_->find_circuit({"test/1"}).value();
   files.memory_bytes = 12'345;
-  network::store::Submission submission;
-  submission.now = clock_.now();
-  submission.id = network::task::TaskId::make(submission.now, random_);
-  submission.project = statement::kDefaultProject;
-  submission.statement.circuit =
-      store_->register_circuit({statement::kDefaultProject, "mine"}, files, {}).value().id;
-  ASSERT_TRUE(store_->submit(submission, 100).ok());
+  submit({store_->register_circuit({statement::kDefaultProject, "mine"}, files, {})->id}, "[]");
   const auto coordinator = lead();
   const v1::Assign assign =
       join(*coordinator, hello("worker-1"))->next(v1::Instruction::kAssign).assign();
@@ -162,7 +141,7 @@ TEST_F(CoordinatorTest, AnAssignmentHasWhatAWorkerNeedsToPrepareTheKey) {
   EXPECT_EQ(assign.memory_bytes(), files.memory_bytes);
 }
 
-TEST_F(CoordinatorTest, WhatIsNoProofAtAllIsNotBelieved) {
+TEST_F(CoordinatorTest, RejectsMalformedProofs) {
   publish_key();
   network::task::Proof forged = prove(inputs_of("7"));
   forged.proof_json.replace(forged.proof_json.find("\"1\""), 3, "\"2\"");
@@ -184,16 +163,7 @@ TEST_F(CoordinatorTest, WhatIsNoProofAtAllIsNotBelieved) {
 TEST_F(CoordinatorTest, AnAnswerToAShareCompletesItsTaskIfItHasTheRightForm) {
   publish_key();
   const auto coordinator = lead();
-  const auto submit_share = [&] {
-    network::store::Submission submission;
-    submission.now = clock_.now();
-    submission.id = network::task::TaskId::make(submission.now, random_);
-    submission.project = statement::kDefaultProject;
-    submission.statement = {"test/1", statement::InputKind::share};
-    submission.expected.json = "[]";
-    EXPECT_TRUE(store_->submit(submission, 100).ok());
-    return submission.id;
-  };
+  const auto submit_share = [&] { return submit({"test/1", statement::InputKind::share}, "[]"); };
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   const network::task::Proof answer{R"("AAAA")", "[]"};
   const auto id = submit_share();
@@ -207,7 +177,7 @@ TEST_F(CoordinatorTest, AnAnswerToAShareCompletesItsTaskIfItHasTheRightForm) {
   EXPECT_EQ(coordinator->cluster().worker_counts.quarantined, 1U);
 }
 
-TEST_F(CoordinatorTest, AReceiptIsStoredIfItHasTheFormOfOne) {
+TEST_F(CoordinatorTest, StoresOnlyWellFormedReceipts) {
   publish_key();
   network::task::Proof proof = prove(inputs_of("7"));
   const std::string large(8192 + 2 * (proof.proof_json.size() + proof.public_signals_json.size()),
@@ -253,7 +223,7 @@ TEST_F(CoordinatorTest, ALostWorkersTaskIsTakenOverByAnother) {
 TEST_F(CoordinatorTest, CancelReachesTheWorkerAtOnce) {
   publish_key();
   CoordinatorOptions options;
-  options.scheduler.poll = std::chrono::hours(1);  // so that only a notification can tell it
+  options.scheduler.poll = std::chrono::hours(1);  // Only a notification can then be in time.
   const auto coordinator = lead(1, options);
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   const auto id = submit();
@@ -273,7 +243,7 @@ TEST_F(CoordinatorTest, AFailureOfTheInputsEndsTheTask) {
   *event.mutable_failed()->mutable_ref() = next_assignment(worker);
   event.mutable_failed()->set_code("unsatisfied");
   event.mutable_failed()->set_message("the statement is false");
-  say(*coordinator, worker, event);
+  send_event(*coordinator, worker, event);
   worker->next(v1::Instruction::kAck);
   const network::task::Task task = find(id);
   EXPECT_EQ(task.status, Status::failed);
@@ -291,7 +261,7 @@ TEST_F(CoordinatorTest, AWorkerMakesTheKeyThatATaskWaitsFor) {
   made.set_circuit_id("test/1");
   made.set_r1cs_digest(upload(TestKey::get().r1cs));
   made.set_zkey_digest(upload(TestKey::get().zkey));
-  say(*coordinator, worker, event);
+  send_event(*coordinator, worker, event);
   const v1::Assign assign = worker->next(v1::Instruction::kAssign).assign();
   EXPECT_EQ(assign.zkey_digest(), made.zkey_digest());
   EXPECT_EQ(assign.ref().task_id(), id.to_string());
@@ -301,7 +271,7 @@ TEST_F(CoordinatorTest, AWorkerMakesTheKeyThatATaskWaitsFor) {
   EXPECT_GT(circuit->memory_bytes, 0U);
 }
 
-TEST_F(CoordinatorTest, ABadKeyIsRefusedAndGivenUpAfterThree) {
+TEST_F(CoordinatorTest, TheTaskFailsAfterThreeInvalidKeys) {
   const auto coordinator = lead();
   const std::vector<WorkerPtr> workers = {join(*coordinator, hello("worker-1")),
                                           join(*coordinator, hello("worker-2")),
@@ -317,7 +287,7 @@ TEST_F(CoordinatorTest, ABadKeyIsRefusedAndGivenUpAfterThree) {
   for (std::size_t i = 0; i < workers.size(); ++i) {
     workers[i]->next(v1::Instruction::kSetup);
     made.set_zkey_digest(keys[i]);
-    say(*coordinator, workers[i], event);
+    send_event(*coordinator, workers[i], event);
   }
   const network::task::Task task = wait_for(id, Status::failed);
   EXPECT_NE(task.failure->message.find("no key for test/1 could be made"), std::string::npos)
@@ -391,7 +361,7 @@ TEST_F(CoordinatorTest, AnOlderLeaderChangesNothing) {
   const auto newer = lead(2);
   const std::string sealed = base::to_string(*store_->sealed_inputs(id));
   succeed(*older, worker, ref, prove(inputs_of("7")));
-  worker->next(v1::Instruction::kRedirect);  // it steps down when the store refuses it
+  worker->next(v1::Instruction::kRedirect);  // It steps down when the store refuses it.
   worker->wait_until_closed();
   EXPECT_EQ(find(id).status, Status::running);
   EXPECT_EQ(base::to_string(*store_->sealed_inputs(id)), sealed);
@@ -403,10 +373,7 @@ TEST_F(CoordinatorTest, AnOlderLeaderChangesNothing) {
   there->next(v1::Instruction::kAck);
   EXPECT_EQ(find(id).status, Status::completed);
 
-  const WorkerPtr late = std::make_shared<TestWorker>();
-  v1::WorkerEvent event;
-  *event.mutable_hello() = again;
-  say(*older, late, event);
+  const WorkerPtr late = send_hello(*older, again);
   late->next(v1::Instruction::kRedirect);
   late->wait_until_closed();
 }
@@ -423,20 +390,16 @@ TEST_F(CoordinatorTest, AWorkerIsKnownByItsLatestConnection) {
   EXPECT_EQ(coordinator->cluster().worker_counts.total, 1U);
 }
 
-TEST_F(CoordinatorTest, AMessageOutOfFormEndsTheConnection) {
+TEST_F(CoordinatorTest, AMalformedMessageClosesTheConnection) {
   const auto coordinator = lead();
   for (const auto& [id, slots] : {std::pair("", 1U), std::pair("worker 1", 1U),
                                   std::pair("worker-1", 0U), std::pair("worker-1", 5000U)}) {
-    const auto worker = std::make_shared<TestWorker>();
-    v1::WorkerEvent event;
-    *event.mutable_hello() = hello(id, slots);
-    say(*coordinator, worker, event);
-    worker->wait_until_closed();
+    send_hello(*coordinator, hello(id, slots))->wait_until_closed();
   }
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   v1::WorkerEvent event;
   event.mutable_started()->mutable_ref()->set_task_id("not an id");
-  say(*coordinator, worker, event);
+  send_event(*coordinator, worker, event);
   worker->wait_until_closed();
 }
 

@@ -6,7 +6,7 @@
 #include "network/scheduler/effects.h"
 #include "network/store/artifact_store.h"
 #include "network/store/store.h"
-#include "services/coordinator/circuit_book.h"
+#include "services/coordinator/circuit_lookup.h"
 #include "services/coordinator/ended_tasks.h"
 #include "services/coordinator/proof_check.h"
 #include "services/status/durations.h"
@@ -14,61 +14,62 @@
 
 namespace zkp::services::coordinator {
 
-// The scheduler's events that answer some effects.
+// The events that tell the scheduler the results of its effects.
 using Answers = std::vector<network::scheduler::Event>;
 
 struct CheckedProof {
   network::scheduler::AttemptRef ref;
   network::task::WorkerId worker;
-  ProofOpinion opinion;
+  ProofCheckResult result;
 };
 
-// Carries out the scheduler's effects on the store, for the leader of one term, and checks the
-// proofs and keys that workers send. Blocks; any thread.
+// Carries out the scheduler's effects on the store, and checks the proofs and keys that workers
+// send. All calls block. Thread-safe.
 class LeaderWork {
  public:
-  // REQUIRES: all of them outlive this.
+  // REQUIRES: the arguments outlive this object.
   LeaderWork(network::store::Store& store, network::store::ArtifactStore& artifacts,
              const prover::Checker& proofs, const base::Clock& clock)
       : store_(store),
         artifacts_(artifacts),
         proofs_(proofs),
         clock_(clock),
-        book_(store, proofs) {}
+        lookup_(store, proofs) {}
 
-  // Takes leadership in the store, which then refuses older leaders. Returns the scheduler's first
-  // event.
+  // Records the new term in the store, which then refuses older leaders. Returns the scheduler's
+  // first event.
   base::Result<network::scheduler::TookOver> take_over(network::task::Term term);
 
-  // The following calls return failed_precondition if a newer leader has taken over. After any other
-  // error, the store may have done any part of them, and they can be repeated.
+  // The following calls return failed_precondition if a newer leader has taken over. After any
+  // other error, the store may have done part of the work, and the call can be retried.
 
-  // REQUIRES: an effect on the store for which there is no call below.
+  // REQUIRES: the effect concerns the store, and none of the functions below handles it.
   base::Result<Answers> carry_out(network::task::Term term,
                                   const network::scheduler::Effect& effect);
 
-  // Effects that each task has are carried out for many tasks at once. REQUIRES: they are different.
+  // These handle the effects that every task has, in batches. REQUIRES: no task occurs twice.
   base::Result<Answers> claim(network::task::Term term,
                               const std::vector<network::scheduler::Claim>& claims);
   base::Result<Answers> record_starts(network::task::Term term,
                                       const std::vector<network::scheduler::RecordStart>& starts);
   base::Result<Answers> report_progress(network::task::Term term,
                                         const std::vector<network::scheduler::Progress>& reports);
-  // The three steps of Verify. Only the first and the last call the store.
-  base::Result<std::vector<ProofCheck>> prepare(
+  // These are the three steps of the effect Verify. Only the first and the last call the store.
+  base::Result<std::vector<ProofCheck>> begin_checks(
       const std::vector<network::scheduler::Verify>& proofs);
   CheckedProof check(const ProofCheck& proof);
-  base::Result<Answers> settle(network::task::Term term, const std::vector<CheckedProof>& proofs);
+  base::Result<Answers> store_verdicts(network::task::Term term,
+                                       const std::vector<CheckedProof>& proofs);
 
-  // Removes old files to which no circuit refers. Registrations that were refused leave such files, and
-  // workers that made a key in vain. Logs errors.
+  // Removes old files to which no circuit refers, and logs any error. Such files are left by
+  // rejected registrations, and by workers whose key was not used.
   void remove_unused_files();
 
-  // How long the stages of tasks took here, and how tasks ended.
+  // Returns the metrics for the durations of task stages and for the outcomes of tasks.
   [[nodiscard]] status::Metrics::Families measured() const;
 
  private:
-  struct Act;
+  struct EffectVisitor;
   base::Result<network::scheduler::ProofVerified::Verdict> verdict_on(const CheckedProof& proof,
                                                                       bool has_completed);
 
@@ -76,7 +77,7 @@ class LeaderWork {
   network::store::ArtifactStore& artifacts_;
   const prover::Checker& proofs_;
   const base::Clock& clock_;
-  CircuitBook book_;
+  CircuitLookup lookup_;
   status::Durations stages_ = status::stage_durations();
   EndedTasks ended_;
 };

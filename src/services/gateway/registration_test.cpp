@@ -11,7 +11,8 @@
 namespace zkp::services::gateway {
 namespace {
 
-using network::task::Status;
+// Tests the registration of circuits, and tasks for registered circuits.
+
 using nlohmann::json;
 
 class RegistrationTest : public GatewayTest {
@@ -20,7 +21,15 @@ class RegistrationTest : public GatewayTest {
     return client().request("PUT", target, multipart(parts),
                             {{"Content-Type", "multipart/form-data; boundary=limit"}});
   }
-  // The files of the circuit. The content of the part `changed` is replaced.
+  // Submits a task as multipart/form-data, with an optional idempotency key.
+  network::http::TestReply post_parts(const std::vector<Part>& parts, const std::string& key = "") {
+    network::http::TestClient::Headers headers{
+        {"Content-Type", "multipart/form-data; boundary=limit"}};
+    if (!key.empty()) headers.emplace_back("Idempotency-Key", key);
+    return client().request("POST", "/api/v1/proof", multipart(parts), headers);
+  }
+
+  // Returns the circuit's files, with `content` as the content of the part `changed`.
   std::vector<Part> files(const std::string& changed = "", const std::string& content = "") {
     std::vector<Part> parts{{"r1cs", r1cs_}, {"wasm", wasm_}, {"zkey", zkey_}};
     for (Part& part : parts) {
@@ -38,7 +47,7 @@ class RegistrationTest : public GatewayTest {
     EXPECT_EQ(store_->registered_circuits({statement::kDefaultProject, ""}, 10).value().size(), 0U);
     return errors[0]["detail"];
   }
-  // The key with another point in its header, at this offset.
+  // Returns the key with the point at this offset of its header replaced.
   std::string with_header_point(std::size_t place, base::ByteView point) {
     const auto layout = prover::groth16::ZkeyLayout::parse(base::as_bytes(zkey_)).value();
     std::string changed = zkey_;
@@ -67,7 +76,7 @@ TEST_F(RegistrationTest, AProjectHasAStorageQuota) {
   options_.max_project_bytes = r1cs_.size() + zkey_.size() + wasm_.size() + other_wasm.size() - 1;
   start();
   EXPECT_EQ(put("/api/v1/circuits/product", files()).status, 201U);
-  EXPECT_EQ(put("/api/v1/circuits/copy", files()).status, 201U);  // needs no more storage
+  EXPECT_EQ(put("/api/v1/circuits/copy", files()).status, 201U);  // It needs no more storage.
   const auto refused = put("/api/v1/circuits/product", files("wasm", other_wasm));
   EXPECT_EQ(refused.status, 429U);
   EXPECT_NE(refused.body.find("may have"), std::string::npos) << refused.body;
@@ -97,12 +106,7 @@ TEST_F(RegistrationTest, TheLimitsApplyToUnpackedContent) {
         client().request("POST", path, padded("{}"), {{"Content-Type", "application/json"}}).status,
         413U);
   }
-  const std::string upload = multipart({{"task", "{}"}, {"witness", padded("wtns")}});
-  EXPECT_EQ(client()
-                .request("POST", "/api/v1/proof", upload,
-                         {{"Content-Type", "multipart/form-data; boundary=limit"}})
-                .status,
-            413U);
+  EXPECT_EQ(post_parts({{"task", "{}"}, {"witness", padded("wtns")}}).status, 413U);
 }
 
 TEST_F(RegistrationTest, SaysWhatAWrongFileIs) {
@@ -251,7 +255,7 @@ TEST_F(RegistrationTest, RejectsDamagedFiles) {
   off_curve[static_cast<std::size_t>(layout.b2.data() - base::as_bytes(zkey_).data())] ^= 1;
   EXPECT_EQ(refusal(files("zkey", off_curve), "zkey"), "zkey: B2[0] is not on its curve");
 
-  std::string huge = zkey_;  // 2^32 - 1 wires
+  std::string huge = zkey_;  // Its header will claim 2^32 - 1 wires.
   const auto from =
       static_cast<std::size_t>(layout.header_points.data() - base::as_bytes(zkey_).data()) - 12;
   std::fill_n(huge.begin() + static_cast<std::ptrdiff_t>(from), 4, '\xff');
@@ -301,7 +305,7 @@ class InputNamesTest : public RegistrationTest {
   std::vector<Part> weigh() {
     const std::string r1cs = test_file("witness/testdata/weigh.r1cs");
     const auto system = prover::formats::read_r1cs(base::as_bytes(r1cs)).value();
-    base::SeededRandom random{5};  // the same key each time
+    base::SeededRandom random{5};  // The key is the same each time.
     auto key = prover::groth16::setup(
                    system, {.kernels = prover::backend::portable_kernels(), .random = random})
                    .value();
@@ -313,7 +317,7 @@ class InputNamesTest : public RegistrationTest {
   network::http::TestReply post(const std::string& inputs) {
     return client().post("/api/v1/proof", R"({"circuit_type": "weigh", "inputs": )" + inputs + "}");
   }
-  // The errors of a submission, as "POINTER: DETAIL".
+  // Returns the errors of a submission in the form "POINTER: DETAIL".
   std::vector<std::string> errors_of(const std::string& inputs) {
     const auto reply = post(inputs);
     EXPECT_EQ(reply.status, 422U) << reply.body;
@@ -325,7 +329,7 @@ class InputNamesTest : public RegistrationTest {
     }
     return errors;
   }
-  // The names of a registration. Those of a task have only a description.
+  // Expects the full schema from a registration. Names from a task would have only a description.
   void expect_known_names() {
     const json shown = schema();
     EXPECT_EQ(shown["required"], json({"b", "a"}));
@@ -428,13 +432,7 @@ TEST_F(RegistrationTest, ShowsTheFailedTaskOfATrial) {
   EXPECT_FALSE(client().get("/api/v1/circuits/product").json().contains("failed_task"));
   const auto task = run_next();
   using network::task::FailureCode;
-  const auto fail = [&](const network::task::Task& running, const char* why) {
-    EXPECT_TRUE(store_
-                    ->fail(kTerm, running.id, running.attempt, {FailureCode::witness_error, why},
-                           clock_.now())
-                    .ok());
-  };
-  fail(task, "the program traps");
+  fail(task, FailureCode::witness_error, "the program traps");
   const auto shown = [&](const char* version) {
     return client().get(std::string("/api/v1/circuits/") + version).json();
   };
@@ -444,7 +442,7 @@ TEST_F(RegistrationTest, ShowsTheFailedTaskOfATrial) {
 
   put("/api/v1/circuits/product", files("wasm", wasm_ + std::string("\0\x02\x01x", 4)));
   submit(R"({"circuit_type": "product@2", "inputs": {"a": "1"}})");
-  fail(run_next(), "of version 2");
+  fail(run_next(), FailureCode::witness_error, "of version 2");
   EXPECT_EQ(shown("product@1")["failed_task"]["task_id"], task.id.to_string());
   EXPECT_EQ(shown("product@2")["failed_task"]["error"]["message"], "of version 2");
   submit(R"({"circuit_type": "product@1", "inputs": {"a": "1"}})");
@@ -456,12 +454,7 @@ TEST_F(RegistrationTest, FailedCircuitsAcceptNoTasks) {
   put("/api/v1/circuits/product", files());
   const std::string body = R"({"circuit_type": "product", "inputs": {"a": "1"}})";
   submit(body);
-  const auto task = run_next();
-  EXPECT_TRUE(store_
-                  ->fail(kTerm, task.id, task.attempt,
-                         {network::task::FailureCode::attempts_exhausted, "it does not verify"},
-                         clock_.now())
-                  .ok());
+  fail(run_next(), network::task::FailureCode::attempts_exhausted, "it does not verify");
   const auto refused = client().post("/api/v1/proof", body);
   EXPECT_EQ(refused.status, 409U) << refused.body;
   EXPECT_NE(refused.body.find("it does not verify"), std::string::npos);
@@ -494,39 +487,36 @@ TEST_F(RegistrationTest, ChecksThatInputsAreNumbers) {
 TEST_F(RegistrationTest, AcceptsTasksWithAWitness) {
   put("/api/v1/circuits/product", files());
   const std::string witness = test_file("testdata/product.wtns");
-  const auto post = [&](const std::vector<Part>& parts, const std::string& key = "") {
-    std::vector<std::pair<std::string, std::string>> headers{
-        {"Content-Type", "multipart/form-data; boundary=limit"}};
-    if (!key.empty()) headers.emplace_back("Idempotency-Key", key);
-    return client().request("POST", "/api/v1/proof", multipart(parts), headers);
-  };
+
   const Part task{"task", R"({"circuit_type": "product", "options": {"priority": 7}})"};
-  const auto reply = post({task, {"witness", witness}}, "key");
+  const auto reply = post_parts({task, {"witness", witness}}, "key");
   ASSERT_EQ(reply.status, 202U) << reply.body;
-  EXPECT_EQ(post({{"witness", witness}, task}, "key").json()["task_id"], reply.json()["task_id"]);
-  EXPECT_EQ(post({{"task", R"({"circuit_type": "product"})"}, {"witness", witness}}, "key").status,
-            409U);
+  EXPECT_EQ(post_parts({{"witness", witness}, task}, "key").json()["task_id"],
+            reply.json()["task_id"]);
+  EXPECT_EQ(
+      post_parts({{"task", R"({"circuit_type": "product"})"}, {"witness", witness}}, "key").status,
+      409U);
   const auto running = run_next();
   EXPECT_EQ(running.priority, 7);
   EXPECT_EQ(running.statement,
             (statement::Statement{"default:product@1", statement::InputKind::witness}));
   EXPECT_EQ(inputs_of(running), witness);
 
-  EXPECT_EQ(post({task, {"witness", witness.substr(1)}}).status, 422U);
-  EXPECT_EQ(post({task}).status, 400U);
-  EXPECT_EQ(post({task, {"witness", witness}, {"more", "x"}}).status, 422U);
-  EXPECT_EQ(post({{"task", R"({"circuit_type": "product", "inputs": {}})"}, {"witness", witness}})
-                .json()["errors"][0]["pointer"],
-            "/inputs");
-  EXPECT_EQ(post({{"task", R"({"circuit_type": "test/2"})"}, {"witness", witness}}).status, 202U);
+  EXPECT_EQ(post_parts({task, {"witness", witness.substr(1)}}).status, 422U);
+  EXPECT_EQ(post_parts({task}).status, 400U);
+  EXPECT_EQ(post_parts({task, {"witness", witness}, {"more", "x"}}).status, 422U);
+  EXPECT_EQ(
+      post_parts({{"task", R"({"circuit_type": "product", "inputs": {}})"}, {"witness", witness}})
+          .json()["errors"][0]["pointer"],
+      "/inputs");
+  EXPECT_EQ(post_parts({{"task", R"({"circuit_type": "test/2"})"}, {"witness", witness}}).status,
+            202U);
 }
 
 TEST_F(RegistrationTest, AcceptsSharesWithoutReadingThem) {
   put("/api/v1/circuits/product", files());
-  const auto reply = client().request(
-      "POST", "/api/v1/proof",
-      multipart({{"task", R"({"circuit_type": "product"})"}, {"share", "encrypted"}}),
-      {{"Content-Type", "multipart/form-data; boundary=limit"}});
+  const auto reply =
+      post_parts({{"task", R"({"circuit_type": "product"})"}, {"share", "encrypted"}});
   ASSERT_EQ(reply.status, 202U) << reply.body;
   const auto running = run_next();
   EXPECT_EQ(running.statement,
@@ -534,7 +524,7 @@ TEST_F(RegistrationTest, AcceptsSharesWithoutReadingThem) {
   EXPECT_EQ(inputs_of(running), "encrypted");
 }
 
-// Of a proof system whose keys have no ceremony of their own.
+// Tests keys of the proof systems that need no ceremony for each circuit.
 class UniversalKeyTest : public RegistrationTest, public testing::WithParamInterface<std::string> {
  protected:
   const std::string key_ = test_file("testdata/product_" + GetParam() + ".zkey");
@@ -565,7 +555,7 @@ TEST_P(UniversalKeyTest, IsVerifiedOnlyWithItsPowersAndItsConstraints) {
   EXPECT_EQ(put("/api/v1/circuits/c", files("zkey", key_)).json()["setup"], "contributed");
 }
 
-TEST_P(UniversalKeyTest, MustBeWholeAndOfTheCircuit) {
+TEST_P(UniversalKeyTest, MustBeCompleteAndMatchTheCircuit) {
   refusal(files("zkey", key_.substr(0, key_.size() - 1)), "zkey");
   refusal({{"wasm", program_of_wires(6)}, {"zkey", key_}}, "wasm");
 }
@@ -573,9 +563,7 @@ TEST_P(UniversalKeyTest, MustBeWholeAndOfTheCircuit) {
 TEST_P(UniversalKeyTest, TakesWitnessesButNoShares) {
   put("/api/v1/circuits/product", files("zkey", key_));
   const auto post = [&](const Part& inputs) {
-    return client().request("POST", "/api/v1/proof",
-                            multipart({{"task", R"({"circuit_type": "product"})"}, inputs}),
-                            {{"Content-Type", "multipart/form-data; boundary=limit"}});
+    return post_parts({{"task", R"({"circuit_type": "product"})"}, inputs});
   };
   const auto refused = post({"share", "encrypted"});
   EXPECT_EQ(refused.status, 422U);

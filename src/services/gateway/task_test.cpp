@@ -1,14 +1,14 @@
-#include <fstream>
 #include <future>
 #include <semaphore>
-#include <thread>
 
-#include "base/test_source_path.h"
+#include "services/gateway/test_circuit_files.h"
 #include "services/gateway/test_gateway.h"
 #include "testing/store/faulty_store.h"
 
 namespace zkp::services::gateway {
 namespace {
+
+// Tests the routes that read, wait for, follow, cancel and list tasks.
 
 using namespace std::chrono_literals;
 using testing::HasSubstr;
@@ -52,12 +52,7 @@ TEST_F(TaskTest, ShowsAFinishedTask) {
 TEST_F(TaskTest, ShowsWhyATaskFailed) {
   const auto id = submit(kAddition);
   publish(proved_addition());
-  const auto running = run_next();
-  ASSERT_TRUE(store_
-                  ->fail(kTerm, running.id, running.attempt,
-                         {network::task::FailureCode::unsatisfied, "the statement is false"},
-                         clock_.now())
-                  .ok());
+  fail(run_next(), network::task::FailureCode::unsatisfied, "the statement is false");
   const auto task = client().get(path_of(id)).json();
   EXPECT_EQ(task["status"], "failed");
   EXPECT_EQ(task["error"]["code"], "unsatisfied");
@@ -99,10 +94,7 @@ TEST_F(TaskTest, ReturnsTheCalldataThatSnarkjsPrints) {
   const auto early = client().get(path);
   EXPECT_EQ(early.status, 409U);
   EXPECT_THAT(early.body, HasSubstr("there is no proof: the task is pending"));
-  const auto file = [](const char* name) {
-    std::ifstream in(base::source_path("src/prover/testdata/") + name);
-    return std::string(std::istreambuf_iterator<char>(in), {});
-  };
+  const auto file = [](const std::string& name) { return test_file("testdata/" + name); };
   complete(run_next(), {file("proof.json"), file("public.json")});
   const auto reply = client().get(path);
   EXPECT_EQ(reply.status, 200U);
@@ -148,7 +140,7 @@ TEST_F(TaskTest, WaitsForTheRequestedTime) {
 
 TEST_F(TaskTest, WaitingRequestsReturnWhenTheTaskEnds) {
   const auto store = std::exchange(store_, std::make_unique<network::store::FaultyStore>(*store_));
-  options_.reread = 1h;  // so that only a notification can wake them before their time is over
+  options_.reread = 1h;  // Only a notification can then wake the requests before their timeout.
   start();
   publish(proved_addition());
   const auto id = submit(kAddition);
@@ -168,7 +160,7 @@ TEST_F(TaskTest, WaitingRequestsReturnWhenTheTaskEnds) {
   complete(run_next(), proved_addition().proof);
   for (auto& waiter : waiters) EXPECT_EQ(waiter.get(), "completed");
   EXPECT_LT(std::chrono::steady_clock::now() - began, 50s);
-  gateway_.reset();  // before the stores
+  gateway_.reset();  // It must stop before the stores are destroyed.
 }
 
 TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {
@@ -176,7 +168,7 @@ TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {
   EXPECT_EQ(client().post("/api/v1/proof?wait=1m", kAddition).status, 400U);
   auto waiting = std::async(std::launch::async,
                             [&] { return client().post("/api/v1/proof?wait=60s", kAddition); });
-  while (store_->counts().value().pending == 0) std::this_thread::yield();
+  ASSERT_TRUE(eventually([&] { return store_->counts().value().pending > 0; }));
   const auto task = run_next();
   complete(task, proved_addition().proof);
   const auto reply = waiting.get();
@@ -186,7 +178,7 @@ TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {
   EXPECT_EQ(client().post("/api/v1/proof?wait=1ms", kAddition).status, 202U);
 }
 
-// Reads tasks so often that the tests do not need notifications.
+// This gateway polls tasks so often that the tests do not need notifications.
 class RereadTest : public TaskTest {
  protected:
   void SetUp() override {
@@ -205,7 +197,7 @@ TEST_F(RereadTest, SendsHeartbeatsWhileNothingHappens) {
 }
 
 TEST_F(RereadTest, EndsStreamsSoThatClientsConnectAgain) {
-  options_.longest_stream = 50ms;
+  options_.max_stream_time = 50ms;
   start();
   const auto id = submit(kAddition);
   const auto stream = client().get(path_of(id) + "/events");
@@ -268,7 +260,7 @@ TEST_F(TaskTest, ListsNewestFirstPageByPage) {
     for (const auto& task : page["tasks"]) seen.push_back(task["task_id"]);
     cursor = page.value("next_cursor", "");
     clock_.advance(1ms);
-    submit(kAddition);  // a new task does not change the next pages
+    submit(kAddition);  // A new task does not change the following pages.
     ++pages;
   } while (!cursor.empty());
   EXPECT_EQ(pages, 3);

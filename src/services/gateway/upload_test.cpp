@@ -1,7 +1,4 @@
-#include <thread>
-
 #include "base/hex.h"
-#include "base/test_timeout.h"
 #include "files/test_packing.h"
 #include "network/store/upload_store.h"
 #include "services/gateway/test_circuit_files.h"
@@ -10,6 +7,8 @@
 
 namespace zkp::services::gateway {
 namespace {
+
+// Tests uploads: witnesses, shares and circuit files that arrive in parts.
 
 using network::http::TestReply;
 using network::store::Role;
@@ -33,12 +32,6 @@ class PartsTest : public GatewayTest {
     ASSERT_EQ(put_circuit({{"wasm", program_of_wires(5)}, {"zkey", zkey_}}).status, 201U);
   }
 
-  std::string new_key(const std::string& project, Role role) {
-    network::store::ApiKey key{.project = {project}, .role = role};
-    const std::string text = issue_api_key(key, random_);
-    EXPECT_TRUE(store_->add_api_key(key, {}).ok());
-    return text;
-  }
   std::string new_token(const std::string& visitor) {
     const json wanted{{"circuits", {"product"}},
                       {"origin", kOrigin},
@@ -85,7 +78,7 @@ class PartsTest : public GatewayTest {
     return send("POST", "/api/v1/proof", json{{"circuit_type", circuit}, {"upload_id", id}}.dump());
   }
 
-  // What a worker gets for the next task. The stored parts must not show the secret.
+  // Returns the next task's decrypted inputs. Expects that the stored parts do not reveal them.
   std::string next_inputs() {
     const auto task = run_next();
     const auto circuit = store_->find_circuit(task.statement.circuit).value();
@@ -100,21 +93,18 @@ class PartsTest : public GatewayTest {
     return base::to_string(open_parts(keys_, owner, parts, fetch).value().reveal());
   }
   bool nothing_is_left() {
-    const auto end = std::chrono::steady_clock::now() + base::kTestTimeout;
-    while (!artifacts_->uploads_with_parts()->empty() || !store_->uploads().ids()->empty()) {
-      if (std::chrono::steady_clock::now() > end) return false;
-      std::this_thread::sleep_for(std::chrono::milliseconds(1));
-    }
-    return true;
+    return eventually([&] {
+      return artifacts_->uploads_with_parts()->empty() && store_->uploads().ids()->empty();
+    });
   }
-  // Readers ignore what follows the last section.
+  // Returns a padded witness. Readers ignore what follows the last section.
   static std::string witness_of(std::size_t size_bytes) {
     std::string witness = test_file("testdata/product.wtns");
     witness.resize(size_bytes, 's');
     return witness;
   }
 
-  const std::string admin_ = new_key("default", Role::admin);
+  const std::string admin_ = issue("default", Role::admin);
   std::string key_ = admin_, idempotency_key_;
   const std::string zkey_ = test_file("testdata/product.zkey"), witness_ = witness_of(700);
   const Part task_{"task", R"({"circuit_type": "product"})"};
@@ -133,7 +123,7 @@ TEST_F(PartsTest, ContinuesOnAnotherGatewayAndEndsWithItsTask) {
   EXPECT_EQ(again.status, 200U);
   EXPECT_EQ(again.json()["missing_parts"], json({1, 2}));
   EXPECT_EQ(upload("witness", witness_), id);
-  EXPECT_EQ(put_part(id, 1, std::string(700, 'x')).status, 200U);  // the first one stays
+  EXPECT_EQ(put_part(id, 1, std::string(700, 'x')).status, 200U);  // The stored part stays.
   EXPECT_EQ(submit_upload(id, "test/1").status, 409U);
   EXPECT_EQ(submit_upload(id).json()["task_id"], id);
   EXPECT_EQ(submit_upload(id).json()["task_id"], id);
@@ -163,7 +153,7 @@ TEST_F(PartsTest, TheSameIdempotencyKeyFindsTheTaskOfAnEarlierUpload) {
   EXPECT_THAT(submit_upload(id).body, HasSubstr("another request has used this upload"));
 }
 
-// Else the leader would expect other signals than the worker proves, and blame the worker.
+// Otherwise the leader would expect other signals than the worker proves, and blame the worker.
 TEST_F(PartsTest, TheFirstPartCannotChangeItsPublicSignals) {
   const std::string id = upload("witness", witness_);
   std::string other = witness_;
@@ -201,11 +191,11 @@ TEST_F(PartsTest, NamesWhatIsWrong) {
 TEST_F(PartsTest, BelongsToItsProjectRoleAndVisitor) {
   const std::string witness = upload("witness", witness_), key = upload("zkey", zkey_);
   const std::string ann = new_token("ann"), bob = new_token("bob");
-  key_ = new_key("other", Role::admin);
+  key_ = issue("other", Role::admin);
   EXPECT_EQ(put_part(witness, 0, witness_).status, 404U);
   EXPECT_EQ(send("DELETE", "/api/v1/uploads/" + witness).status, 404U);
   EXPECT_EQ(submit_upload(witness).status, 404U);
-  key_ = new_key("default", Role::submit);
+  key_ = issue("default", Role::submit);
   EXPECT_EQ(begin("zkey", zkey_).status, 403U);
   EXPECT_EQ(send("DELETE", "/api/v1/uploads/" + key).status, 404U);
 
@@ -260,7 +250,7 @@ TEST_F(PartsTest, ALargeWitnessInOneRequestBecomesAnUpload) {
 
 TEST_F(PartsTest, ARequestThatFailsLeavesNothing) {
   std::string cut = witness_;
-  cut[61] = 1;  // 256 more values
+  cut[61] = 1;  // The header now claims 256 more values.
   cut[69] = 32;
   EXPECT_THAT(post_parts({task_, {"witness", cut}}).body,
               HasSubstr("has 261 values, the circuit 5 wires"));
@@ -271,7 +261,7 @@ TEST_F(PartsTest, ARequestThatFailsLeavesNothing) {
   EXPECT_TRUE(nothing_is_left());
 }
 
-TEST_F(PartsTest, WhatACrashOrAClientLeftIsDeleted) {
+TEST_F(PartsTest, DeletesOrphanedAndExpiredUploads) {
   const auto orphan = network::task::TaskId::make(clock_.now(), random_);
   const auto expired = network::task::TaskId::make(clock_.now(), random_);
   ASSERT_TRUE(store_->uploads().add({.id = expired}).ok());

@@ -20,7 +20,7 @@ using testing::Pair;
 constexpr std::uint64_t kMebibyte = 1 << 20;
 constexpr const char* kTwoPools = "large=32768,small=4096";
 
-// By pool, or with an empty name.
+// Returns the values of a metric by pool. A metric without labels has the empty name.
 std::map<std::string, double> values_of(std::string_view name, std::string_view pools,
                                         const std::vector<Backlog>& backlog) {
   status::Metrics metrics;
@@ -35,7 +35,7 @@ std::map<std::string, double> values_of(std::string_view name, std::string_view 
   return values;
 }
 
-// The one pool that a task wakes, or "none".
+// Returns the one pool that has demand for a task of this size, or "none".
 std::string woken_by(std::uint64_t memory_bytes, std::string_view pools = kTwoPools) {
   std::string woken;
   for (const auto& [pool, seconds] :
@@ -45,7 +45,7 @@ std::string woken_by(std::uint64_t memory_bytes, std::string_view pools = kTwoPo
   return woken.empty() ? "none" : woken;
 }
 
-TEST(Pools, WithoutAnyThereAreNoMetrics) {
+TEST(Pools, WithoutPoolsThereAreNoMetrics) {
   status::Metrics metrics;
   Pools::parse("").value().add_metrics(std::vector<Backlog>{{0, 1, 1}}, metrics);
   EXPECT_TRUE(metrics.families().empty());
@@ -100,9 +100,9 @@ TEST(Pools, EachTaskCountsOnce) {
                                           3 * (random() % 500) + 2, 3 * (random() % 500) + 3);
     std::vector<Backlog> backlog(random() % 10);
     std::uint64_t tasks = 0;
-    for (Backlog& same : backlog) {
-      same = {random() % 20 * 100 * kMebibyte, random() % 100 + 1, 1};
-      tasks += same.tasks;
+    for (Backlog& group : backlog) {
+      group = {random() % 20 * 100 * kMebibyte, random() % 100 + 1, 1};
+      tasks += group.tasks;
     }
     double counted = values_of("zkp_tasks_without_pool", pools, backlog).at("");
     for (const auto& [pool, count] : values_of("zkp_pool_tasks", pools, backlog)) counted += count;

@@ -18,7 +18,7 @@ Description description(const std::string& id, const std::string& role, std::uin
 
 TEST(RemoteCluster, ALeaderOfRelease2HasWorkersForGroth16) {
   Description leader = description("a", "leader", 1);
-  leader.add_workers();  // has not connected yet
+  leader.add_workers();  // This worker has not connected yet.
   leader.add_workers()->set_version("0.1.0");
   *leader.add_workers() = leader.workers(1);
   leader.mutable_workers(2)->add_proof_systems("plonk");
@@ -70,7 +70,7 @@ TEST(RemoteCluster, IsEmptyWithoutReplies) {
   EXPECT_TRUE(state.coordinators.empty());
 }
 
-TEST(RemoteCluster, FindsStandbysAndCoordinatorsThatAreNoMembers) {
+TEST(RemoteCluster, FindsStandbysAndNonMembers) {
   Description leader = description("a", "leader", 3), without_log = description("b", "follower", 3);
   leader.mutable_coordinators(0)->set_voter(true);
   leader.mutable_coordinators(1)->set_voter(true);
