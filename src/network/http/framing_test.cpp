@@ -5,8 +5,8 @@
 #include "network/http/server.h"
 #include "network/http/test_client.h"
 
-// Requests of which a proxy in front of the server may see another end than the server does. Were
-// one of them served, its client could hide a second request in it (request smuggling).
+// Tests requests whose end a proxy and the server might see in different places. If one of them
+// were served, its client could hide a second request in it (request smuggling).
 namespace zkp::network::http {
 namespace {
 
@@ -69,7 +69,7 @@ TEST_F(FramingTest, WantsOneHost) {
                  "Host: localhost\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n");
 }
 
-TEST_F(FramingTest, TakesChunksAndLengthsAsTheyAreMeant) {
+TEST_F(FramingTest, AcceptsValidChunksAndLengths) {
   TestClient client(server_->address());
   const std::string first = "POST /echo HTTP/1.1\r\nHost: localhost\r\n";
   client.send(first + "transfer-encoding: Chunked\r\n\r\n5\r\nhello\r\n0\r\n\r\n");

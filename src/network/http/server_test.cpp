@@ -17,6 +17,7 @@
 
 #include "base/log/log_to_stream.h"
 #include "base/os/system_random.h"
+#include "base/test_timeout.h"
 #include "network/http/blocking_pool.h"
 #include "network/http/problem.h"
 #include "network/http/test_client.h"
@@ -102,7 +103,7 @@ class ServerTest : public testing::Test {
   }
   TestClient client() { return TestClient(server_->address()); }
   // Waits until the stopping server accepts no more connections. Each attempt waits for the server
-  // to close it. Otherwise they could fill the kernel's queue, and connect() would take seconds.
+  // to close it. Otherwise the attempts could fill the kernel's queue, and slow down connect().
   void wait_until_refused() {
     asio::io_context io;
     const std::string address = server_->address();
@@ -166,7 +167,7 @@ TEST_F(ServerTest, ListensOnIpv6InBrackets) {
   EXPECT_EQ(client().get("/hello/you").body, "hello you");
 }
 
-TEST_F(ServerTest, RefusesAddressesThatAreNone) {
+TEST_F(ServerTest, RejectsMalformedAddresses) {
   for (const char* listen : {"", "8080", ":8080", "127.0.0.1", "127.0.0.1:", "127.0.0.1:http",
                              "127.0.0.1:70000", "::1:8080", "[::1:80"}) {
     options_.listen = listen;
@@ -201,7 +202,7 @@ TEST_F(ServerTest, KeepsASaneRequestIdAndMakesAnotherOtherwise) {
   EXPECT_EQ(problem.header("X-Request-Id"), "mine");
 }
 
-TEST_F(ServerTest, TellsErrorsAsProblems) {
+TEST_F(ServerTest, ReportsErrorsAsProblemDocuments) {
   start();
   auto client = this->client();
   const auto wrong = client.get("/wrong");
@@ -222,7 +223,7 @@ TEST_F(ServerTest, TellsErrorsAsProblems) {
   EXPECT_EQ(client.get("/query?q=%zz").status, 400U);
 }
 
-TEST_F(ServerTest, KeepsWhatWentWrongInsideToItself) {
+TEST_F(ServerTest, HidesInternalErrors) {
   start();
   auto client = this->client();
   for (const char* path : {"/broken", "/throws"}) {
@@ -289,7 +290,7 @@ TEST_F(ServerTest, LetsAClientReadTheRefusalOfALargeBody) {
   EXPECT_EQ(reply.json()["status"], 413);
 }
 
-TEST_F(ServerTest, AsksForABodyThatWaitsToBeAskedFor) {
+TEST_F(ServerTest, Sends100ContinueWhenExpected) {
   start();
   auto client = this->client();
   client.send(
@@ -353,7 +354,7 @@ TEST_F(ServerTest, MakesNewConnectionsWaitWhenThereAreTooMany) {
   EXPECT_EQ(second.get(), 200U);
 }
 
-TEST_F(ServerTest, GivesThePlaceOfAClosedConnectionToTheNext) {
+TEST_F(ServerTest, AClosedConnectionFreesItsReservation) {
   options_.max_connections = 1;
   options_.probe_connections = 0;
   start();
@@ -454,7 +455,7 @@ TEST_F(ServerTest, StopsIdleConnectionsAtOnceAndBusyOnesAfterTheirAnswer) {
   stopped.get();
 }
 
-TEST_F(ServerTest, AnswersWhatHadBegunToComeInWhenItStops) {
+TEST_F(ServerTest, FinishesAPartlyReceivedRequestWhenItStops) {
   start();
   auto idle = client();
   EXPECT_EQ(idle.get("/hello/a").status, 200U);
@@ -472,7 +473,7 @@ TEST_F(ServerTest, AnswersWhatHadBegunToComeInWhenItStops) {
 }
 
 TEST_F(ServerTest, AnswersTheNextRequestOfAConnectionWithinItsGraceAndSaysThatItCloses) {
-  options_.idle_grace = 60s;
+  options_.idle_grace = 2 * base::kTestTimeout;
   start();
   auto used = client();
   EXPECT_EQ(used.get("/hello/a").header("Connection"), "");
@@ -487,19 +488,19 @@ TEST_F(ServerTest, AnswersTheNextRequestOfAConnectionWithinItsGraceAndSaysThatIt
     EXPECT_TRUE(client->closed());
   }
   stopped.get();
-  EXPECT_LT(std::chrono::steady_clock::now() - began, 30s) << "it waits for nobody";
+  EXPECT_LT(std::chrono::steady_clock::now() - began, base::kTestTimeout) << "it waits for nobody";
 }
 
 TEST_F(ServerTest, ClosesConnectionsThatStayIdleForTheGrace) {
   options_.idle_grace = 20ms;
-  options_.stop_timeout = 60s;
+  options_.stop_timeout = 2 * base::kTestTimeout;
   start();
   auto idle = client();
   EXPECT_EQ(idle.get("/hello/a").status, 200U);
   const auto began = std::chrono::steady_clock::now();
   server_->stop();
   EXPECT_TRUE(idle.closed());
-  EXPECT_LT(std::chrono::steady_clock::now() - began, 30s);
+  EXPECT_LT(std::chrono::steady_clock::now() - began, base::kTestTimeout);
 }
 
 // Servers that share a socket, each with its own descriptor, as several processes would.
@@ -524,7 +525,7 @@ class SharedSocketTest : public ServerTest {
 };
 
 TEST_F(SharedSocketTest, TheNextServerTakesOverWithoutAConnectionRefusedOrReset) {
-  auto waiting = std::make_unique<TestClient>(address());  // in the kernel's queue
+  auto waiting = std::make_unique<TestClient>(address());  // It waits in the kernel's queue.
   waiting->send("GET /name HTTP/1.1\r\nHost: localhost\r\n\r\n");
   auto old = serve("old");
   EXPECT_EQ(old->address(), address());
@@ -538,7 +539,7 @@ TEST_F(SharedSocketTest, TheNextServerTakesOverWithoutAConnectionRefusedOrReset)
     clients.push_back(std::async(std::launch::async, [&, keeps] {
       auto client = std::make_unique<TestClient>(address());
       while (!over) {
-        const auto reply = client->get("/name");  // throws if the connection is cut
+        const auto reply = client->get("/name");  // This throws if the connection is cut.
         ++(reply.body == "old" ? by_old : by_new);
         if (!keeps || reply.header("Connection") == "close") {
           client = std::make_unique<TestClient>(address());
@@ -566,7 +567,7 @@ TEST_F(SharedSocketTest, ConnectionsWaitWhileThereIsNoServer) {
   EXPECT_EQ(waiting.read().body, "second");
 }
 
-TEST_F(SharedSocketTest, OnlyATcpSocketThatListensWillDo) {
+TEST_F(SharedSocketTest, RequiresAListeningTcpSocket) {
   tcp::socket silent(io_, tcp::v4());
   asio::local::stream_protocol::acceptor local(io_, std::string("\0zkp-http-test", 14));
   for (const int descriptor : {-1, silent.native_handle(), local.native_handle()}) {
@@ -614,7 +615,7 @@ TEST_F(ServerTest, LogsTheCallOfEachRequest) {
       client().post("/broken/7", "{}",
                     {{"X-Request-Id", "r-1"},
                      {"traceparent", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"}});
-  server_.reset();  // waits for the log
+  server_.reset();  // This waits for the log line.
   base::log_to_stream(std::cerr);
   EXPECT_EQ(reply.status, 500U);
   EXPECT_THAT(reply.body, testing::Not(testing::HasSubstr("cause")));
@@ -646,7 +647,7 @@ TEST_F(ServerTest, StartsATraceIfTheClientSendsNone) {
   }
 }
 
-TEST_F(ServerTest, TellsEachExchange) {
+TEST_F(ServerTest, ReportsEachExchange) {
   std::promise<std::string> told;
   options_.on_exchange = [&](const Exchange& exchange) {
     told.set_value(std::string(exchange.method) + " " + std::string(exchange.route) + " " +

@@ -19,17 +19,17 @@
 namespace zkp::network::rpc {
 namespace {
 
-// More than the key of the largest circuit for which workers make one.
+// This exceeds the size of the largest key that workers make.
 constexpr std::uint64_t kMaxPublishedBytes = std::uint64_t{1} << 30;
 constexpr std::size_t kMaxReportBytes = 1000;
 
-// Threads for the calls of the store, which must not block those of gRPC.
+// A thread pool for calls of the store, which must not block gRPC's threads.
 class StoreThreads {
  public:
   StoreThreads(std::size_t max_threads, std::chrono::seconds max_wait)
       : max_threads_(max_threads), max_wait_(max_wait) {}
 
-  // Runs a step of a reactor's call. An error finishes the call, and so does a long wait for a thread.
+  // Runs a step of a reactor's call. An error, or a long wait for a thread, finishes the call.
   template <class Reactor>
   void run(Reactor* reactor, base::Status (Reactor::*step)()) {
     const auto deadline = std::chrono::steady_clock::now() + max_wait_;
@@ -73,7 +73,9 @@ struct FileStreams::Threads {
   StoreThreads for_database{8, std::chrono::hours(1)};
   StoreThreads for_objects{4, std::chrono::seconds(10)};
 
-  StoreThreads& of(bool object_storage) { return object_storage ? for_objects : for_database; }
+  StoreThreads& pool_for(bool object_storage) {
+    return object_storage ? for_objects : for_database;
+  }
 };
 
 namespace {
@@ -95,7 +97,7 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
       return;
     }
     chunk_ = {};
-    threads_.of(is_object_).run(this, &FetchReactor::send_next);
+    threads_.pool_for(is_object_).run(this, &FetchReactor::send_next);
   }
   void OnDone() override { delete this; }
 
@@ -125,11 +127,11 @@ class FetchReactor final : public grpc::ServerWriteReactor<v1::Chunk> {
     is_object_ = link.has_value();
     ZKP_TRY(const std::uint64_t size_bytes, artifacts_.size_bytes(request_.digest()));
     chunk_.set_total_bytes(size_bytes);
-    threads_.of(is_object_).run(this, &FetchReactor::send_next);
+    threads_.pool_for(is_object_).run(this, &FetchReactor::send_next);
     return {};
   }
 
-  // Pieces end where the blocks of objects end.
+  // Sends the next piece. Pieces are aligned with the blocks in which objects are verified.
   base::Status send_next() {
     ZKP_TRY(const base::Bytes piece,
             artifacts_.read(request_.digest(), offset_, kChunkBytes - offset_ % kChunkBytes));
@@ -160,7 +162,7 @@ class PublishReactor final : public grpc::ServerReadReactor<v1::Chunk> {
   }
 
   void OnReadDone(bool ok) override {
-    threads_.of(artifacts_.is_object_storage())
+    threads_.pool_for(artifacts_.is_object_storage())
         .run(this, ok ? &PublishReactor::append : &PublishReactor::finish);
   }
   void OnDone() override { delete this; }

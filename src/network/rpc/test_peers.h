@@ -6,11 +6,12 @@
 #include <string>
 #include <vector>
 
+#include "base/test_timeout.h"
 #include "network/rpc/coordinator_link.h"
 #include "network/rpc/coordinator_server.h"
 #include "testing/memory_store/memory_artifacts.h"
 
-// For tests: both sides of the protocols, which store what they receive.
+// Fake handlers for both sides of the protocols, which record what they receive for tests.
 namespace zkp::network::rpc {
 
 using namespace std::chrono_literals;
@@ -28,7 +29,7 @@ class Watched {
   template <class Condition>
   [[nodiscard]] bool wait(Condition condition) {
     std::unique_lock lock(mutex_);
-    return changed_.wait_for(lock, 20s, [&] { return condition(value_); });
+    return changed_.wait_for(lock, base::kTestTimeout, [&] { return condition(value_); });
   }
   T copy() {
     const std::lock_guard lock(mutex_);
@@ -79,7 +80,7 @@ class Worker final : public LinkHandler {
   struct Seen {
     std::vector<v1::Instruction> instructions;
     int hellos = 0, disconnects = 0;
-    std::string reason;  // of the last disconnect
+    std::string reason;  // It belongs to the last disconnect.
   };
   Watched<Seen> seen;
 
@@ -109,8 +110,8 @@ inline v1::WorkerEvent started(const std::string& task) {
   return event;
 }
 
-// Has a configurable role, and stores the requests.
-class Administrators final : public AdministrationHandler {
+// A fake that has a configurable description, and records the requests.
+class FakeAdministration : public AdministrationHandler {
  public:
   v1::ClusterDescription describe() override { return description; }
   void add_coordinator(const v1::CoordinatorAddress& coordinator, Done done) override {

@@ -22,7 +22,7 @@ Credentials example_credentials(std::string_view token = "") {
       .value();
 }
 
-// The examples in Amazon's reference of the S3 API.
+// The vectors are the examples in Amazon's reference of the S3 API.
 TEST(SignatureTest, AgreesWithAmazonsExamples) {
   const Credentials credentials = example_credentials();
   const Signer signer{credentials, "us-east-1", *base::parse_rfc3339("2013-05-24T00:00:00.000Z")};
@@ -133,13 +133,13 @@ class BucketTest : public testing::Test {
                    .region = "us-east-1",
                    .credentials = std::make_shared<GivenCredentials>(
                        [] { return std::make_shared<Credentials>(example_credentials()); }),
-                   .first_back_off = 0ms});
+                   .first_backoff = 0ms});
   }
 
   ScriptedServer server_;
 };
 
-TEST_F(BucketTest, OnlyWhatMaySucceedIsRepeated) {
+TEST_F(BucketTest, OnlyTransientFailuresAreRetried) {
   Bucket bucket = open("/zkp");
   for (const int status : {503, 500, 200, 403, 500, 500, 500}) server_.answer(status, "");
   EXPECT_TRUE(bucket.put("a", {}).ok());

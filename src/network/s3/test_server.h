@@ -16,7 +16,7 @@
 
 namespace zkp::network::s3 {
 
-// An HTTP server on loopback that gives prepared answers, one for each connection.
+// An HTTP server on loopback for tests, which gives one scripted answer to each connection.
 class ScriptedServer {
  public:
   ScriptedServer() {
@@ -36,7 +36,7 @@ class ScriptedServer {
 
   [[nodiscard]] std::string url() const { return fmt::format("http://127.0.0.1:{}", port_); }
 
-  // The answer is cut if its body is shorter than `announced_bytes`.
+  // Queues an answer, which appears truncated if its body is shorter than `announced_bytes`.
   void answer(int status, const std::string& body, std::size_t announced_bytes = 0,
               const std::string& header_lines = "") {
     const std::lock_guard lock(mutex_);
@@ -44,14 +44,14 @@ class ScriptedServer {
         fmt::format("HTTP/1.1 {} Any\r\nConnection: close\r\n{}Content-Length: {}\r\n\r\n{}",
                     status, header_lines, std::max(announced_bytes, body.size()), body));
   }
-  // With their headers and bodies.
+  // Returns the requests so far, with their headers and bodies.
   std::vector<std::string> requests() {
     const std::lock_guard lock(mutex_);
     return requests_;
   }
 
  private:
-  static bool is_whole(const std::string& request) {
+  static bool is_complete(const std::string& request) {
     const std::size_t end = request.find("\r\n\r\n"), length = request.find("Content-Length: ");
     if (end == std::string::npos) return false;
     return length > end || request.size() >= end + 4 + std::stoul(request.substr(length + 16, 12));
@@ -59,7 +59,7 @@ class ScriptedServer {
 
   void serve(const base::Descriptor& client) {
     std::string request, piece(1 << 16, ' ');
-    while (!is_whole(request)) {
+    while (!is_complete(request)) {
       const ssize_t size = read(client.get(), piece.data(), piece.size());
       if (size <= 0) return;
       request.append(piece, 0, static_cast<std::size_t>(size));

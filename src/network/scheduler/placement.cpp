@@ -2,23 +2,25 @@
 
 #include "network/scheduler/scheduler.h"
 
-// Chooses tasks for the free slots, and claims them. A task is claimed only for a worker that can start
-// it, so all others stay pending in the store.
+// The part of Scheduler that chooses tasks for free slots and claims them. A task is claimed only
+// for a worker that can start it, so all other tasks stay pending in the store.
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMinRead = 4, kMaxRead = 32;  // new tasks of each queue
-constexpr std::size_t kMaxReadOfFewQueues = 256;    // together
-// While more claims are open, a reading waits for them: it would mostly find their tasks again.
+// The bounds on the number of new tasks that are read from each queue.
+constexpr std::size_t kMinRead = 4, kMaxRead = 32;
+// A few queues may exceed kMaxRead, up to this many tasks in total.
+constexpr std::size_t kMaxReadOfFewQueues = 256;
+// While more claims than this are open, the next read waits: it would mostly find their tasks.
 constexpr std::size_t kFewClaims = 32;
-// While more proofs wait for their verdict, workers get no tasks: they are faster than the leader.
+// While this many proofs await verification, workers outrun the leader and get no tasks.
 constexpr std::size_t kMaxOpenProofs = 1024;
-constexpr base::Duration kReadAgain = std::chrono::milliseconds(500);
-constexpr base::Duration kSurveyEvery = std::chrono::milliseconds(100);
+constexpr base::Duration kReadRetryDelay = std::chrono::milliseconds(500);
+constexpr base::Duration kSurveyInterval = std::chrono::milliseconds(100);
 
 }  // namespace
 
-void Scheduler::pump() {
+void Scheduler::schedule_work() {
   if (!reading_ && !queues_outdated_) fill_slots();
   setups_.place(workers_, lease_now_, effects_);
   read_queues();
@@ -27,15 +29,15 @@ void Scheduler::pump() {
 
 void Scheduler::read_queues() {
   if (!queues_outdated_ || reading_ || now_ < read_not_before_) return;
-  if (open_claims_ > kFewClaims && now_ < read_at_ + kReadAgain) {
-    read_not_before_ = read_at_ + kReadAgain;
+  if (open_claims_ > kFewClaims && now_ < read_at_ + kReadRetryDelay) {
+    read_not_before_ = read_at_ + kReadRetryDelay;
     return;
   }
   const std::size_t max =
       std::max(kMaxRead, kMaxReadOfFewQueues / std::max<std::size_t>(queues_.count(), 1));
   const std::size_t free = workers_.free_slots(max, lease_now_);
   if (free == 0) return;
-  // These may be pending in the store, and would hide the tasks behind them.
+  // These tasks may still be pending in the store, where they would hide the tasks behind them.
   const auto unsettled = std::ranges::count_if(flights_, [](const auto& entry) {
     return is_being_claimed(entry.second.phase) || entry.second.phase == Phase::ending;
   });
@@ -46,26 +48,26 @@ void Scheduler::read_queues() {
   emit(ReadQueues{read_limit_, workers_.abilities(lease_now_)});
 }
 
-// Uses the answer even if it is outdated again. Under load, it always is.
+// Uses the answer even if it is already outdated, because under load it always is.
 void Scheduler::handle(QueuesRead& event) {
   reading_ = false;
   if (!event.heads) {
     queues_outdated_ = true;
-    read_not_before_ = now_ + kReadAgain;
+    read_not_before_ = now_ + kReadRetryDelay;
     return;
   }
   setups_.note_projects(*event.heads);
   queues_.replace(*std::move(event.heads), read_limit_,
                   [this](const TaskId& task) { return flights_.contains(task); });
-  shares_.set_waiting(queues_.projects());
+  fair_queuing_.set_waiting(queues_.projects());
   fill_slots();
 }
 
 void Scheduler::fill_slots() {
   while (const Queues::Queue* queue = fill_one_slot()) {
-    if (queue->is_partial) queues_outdated_ = true;  // what was read suffices for the free slots
+    if (queue->is_partial) queues_outdated_ = true;  // Read again, but go on filling slots.
     if (!queue->head.empty() || !queue->has_more) continue;
-    queues_outdated_ = true;  // the next slot may belong to a task that was not read
+    queues_outdated_ = true;  // The next slot may belong to a task that was not read.
     return;
   }
 }
@@ -74,32 +76,32 @@ void Scheduler::fill_slots() {
 const Queues::Queue* Scheduler::fill_one_slot() {
   if (open_proofs_ >= kMaxOpenProofs || workers_.free_slots(1, lease_now_) == 0) return nullptr;
   Workers::Reserved reserved;
-  const std::vector<ProjectId> order = shares_.order();
+  const std::vector<ProjectId> order = fair_queuing_.order();
   for (std::size_t place = 0; place < order.size(); ++place) {
-    if (shares_.is_at_limit(order[place])) continue;
-    for (Queues::Queue* queue : queues_.of(order[place])) {
+    if (fair_queuing_.is_at_limit(order[place])) continue;
+    for (Queues::Queue* queue : queues_.sorted_queues(order[place])) {
       const task::QueuedTask& first = queue->head.front();
       if (!has_room_for_inputs(first.task)) continue;
       const Need need{.proof_system = first.proof_system,
                       .memory_bytes = first.memory_bytes,
                       .memory_floor_bytes = first.task.memory_floor_bytes,
                       .key_digest = first.key_digest,
-                      .not_again = first.task.worker,
+                      .previous_worker = first.task.worker,
                       .extra_memory_bytes = extra_memory_bytes_of(first.task)};
       if (const WorkerId* worker = choose_or_reserve(need, reserved)) {
-        shares_.serve(order, place);
+        fair_queuing_.serve(order, place);
         claim(first, *worker);
         queue->head.pop_front();
         return queue;
       }
     }
   }
-  shares_.serve_nobody(order);
+  fair_queuing_.serve_nobody(order);
   return nullptr;
 }
 
-// If no worker has room now, later tasks must leave one to this task. A task that must run alone neither
-// joins a setup nor waits for one.
+// Chooses a worker. If none has room now, reserves one so that later tasks do not take it. A task
+// that must run alone neither joins a worker that runs a setup nor waits for that worker.
 const WorkerId* Scheduler::choose_or_reserve(const Need& need, Workers::Reserved& reserved) {
   Workers::Reserved with_setup;
   if (need.extra_memory_bytes >= kAllMemory) {
@@ -123,11 +125,11 @@ void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
   const auto [entry, is_new] = flights_.try_emplace(
       queued.task.id,
       flight_of({queued.task, queued.key_digest, queued.memory_bytes, queued.proof_system}));
-  if (!is_new) return;  // a comparison with the store has found an attempt since the reading
+  if (!is_new) return;  // A comparison with the store has found an attempt since the read.
   Flight& flight = entry->second;
   flight.ref.attempt = flight.ref.attempt.next();
   flight.worker = worker;
-  enter(flight, Phase::claiming);
+  set_phase(flight, Phase::claiming);
   workers_.take_slot(worker, flight.memory_bytes());
   emit(Claim{flight.ref, worker, flight.project, queued.task.statement, queued.task.not_before,
              flight.input_bytes});
@@ -136,17 +138,17 @@ void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
 void Scheduler::handle(Claimed& event) {
   if (open_claims_ == kFewClaims + 1) read_not_before_ = now_;
   Flight& flight = flights_.at(event.ref.task);
-  // Meanwhile, the worker may have come back as an older version.
+  // The worker may have reconnected with an older version in the meantime.
   const bool is_wanted = flight.phase == Phase::claiming && connected(flight.worker) &&
                          workers_.find(flight.worker)->proof_systems.contains(flight.proof_system);
   if (event.result == Claimed::Result::claimed && is_wanted) {
-    enter(flight, Phase::assigned);
+    set_phase(flight, Phase::assigned);
     flight.lease_until = lease_now_ + options_.delivery(input_bytes_);
     counters_.tasks_assigned += 1;
     emit(SendAssign{flight.worker, event.ref, std::move(event.instruction)});
     return;
   }
-  enter(flight, Phase::ending);
+  set_phase(flight, Phase::ending);
   switch (event.result) {
     case Claimed::Result::claimed:
       release(flight, now_);
@@ -165,8 +167,8 @@ void Scheduler::survey() {
   if (!survey_due_ || surveying_ || now_ < survey_not_before_) return;
   survey_due_ = false;
   surveying_ = true;
-  survey_not_before_ = now_ + kSurveyEvery;
-  // Outdated queues will be read later than now, with what is due by then.
+  survey_not_before_ = now_ + kSurveyInterval;
+  // Outdated queues are about to be read, and that read finds everything that is due by now.
   emit(Survey{.due_after = queues_outdated_ ? now_ : read_at_,
               .count_pending = std::exchange(count_due_, false)});
 }
