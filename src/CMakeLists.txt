@@ -150,13 +150,13 @@ zkp_module(network/worker DEPS network/scheduler)
 zkp_module(network/curl DEPS base)
 zkp_module(network/s3 DEPS base/crypto base/json base/log network/curl Boost::headers EXPAT::EXPAT)
 zkp_module(network/store DEPS network/task)
-zkp_module(network/store/sqlite DEPS network/store SQLite::SQLite3 TEST_DEPS testing/memory_store)
-file(GLOB migrations CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/sqlite/*.sql)
+zkp_module(network/store/sqlite DEPS network/store SQLite::SQLite3 TEST_DEPS testing/store)
+file(GLOB migrations CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/sqlite/[0-9]*.sql)
 zkp_texts(network/store/sqlite migrations.h migrations ${migrations})
 file(GLOB conversion CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/sqlite/format_1/*.sql)
 zkp_texts(network/store/sqlite migrations.h format_1_conversion ${conversion})
 zkp_module(network/store/postgres DEPS network/s3 network/store PostgreSQL::PostgreSQL TEST_DEPS testing/store)
-file(GLOB migrations CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/postgres/*.sql)
+file(GLOB migrations CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/postgres/[0-9]*.sql)
 zkp_texts(network/store/postgres migrations.h migrations ${migrations})
 file(GLOB conversion CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/sql/postgres/format_1/*.sql)
 zkp_texts(network/store/postgres migrations.h format_1_conversion ${conversion})
@@ -216,7 +216,7 @@ zkp_module(services/gateway
 
 # What only tests use. No program depends on it.
 zkp_module(testing/store DEPS network/store)  # the conformance suite, and stores that fail
-zkp_module(testing/memory_store DEPS testing/store)
+zkp_module(testing/memory_store DEPS network/store/sqlite testing/store)
 # A cluster in one thread, with virtual time.
 zkp_module(testing/simulation DEPS services/coordinator services/worker testing/memory_store)
 

@@ -32,17 +32,10 @@ CREATE TABLE built_in_charges (
   size_bytes INTEGER NOT NULL
 ) STRICT;
 
--- The store now does this itself, with an entry in the audit log.
+-- The driver now does this work in C++, after each transition (src/network/store/sqlite/transitions.cpp).
+DROP TRIGGER circuit_is_proven;
 DROP TRIGGER circuit_has_failed;
 DROP TRIGGER name_after_registration;
 DROP TRIGGER name_after_failure;
-
--- Unlike in 0006_accounts.sql, attempts that a worker has declined cost nothing, because they are not the project's fault.
+DROP TRIGGER count_upload;
 DROP VIEW task_usage;
-CREATE VIEW task_usage AS
-SELECT t.id, t.project, t.finished_at / 86400000 AS day, t.circuit_id, t.status = 'completed' AS proofs,
-       t.status = 'failed' AS failed, t.status = 'cancelled' AS cancelled,
-       (SELECT ifnull(sum(max(0, a.ended_at - ifnull(a.started_at, iif(a.outcome = 'completed', a.assigned_at, NULL)))), 0)
-        FROM attempts a WHERE a.task_id = t.id AND a.outcome <> 'declined') AS worker_ms,
-       t.input_bytes
-FROM tasks t WHERE t.finished_at IS NOT NULL;

@@ -45,7 +45,7 @@ base::Status create_key(const KeysOptions& options, const Environment& environme
   ZKP_TRY(const auto store, open_store(options, environment));
   ZKP_TRY(key.created_at, store->now());
   const std::string text = issue_api_key(key, environment.random);
-  ZKP_CHECK(store->add_api_key(key, author()));
+  ZKP_CHECK(store->accounts().add_api_key(key, author()));
   Json answer = key_json(key);
   answer["key"] = text;
   print_answer(options.format, answer,
@@ -57,7 +57,7 @@ base::Status create_key(const KeysOptions& options, const Environment& environme
 
 base::Status list_keys(const KeysOptions& options, const Environment& environment) {
   ZKP_TRY(const auto store, open_store(options, environment));
-  ZKP_TRY(const auto keys, store->api_keys(std::nullopt));
+  ZKP_TRY(const auto keys, store->accounts().api_keys(std::nullopt));
   Json answer{{"keys", Json::array()}};
   for (const ApiKey& key : keys) answer["keys"].push_back(key_json(key));
   print_answer(options.format, answer, describe_keys);
@@ -67,7 +67,7 @@ base::Status list_keys(const KeysOptions& options, const Environment& environmen
 base::Status revoke_key(const KeysOptions& options, const Environment& environment) {
   ZKP_TRY(const auto store, open_store(options, environment));
   ZKP_TRY(const base::Time now, store->now());
-  ZKP_CHECK(store->revoke_api_key(options.id, author(), now));
+  ZKP_CHECK(store->accounts().revoke_api_key(options.id, author(), now));
   fmt::print("API key {} is revoked. Gateways notice it within seconds.\n", options.id);
   return {};
 }
@@ -76,7 +76,7 @@ base::Status show_log(const KeysOptions& options, const Environment& environment
   ZKP_TRY(const auto store, open_store(options, environment));
   network::store::AuditFilter filter{.limit = options.page.limit + 1};
   ZKP_TRY(filter.before, network::store::parse_audit_cursor(options.page.cursor));
-  ZKP_TRY(auto entries, store->audit_log(filter));
+  ZKP_TRY(auto entries, store->accounts().audit_log(filter));
   const bool has_more = end_page(entries, options.page.limit);
   Json answer{{"entries", Json::array()}};
   for (const auto& entry : entries) {

@@ -23,8 +23,8 @@ struct ProjectsOptions : StoreOptions {
 
 // A project exists if it has an API key or an allowance.
 base::Result<Allowances> read_projects(network::store::Store& store) {
-  ZKP_TRY(Allowances projects, store.allowances());
-  ZKP_TRY(const auto keys, store.api_keys(std::nullopt));
+  ZKP_TRY(Allowances projects, store.accounts().allowances());
+  ZKP_TRY(const auto keys, store.accounts().api_keys(std::nullopt));
   for (const auto& key : keys) projects.try_emplace(key.project);
   projects.try_emplace(statement::kDefaultProject);
   return projects;
@@ -60,7 +60,7 @@ base::Status set_project(const ProjectsOptions& options, const Environment& envi
   const Allowance allowance{options.weight.value_or(projects[project].weight),
                             options.max_slots.value_or(projects[project].max_slots)};
   ZKP_TRY(const base::Time now, store->now());
-  ZKP_CHECK(store->set_allowance(project, allowance, author(), now));
+  ZKP_CHECK(store->accounts().set_allowance(project, allowance, author(), now));
   print_projects({{project, allowance}}, options.format);
   return {};
 }

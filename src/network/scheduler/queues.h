@@ -18,7 +18,7 @@ class Queues {
     bool is_partial = false;  // See task::QueuedTask.
   };
 
-  // Replaces the contents with a result of Store::queue_heads(). Leaves out the tasks for which
+  // Replaces the contents with a result of TaskStore::queue_heads(). Leaves out the tasks for which
   // `is_taken` is true, and those that wait for a key.
   void replace(std::vector<task::QueuedTask> heads, std::size_t limit,
                const std::function<bool(const task::TaskId&)>& is_taken);

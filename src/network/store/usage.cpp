@@ -9,15 +9,29 @@
 namespace zkp::network::store {
 namespace {
 
-double seconds_of_one(const UnfinishedTasks& tasks) {
+double seconds_per_task(const UnfinishedTasks& tasks) {
   if (tasks.proofs > 0) {
     const double ms = static_cast<double>(tasks.worker_ms) / static_cast<double>(tasks.proofs);
     return std::max(ms, 1.0) / 1000;
   }
-  // Orders of magnitude on two cores (docs/PERFORMANCE.md). They hold only until the first proof.
-  constexpr double kMin = 0.1;
-  const double for_constraint = tasks.proof_system == statement::kGroth16 ? 1e-5 : 1e-4;
-  return kMin + for_constraint * static_cast<double>(tasks.constraint_count);
+  // These are orders of magnitude on two cores (docs/PERFORMANCE.md), for use until the first
+  // proof.
+  constexpr double kMinSeconds = 0.1;
+  const double seconds_per_constraint = tasks.proof_system == statement::kGroth16 ? 1e-5 : 1e-4;
+  return kMinSeconds + seconds_per_constraint * static_cast<double>(tasks.constraint_count);
+}
+
+base::Duration worker_time(const std::vector<task::AttemptRecord>& attempts) {
+  base::Duration sum{0};
+  for (const task::AttemptRecord& attempt : attempts) {
+    const bool made_proof = attempt.outcome == name_of(task::Status::completed);
+    if (!attempt.ended_at || (!attempt.started_at && !made_proof)) continue;
+    if (attempt.outcome == name_of(task::FailureCode::declined)) continue;
+    const base::Time start = attempt.started_at.value_or(attempt.assigned_at);
+    // The difference can be negative, because the clocks of leaders can differ.
+    sum += std::max(base::Duration(0), *attempt.ended_at - start);
+  }
+  return sum;
 }
 
 }  // namespace
@@ -28,18 +42,6 @@ void Usage::add(const Usage& more) {
   cancelled += more.cancelled;
   worker_ms += more.worker_ms;
   input_bytes += more.input_bytes;
-}
-
-base::Duration worker_time(const std::vector<task::AttemptRecord>& attempts) {
-  base::Duration sum{0};
-  for (const task::AttemptRecord& attempt : attempts) {
-    const bool made_proof = attempt.outcome == name_of(task::Status::completed);
-    if (!attempt.ended_at || (!attempt.started_at && !made_proof)) continue;
-    if (attempt.outcome == name_of(task::FailureCode::declined)) continue;
-    const base::Time start = attempt.started_at.value_or(attempt.assigned_at);
-    sum += std::max(base::Duration(0), *attempt.ended_at - start);  // leaders' clocks can differ
-  }
-  return sum;
 }
 
 Usage usage_of(const task::TaskRecord& record) {
@@ -58,7 +60,7 @@ std::vector<Backlog> backlog_of(const std::vector<UnfinishedTasks>& unfinished) 
     Backlog& backlog = by_memory[bytes];
     backlog.memory_bytes = bytes;
     backlog.tasks += tasks.count;
-    backlog.slot_seconds += static_cast<double>(tasks.count) * seconds_of_one(tasks);
+    backlog.slot_seconds += static_cast<double>(tasks.count) * seconds_per_task(tasks);
   }
   std::vector<Backlog> all;
   all.reserve(by_memory.size());

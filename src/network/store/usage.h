@@ -12,38 +12,42 @@
 #include "network/task/transitions.h"
 #include "statement/statement.h"
 
-// What projects have used, and how much work waits. A task is counted once, for the day on which it
-// ends. The counts outlive tasks and circuits.
+// What projects have used, and how much work is waiting. A task is counted once, for the day on
+// which it ends. The counts outlive tasks and circuits.
 namespace zkp::network::store {
 
-using Day = std::chrono::sys_days;  // in UTC
+using Day = std::chrono::sys_days;  // Days are in UTC.
 inline Day day_of(base::Time time) { return std::chrono::floor<std::chrono::days>(time); }
 
 struct Usage {
-  std::uint64_t proofs = 0, failed = 0, cancelled = 0;  // tasks
-  std::uint64_t worker_ms = 0;                          // of all their attempts
+  // The numbers of tasks by their final state.
+  std::uint64_t proofs = 0, failed = 0, cancelled = 0;
+  // The worker time of all their attempts.
+  std::uint64_t worker_ms = 0;
   std::uint64_t input_bytes = 0;
 
   void add(const Usage& more);
   friend bool operator==(const Usage&, const Usage&) = default;
 };
-// From the start of each attempt to its end. An attempt without a recorded start counts only if it
-// made the proof, and then from its assignment. An attempt that its worker has declined does not count.
-base::Duration worker_time(const std::vector<task::AttemptRecord>& attempts);
+// Returns what a task adds to the usage. An attempt counts from its start to its end. One without a
+// recorded start counts only if it made the proof, and then from its assignment. One that its
+// worker has declined does not count.
 // REQUIRES: the task has ended.
 Usage usage_of(const task::TaskRecord& record);
 
-// Rows are in this order.
+// The key by which the rows of a UsagePage are sorted.
 struct UsageKey {
   Day day{};
-  std::string circuit;  // CircuitId::to_string()
+  std::string circuit;  // It is a CircuitId::to_string().
   friend auto operator<=>(const UsageKey&, const UsageKey&) = default;
 };
 struct UsageFilter {
   statement::ProjectId project;
   Day first{}, last{};
-  bool by_day = true;   // false: one row for each circuit, with the day `first`
-  UsageKey after = {};  // the last row of the previous page
+  // If this is false, each circuit has only one row, with the day `first`.
+  bool by_day = true;
+  // The key of the last row of the previous page.
+  UsageKey after = {};
   std::size_t limit = std::numeric_limits<std::int32_t>::max();
 };
 struct UsagePage {
@@ -52,7 +56,7 @@ struct UsagePage {
   bool is_complete = true;
 };
 
-// Of all days, and of all versions or sizes of a circuit.
+// A project's usage over all days, and over all versions or sizes of a circuit.
 struct UsageTotal {
   statement::ProjectId project;
   std::string circuit_type;
@@ -63,28 +67,30 @@ struct UsageTotal {
 // The files of a registered circuit, and how long the network has kept them.
 struct Holding {
   statement::RegisteredCircuit circuit;
-  std::set<std::string> files;  // digests; none after the deletion
+  // The digests of the files. A deleted circuit has none.
+  std::set<std::string> files;
   base::Time created_at{};
   std::optional<base::Time> deleted_at;
-  std::uint64_t deleted_bytes = 0;  // see Deletion::versions
+  // The size that the files had at the deletion.
+  std::uint64_t deleted_bytes = 0;
   friend bool operator==(const Holding&, const Holding&) = default;
 };
 
-// The unfinished tasks (pending and in flight) that need the same memory, and the time that they will
-// take, from the usage of their circuit; estimated from its constraints if there is none.
+// The unfinished tasks that need the same memory, and the time that they will take. The time is
+// predicted from the usage of their circuits or, for a circuit without any, from its constraints.
 struct Backlog {
-  std::uint64_t memory_bytes = 0;  // see task::min_memory_bytes()
+  std::uint64_t memory_bytes = 0;  // It comes from task::min_memory_bytes().
   std::uint64_t tasks = 0;
-  double slot_seconds = 0;  // more than 0
+  double slot_seconds = 0;  // It is always positive.
 };
 // Unfinished tasks with the same circuit and memory floor, as drivers find them.
 struct UnfinishedTasks {
   std::uint64_t count = 0, memory_floor_bytes = 0;
-  // Of the circuit. Its usage is that of all days and projects.
+  // The facts about the circuit. Its usage is that of all days and all projects.
   std::uint64_t memory_bytes = 0, constraint_count = 0, proofs = 0, worker_ms = 0;
   std::string proof_system;
 };
-// Smallest memory first.
+// Groups the tasks by the memory that they need, smallest first.
 std::vector<Backlog> backlog_of(const std::vector<UnfinishedTasks>& unfinished);
 
 }  // namespace zkp::network::store

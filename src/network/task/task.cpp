@@ -10,8 +10,8 @@ namespace {
 constexpr std::array kStatuses = {Status::pending,   Status::assigned, Status::running,
                                   Status::completed, Status::failed,   Status::cancelled};
 
-constexpr base::Duration kFirstBackOff = std::chrono::milliseconds(200);
-constexpr base::Duration kMaxBackOff = std::chrono::seconds(30);
+constexpr base::Duration kFirstBackoff = std::chrono::milliseconds(200);
+constexpr base::Duration kMaxBackoff = std::chrono::seconds(30);
 constexpr base::Duration kRankPerPriority = std::chrono::minutes(1);
 
 template <class Values>
@@ -97,9 +97,10 @@ std::int64_t queue_rank(base::Time created_at, int priority) {
 base::Duration back_off(int failures, std::uint64_t jitter) {
   if (failures <= 0) return base::Duration::zero();
   const int doublings = std::min(failures - 1, 20);
-  const base::Duration longest = std::min(kFirstBackOff * (1 << doublings), kMaxBackOff);
+  const base::Duration longest = std::min(kFirstBackoff * (1 << doublings), kMaxBackoff);
   const std::int64_t half_ms = longest.count() / 2;
-  const double fraction = static_cast<double>(jitter >> 11) * 0x1p-53;  // [0, 1), exact
+  // The conversion is exact, and the fraction is in [0, 1).
+  const double fraction = static_cast<double>(jitter >> 11) * 0x1p-53;
   return base::Duration(half_ms +
                         static_cast<std::int64_t>(static_cast<double>(half_ms) * fraction));
 }

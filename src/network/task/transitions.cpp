@@ -40,6 +40,10 @@ bool is_overdue(const Task& task, base::Time now) {
   return !is_terminal(task.status) && task.deadline_at && *task.deadline_at <= now;
 }
 
+double clamp_progress(double fraction) {
+  return std::isnan(fraction) ? 0 : std::clamp(fraction, 0.0, 1.0);
+}
+
 Outcome claim(TaskRecord& record, Attempt attempt, const WorkerId& worker, Term term,
               base::Time now) {
   Task& task = record.task;
@@ -67,7 +71,7 @@ Outcome start(TaskRecord& record, Attempt attempt, base::Time now) {
 Outcome report_progress(TaskRecord& record, Attempt attempt, double fraction) {
   Task& task = record.task;
   if (!is_in_flight(task) || task.attempt != attempt) return Outcome::superseded;
-  task.progress = std::isnan(fraction) ? 0 : std::clamp(fraction, 0.0, 1.0);
+  task.progress = clamp_progress(fraction);
   return Outcome::applied;
 }
 
@@ -76,7 +80,7 @@ Outcome complete(TaskRecord& record, Attempt attempt, const Proof& proof, const 
   Task& task = record.task;
   if (is_terminal(task.status)) return Outcome::superseded;
   if (AttemptRecord* maker = find(record, attempt)) {
-    maker->ended_at = now;  // even if it was released before
+    maker->ended_at = now;  // This holds even if the attempt was released before.
     maker->outcome = name_of(Status::completed);
   }
   task.proof = proof;
@@ -92,7 +96,7 @@ Outcome release(TaskRecord& record, Attempt attempt, const Release& release, Ter
   Task& task = record.task;
   if (!is_in_flight(task) || task.attempt != attempt) return Outcome::superseded;
   if (task.worker.value.empty()) record.attempts.push_back({attempt, {}, term, now, {}, {}, {}});
-  end_attempt(record, release.failure ? name_of(release.failure->code) : "released", now);
+  end_attempt(record, release.outcome(), now);
   task.status = Status::pending;
   task.failures += release.counts() ? 1 : 0;
   task.losses += release.is_loss ? 1 : 0;

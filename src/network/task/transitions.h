@@ -5,25 +5,29 @@
 
 #include "network/task/task.h"
 
-// The state machine of a task. These functions define what every store must do: the memory store
-// calls them, and the conformance suite compares the SQL stores with them. Pure: no I/O, no clock,
-// no threads.
+// The state machine of a task, as pure functions without I/O, clocks or threads. SQLite's driver
+// calls them. PostgreSQL's driver has the same rules in SQL, and the conformance suite
+// (testing/store) compares it with these functions.
 namespace zkp::network::task {
 
 // An attempt in a task's history.
 struct AttemptRecord {
   Attempt attempt;
-  WorkerId worker;  // empty if a leader of release 2 claimed it, and found no worker
-  Term term;        // of the leader that assigned or released it
+  // The worker is empty if a leader of release 2 claimed the task and then found no worker.
+  WorkerId worker;
+  // The term of the leader that assigned or released the attempt.
+  Term term;
   base::Time assigned_at{};
   std::optional<base::Time> started_at, ended_at;
-  std::string outcome;  // "completed", "released", a failure code, ...; empty until it ends
+  // How the attempt ended, such as "completed", "released" or a failure code. It is empty until
+  // then.
+  std::string outcome;
   friend bool operator==(const AttemptRecord&, const AttemptRecord&) = default;
 };
 
 struct TaskRecord {
   Task task;
-  std::vector<AttemptRecord> attempts;  // numbered from 1 without gaps, oldest first
+  std::vector<AttemptRecord> attempts;  // They are numbered from 1 without gaps, oldest first.
   friend bool operator==(const TaskRecord&, const TaskRecord&) = default;
 };
 
@@ -34,12 +38,18 @@ enum class Outcome : std::uint8_t { applied, superseded };
 // Why an attempt ended without a result, and when the task may be claimed again.
 struct Release {
   base::Time not_before;
-  std::optional<Failure> failure;        // that the worker has reported
-  std::uint64_t memory_floor_bytes = 0;  // see Task; never lowers the task's value
-  bool is_loss = false;                  // the worker was lost while it had the attempt
+  // The failure that the worker has reported, if any.
+  std::optional<Failure> failure;
+  // A new value for Task::memory_floor_bytes. A lower value than the task's has no effect.
+  std::uint64_t memory_floor_bytes = 0;
+  bool is_loss = false;  // The worker was lost during the attempt.
 
-  // Towards max_attempts.
+  // Returns whether the attempt counts towards Task::max_attempts.
   [[nodiscard]] bool counts() const { return failure && failure->code != FailureCode::declined; }
+  // Returns the text for AttemptRecord::outcome.
+  [[nodiscard]] const char* outcome() const {
+    return failure ? name_of(failure->code) : "released";
+  }
 };
 
 // The digests of the files with which a proof was made.
@@ -47,18 +57,22 @@ struct CircuitFiles {
   std::string circuit_digest, key_digest;
 };
 
-bool is_in_flight(const Task& task);  // assigned or running
-// Whether the task is pending, not_before has come, and the deadline has not passed. A new task does not
-// wait for not_before, because that is from a gateway's clock.
+// Returns whether the task is assigned or running.
+bool is_in_flight(const Task& task);
+// Returns whether the task is pending, not_before has come, and the deadline has not passed. A new
+// task does not wait for not_before, because that time comes from a gateway's clock.
 bool is_claimable(const Task& task, base::Time now);
 bool is_overdue(const Task& task, base::Time now);
+// Clamps `fraction` to the range from 0 to 1. NaN becomes 0.
+double clamp_progress(double fraction);
 
-// Begins the next attempt of a claimable task on this worker. Until the attempt starts, the same call
-// returns `applied` again, because a leader repeats it if the response was lost.
+// Begins the next attempt of a claimable task on this worker. Until the attempt starts, the same
+// call returns `applied` again, because a leader repeats it if the response was lost.
 Outcome claim(TaskRecord& record, Attempt attempt, const WorkerId& worker, Term term,
               base::Time now);
+// Records that the worker has begun the latest attempt.
 Outcome start(TaskRecord& record, Attempt attempt, base::Time now);
-// Clamps `fraction` to 0..1. NaN becomes 0.
+// Stores clamp_progress(fraction).
 Outcome report_progress(TaskRecord& record, Attempt attempt, double fraction);
 // Accepts a proof from any attempt, unless the task is terminal.
 Outcome complete(TaskRecord& record, Attempt attempt, const Proof& proof, const CircuitFiles& files,
@@ -66,6 +80,7 @@ Outcome complete(TaskRecord& record, Attempt attempt, const Proof& proof, const 
 // Ends the attempt without a result. The task is pending again.
 Outcome release(TaskRecord& record, Attempt attempt, const Release& release, Term term,
                 base::Time now);
+// Fails a task that has not ended, unless it has another latest attempt.
 Outcome fail(TaskRecord& record, Attempt attempt, const Failure& failure, base::Time now);
 Outcome cancel(TaskRecord& record, base::Time now);
 

@@ -124,7 +124,7 @@ void CoordinatorTest::publish_key() {
   const std::string r1cs = upload(TestKey::get().r1cs), zkey = upload(TestKey::get().zkey);
   EXPECT_TRUE(store_->take_leadership({1}).ok());
   const auto record = ok(check_setup(kCircuit, {r1cs, zkey}, proofs_, *artifacts_));
-  EXPECT_TRUE(store_->publish_circuit({1}, record).ok());
+  EXPECT_TRUE(store_->circuits().publish_circuit({1}, record).ok());
 }
 
 statement::ExpectedSignals CoordinatorTest::expected_of(const std::string& number) {
@@ -141,7 +141,7 @@ TaskId CoordinatorTest::submit(const std::string& number) {
   submission.trace = base::Trace::make(random_);
   submission.sealed_inputs = base::to_bytes("the encrypted inputs");
   submission.expected = expected_of(number);
-  return ok(store_->submit(submission, 1000)).task.id;
+  return ok(store_->tasks().submit(submission, 1000)).task.id;
 }
 
 TaskId CoordinatorTest::submit(const statement::Statement& statement, const char* expected_json) {
@@ -150,10 +150,10 @@ TaskId CoordinatorTest::submit(const statement::Statement& statement, const char
                                               .statement = statement,
                                               .expected = {expected_json},
                                               .now = clock_.now()};
-  return ok(store_->submit(submission, 100)).task.id;
+  return ok(store_->tasks().submit(submission, 100)).task.id;
 }
 
-network::task::Task CoordinatorTest::find(const TaskId& id) { return ok(store_->find(id)); }
+network::task::Task CoordinatorTest::find(const TaskId& id) { return ok(store_->tasks().find(id)); }
 
 network::task::Task CoordinatorTest::wait_for(const TaskId& id, network::task::Status status) {
   network::task::Task task;

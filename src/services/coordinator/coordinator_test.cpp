@@ -25,7 +25,7 @@ TEST_F(CoordinatorTest, CarriesATaskToItsProofWithoutWaitingForAnyTimer) {
   const v1::Assign assign = worker->next(v1::Instruction::kAssign).assign();
   EXPECT_EQ(assign.ref().task_id(), id.to_string());
   EXPECT_EQ(assign.statement().circuit_id(), "test/1");
-  EXPECT_EQ(assign.inputs(), base::to_string(*store_->sealed_inputs(id)));
+  EXPECT_EQ(assign.inputs(), base::to_string(*store_->tasks().sealed_inputs(id)));
   EXPECT_EQ(assign.project(), find(id).project.value);
   start(*coordinator, worker, assign.ref());
   EXPECT_EQ(wait_for(id, Status::running).worker.value, "worker-1");
@@ -118,8 +118,9 @@ TEST_F(CoordinatorTest, RejectsAProofOfOtherInputs) {
 // The circuit's witness program may have changed the inputs, so the worker is not to blame.
 TEST_F(CoordinatorTest, AProofOfOtherPublicInputsFailsTheTaskOfARegisteredCircuit) {
   publish_key();
-  const auto circuit = store_->register_circuit({statement::kDefaultProject, "mine"},
-                                                store_->find_circuit({"test/1"}).value(), {});
+  const auto circuit =
+      store_->circuits().register_circuit({statement::kDefaultProject, "mine"},
+                                          store_->circuits().find_circuit({"test/1"}).value(), {});
   const auto id = submit({circuit.value().id}, R"(["8"])");
   const auto coordinator = lead();
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
@@ -131,9 +132,10 @@ TEST_F(CoordinatorTest, AProofOfOtherPublicInputsFailsTheTaskOfARegisteredCircui
 
 TEST_F(CoordinatorTest, AnAssignmentHasWhatAWorkerNeedsToPrepareTheKey) {
   publish_key();
-  network::store::Circuit files = store_->find_circuit({"test/1"}).value();
+  network::store::Circuit files = store_->circuits().find_circuit({"test/1"}).value();
   files.memory_bytes = 12'345;
-  submit({store_->register_circuit({statement::kDefaultProject, "mine"}, files, {})->id}, "[]");
+  submit({store_->circuits().register_circuit({statement::kDefaultProject, "mine"}, files, {})->id},
+         "[]");
   const auto coordinator = lead();
   const v1::Assign assign =
       join(*coordinator, hello("worker-1"))->next(v1::Instruction::kAssign).assign();
@@ -156,7 +158,7 @@ TEST_F(CoordinatorTest, RejectsMalformedProofs) {
     worker->next(v1::Instruction::kAck);
     EXPECT_EQ(coordinator->cluster().worker_counts.quarantined, 1U);
     EXPECT_NE(find(id).status, Status::completed);
-    EXPECT_TRUE(store_->cancel(id, clock_.now()).ok());
+    EXPECT_TRUE(store_->tasks().cancel(id, clock_.now()).ok());
   }
 }
 
@@ -197,7 +199,7 @@ TEST_F(CoordinatorTest, StoresOnlyWellFormedReceipts) {
     if (is_good) {
       EXPECT_EQ(task.proof->receipt, receipt);
     } else {
-      EXPECT_TRUE(store_->cancel(id, clock_.now()).ok());
+      EXPECT_TRUE(store_->tasks().cancel(id, clock_.now()).ok());
     }
   }
 }
@@ -229,7 +231,7 @@ TEST_F(CoordinatorTest, CancelReachesTheWorkerAtOnce) {
   const auto id = submit();
   start(*coordinator, worker, next_assignment(worker));
   wait_for(id, Status::running);
-  ASSERT_TRUE(store_->cancel(id, clock_.now()).ok());
+  ASSERT_TRUE(store_->tasks().cancel(id, clock_.now()).ok());
   const v1::Instruction cancel = worker->next(v1::Instruction::kCancel);
   EXPECT_EQ(cancel.cancel().ref().task_id(), id.to_string());
 }
@@ -265,7 +267,7 @@ TEST_F(CoordinatorTest, AWorkerMakesTheKeyThatATaskWaitsFor) {
   const v1::Assign assign = worker->next(v1::Instruction::kAssign).assign();
   EXPECT_EQ(assign.zkey_digest(), made.zkey_digest());
   EXPECT_EQ(assign.ref().task_id(), id.to_string());
-  const auto circuit = store_->find_circuit({"test/1"});
+  const auto circuit = store_->circuits().find_circuit({"test/1"});
   ASSERT_TRUE(circuit.ok());
   EXPECT_EQ(circuit->setup_kind, network::store::SetupKind::development);
   EXPECT_GT(circuit->memory_bytes, 0U);
@@ -359,12 +361,12 @@ TEST_F(CoordinatorTest, AnOlderLeaderChangesNothing) {
   wait_for(id, Status::running);
 
   const auto newer = lead(2);
-  const std::string sealed = base::to_string(*store_->sealed_inputs(id));
+  const std::string sealed = base::to_string(*store_->tasks().sealed_inputs(id));
   succeed(*older, worker, ref, prove(inputs_of("7")));
   worker->next(v1::Instruction::kRedirect);  // It steps down when the store refuses it.
   worker->wait_until_closed();
   EXPECT_EQ(find(id).status, Status::running);
-  EXPECT_EQ(base::to_string(*store_->sealed_inputs(id)), sealed);
+  EXPECT_EQ(base::to_string(*store_->tasks().sealed_inputs(id)), sealed);
 
   v1::Hello again = hello("worker-1", 2);
   *again.add_finished() = ref;

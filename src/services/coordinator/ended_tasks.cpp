@@ -29,7 +29,7 @@ void EndedTasks::failed(const base::LogFields& task, const network::task::Failur
 void EndedTasks::failed(const std::vector<network::task::TaskId>& ids,
                         network::store::Store& store) {
   for (const auto& id : ids) {
-    const auto task = store.find(id);
+    const auto task = store.tasks().find(id);
     if (task.ok() && task->failure) failed(log_fields(*task), *task->failure);
   }
 }

@@ -32,7 +32,7 @@ class FaultsTest : public CoordinatorTest {
   // Returns the worker and the outcome of each attempt: "worker-1 completed; worker-2 superseded".
   std::string history(const network::task::TaskId& id) {
     std::string text;
-    const auto records = store_->attempts_of(id);
+    const auto records = store_->tasks().attempts_of(id);
     EXPECT_TRUE(records.ok());
     for (const auto& record : *records) {
       text += (text.empty() ? "" : "; ") + record.worker.value + " " +
@@ -242,7 +242,7 @@ void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates ra
   std::vector<network::task::TaskId> ids;
   const auto until = Clock::now() + base::kTestTimeout;
   while (true) {
-    const auto counts = store_->counts();
+    const auto counts = store_->tasks().counts();
     ASSERT_TRUE(counts.ok());
     if (counts->completed == count) break;
     ASSERT_LT(Clock::now(), until) << counts->completed << " of " << count << " tasks are done, "
@@ -260,7 +260,7 @@ void FaultsTest::complete_tasks(std::size_t count, network::store::FaultRates ra
     store_changed_.wait_for(lock, milliseconds(100));
   }
   for (const auto& id : ids) {
-    const auto attempts = store_->attempts_of(id);
+    const auto attempts = store_->tasks().attempts_of(id);
     ASSERT_TRUE(attempts.ok());
     EXPECT_EQ(std::ranges::count(*attempts, "completed", &network::task::AttemptRecord::outcome),
               1);

@@ -63,7 +63,7 @@ std::shared_ptr<v1::Instruction> write_assign(const scheduler::Claim& effect,
 Result<scheduler::TookOver> LeaderWork::take_over(Term term) {
   ZKP_CHECK(store_.take_leadership(term));
   scheduler::TookOver event;
-  ZKP_TRY(std::vector<network::task::Task> in_flight, store_.in_flight());
+  ZKP_TRY(std::vector<network::task::Task> in_flight, store_.tasks().in_flight());
   std::set<statement::CircuitId> needed;
   for (const network::task::Task& task : in_flight) needed.insert(task.statement.circuit);
   ZKP_TRY(const CircuitLookup::Found circuits, lookup_.find_all(needed));
@@ -73,7 +73,7 @@ Result<scheduler::TookOver> LeaderWork::take_over(Term term) {
     event.in_flight.push_back(
         {std::move(task), circuit.key_digest, circuit.memory_bytes, circuit.proof_system});
   }
-  ZKP_TRY(const auto wanted, store_.wanted_circuits());
+  ZKP_TRY(const auto wanted, store_.circuits().wanted_circuits());
   event.wanted = ids_of(wanted);
   return event;
 }
@@ -83,13 +83,13 @@ Result<Answers> LeaderWork::claim(Term term, const std::vector<scheduler::Claim>
   std::set<statement::CircuitId> needed;
   for (const scheduler::Claim& e : claims) needed.insert(e.statement.circuit);
   ZKP_TRY(const CircuitLookup::Found circuits, lookup_.find_all(needed));
-  std::vector<store::Store::Claiming> with_key;
+  std::vector<store::TaskStore::Claim> with_key;
   for (const scheduler::Claim& e : claims) {
     const auto& circuit = circuits.at(e.statement.circuit);
     if (!circuit.ok() && circuit.error().code == ErrorCode::not_found) continue;
     with_key.push_back({e.ref.task, e.ref.attempt, e.worker});
   }
-  ZKP_TRY(const auto inputs, store_.claim_all(term, with_key, clock_.now()));
+  ZKP_TRY(const auto inputs, store_.tasks().claim_all(term, with_key, clock_.now()));
 
   Answers answers;
   for (const scheduler::Claim& e : claims) {
@@ -111,17 +111,17 @@ Result<Answers> LeaderWork::claim(Term term, const std::vector<scheduler::Claim>
 
 Result<Answers> LeaderWork::record_starts(Term term,
                                           const std::vector<scheduler::RecordStart>& starts) {
-  std::vector<store::Store::Starting> starting;
+  std::vector<store::TaskStore::Start> starting;
   for (const scheduler::RecordStart& e : starts) starting.push_back({e.ref.task, e.ref.attempt});
-  ZKP_CHECK(store_.start_all(term, starting, clock_.now()));
+  ZKP_CHECK(store_.tasks().start_all(term, starting, clock_.now()));
   return Answers{};
 }
 
 Result<Answers> LeaderWork::report_progress(Term term,
                                             const std::vector<scheduler::Progress>& reports) {
-  std::vector<store::Store::Progress> progress;
+  std::vector<store::TaskStore::Progress> progress;
   for (const auto& [ref, fraction] : reports) progress.push_back({ref.task, ref.attempt, fraction});
-  const base::Status status = store_.report_progress(term, progress);
+  const base::Status status = store_.tasks().report_progress(term, progress);
   if (!status.ok() && is_fenced(status.error())) return status.error();
   return Answers{};
 }
@@ -137,13 +137,13 @@ CheckedProof LeaderWork::check(const ProofCheck& proof) {
 }
 
 Result<Answers> LeaderWork::store_verdicts(Term term, const std::vector<CheckedProof>& proofs) {
-  std::vector<store::Store::Completing> valid;
+  std::vector<store::TaskStore::Completion> valid;
   for (const auto& [ref, worker, result] : proofs) {
     if (result.verdict != ProofCheckResult::Verdict::valid) continue;
     valid.push_back({ref.task, ref.attempt, result.proof});
   }
   const auto began = std::chrono::steady_clock::now();
-  ZKP_TRY(const auto completed, store_.complete_all(term, valid, clock_.now()));
+  ZKP_TRY(const auto completed, store_.tasks().complete_all(term, valid, clock_.now()));
   const auto took = std::chrono::steady_clock::now() - began;
   for (const CheckedProof& proof : proofs) {
     if (!completed.contains(proof.ref.task)) continue;
@@ -173,7 +173,7 @@ Result<scheduler::ProofVerified::Verdict> LeaderWork::verdict_on(const CheckedPr
     case Checked::rejected: {
       base::log_warning(log_fields(proof.ref), "The proof of worker {} is rejected: {}",
                         proof.worker.value, proof.result.reason);
-      ZKP_TRY(const auto attempts, store_.attempts_of(proof.ref.task));
+      ZKP_TRY(const auto attempts, store_.tasks().attempts_of(proof.ref.task));
       const bool is_known = std::ranges::any_of(attempts, [&](const auto& known) {
         return known.attempt == proof.ref.attempt && known.worker == proof.worker;
       });
@@ -188,7 +188,7 @@ Result<scheduler::ProofVerified::Verdict> LeaderWork::verdict_on(const CheckedPr
 }
 
 void LeaderWork::remove_unused_files() {
-  const auto used = store_.files_of_circuits();
+  const auto used = store_.circuits().files_of_circuits();
   const Result<std::size_t> removed =
       used.ok() ? artifacts_.remove_unused(*used, clock_.now() - kUnusedFileRetention)
                 : used.error();
@@ -208,42 +208,44 @@ struct LeaderWork::EffectVisitor {
   base::Time now() const { return work.clock_.now(); }
 
   Result<Answers> operator()(const scheduler::ReadQueues& e) const {
-    auto heads = store().queue_heads(e.limit, now(), e.abilities);
+    auto heads = store().tasks().queue_heads(e.limit, now(), e.abilities);
     if (heads.ok()) return answer(scheduler::QueuesRead{*std::move(heads)});
     base::log_warning("The queues cannot be read: {}", heads.error().message);
     return answer(scheduler::QueuesRead{});
   }
 
   Result<Answers> operator()(const scheduler::ListInFlight&) const {
-    auto tasks = store().in_flight();
+    auto tasks = store().tasks().in_flight();
     if (!tasks.ok()) return answer(scheduler::ListFailed{});
     return answer(scheduler::InFlightListed{*std::move(tasks)});
   }
 
   Result<Answers> operator()(const scheduler::Release& e) const {
-    ZKP_CHECK(store().release(term, e.ref.task, e.ref.attempt,
-                              {e.not_before, e.failure, e.memory_floor_bytes, e.is_loss}, now()));
+    ZKP_CHECK(store().tasks().release(term, e.ref.task, e.ref.attempt,
+                                      {e.not_before, e.failure, e.memory_floor_bytes, e.is_loss},
+                                      now()));
     base::log_info(log_fields(e.ref), "The attempt ended without a result; the task waits again{}",
                    e.failure ? ": " + e.failure->message : "");
     return answer(scheduler::AttemptEnded{e.ref});
   }
 
   Result<Answers> operator()(const scheduler::Fail& e) const {
-    ZKP_TRY(const Outcome outcome, store().fail(term, e.ref.task, e.ref.attempt, e.failure, now()));
+    ZKP_TRY(const Outcome outcome,
+            store().tasks().fail(term, e.ref.task, e.ref.attempt, e.failure, now()));
     if (outcome == Outcome::applied) work.ended_.failed(log_fields(e.ref), e.failure);
     return answer(scheduler::AttemptEnded{e.ref});
   }
 
   Result<Answers> operator()(const scheduler::Survey& e) const {
     scheduler::Surveyed event;
-    const auto due = store().next_due(e.due_after);
-    const auto wanted = store().wanted_circuits();
+    const auto due = store().tasks().next_due(e.due_after);
+    const auto wanted = store().circuits().wanted_circuits();
     if (!due.ok() || !wanted.ok()) return answer(scheduler::Surveyed{.ok = false});
     event.next_due = *due;
     event.wanted = ids_of(*wanted);
     if (e.count_pending) {
-      const auto counts = store().counts();
-      const auto oldest = store().oldest_pending();
+      const auto counts = store().tasks().counts();
+      const auto oldest = store().tasks().oldest_pending();
       if (counts.ok() && oldest.ok()) {
         event.pending_count = counts->pending;
         event.oldest_pending = *oldest;
@@ -253,7 +255,7 @@ struct LeaderWork::EffectVisitor {
   }
 
   Result<Answers> operator()(const scheduler::FailOverdue& e) const {
-    ZKP_TRY(auto tasks, store().fail_overdue(term, e.limit, now()));
+    ZKP_TRY(auto tasks, store().tasks().fail_overdue(term, e.limit, now()));
     work.ended_.failed(tasks, store());
     return answer(scheduler::OverdueFailed{std::move(tasks)});
   }
@@ -269,21 +271,21 @@ struct LeaderWork::EffectVisitor {
       return answer(std::move(event));
     }
     circuit->created_at = now();
-    ZKP_CHECK(store().publish_circuit(term, *circuit));
+    ZKP_CHECK(store().circuits().publish_circuit(term, *circuit));
     base::log_info("Circuit {} has its key: {} constraints", e.circuit.to_string(),
                    circuit->constraint_count);
     return answer(std::move(event));
   }
 
   Result<Answers> operator()(const scheduler::FailCircuit& e) const {
-    ZKP_TRY(const auto failed, store().fail_circuit(term, e.circuit, e.failure, now()));
+    ZKP_TRY(const auto failed, store().circuits().fail_circuit(term, e.circuit, e.failure, now()));
     base::log_error("{}; {} tasks that waited for it failed", e.failure.message, failed.size());
     work.ended_.failed(failed, store());
     return answer(scheduler::CircuitFailed{e.circuit});
   }
 
   Result<Answers> operator()(const scheduler::RemoveFinished& e) const {
-    ZKP_TRY(const std::size_t count, store().remove_finished(term, e.before, e.limit));
+    ZKP_TRY(const std::size_t count, store().tasks().remove_finished(term, e.before, e.limit));
     return answer(scheduler::FinishedRemoved{count});
   }
 

@@ -18,7 +18,7 @@ class ClockOfTomorrow final : public base::Clock {
 
 TEST_F(CoordinatorTest, FilesWithoutACircuitAreRemovedAfterADay) {
   publish_key();
-  const auto used = store_->files_of_circuits().value();
+  const auto used = store_->circuits().files_of_circuits().value();
   ASSERT_EQ(used.size(), 2U);
   const std::string unused = upload({1, 2, 3});
 

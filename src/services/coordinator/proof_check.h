@@ -32,7 +32,7 @@ struct ProofCheck {
   network::task::WorkerId worker;
   statement::Proof proof;
   // The task and its expected signals, or nullopt if the proof is no longer needed.
-  std::optional<network::store::Store::Unfinished> requested;
+  std::optional<network::store::TaskStore::Unfinished> requested;
   // The circuit's verifier, or an error that CircuitLookup::Found describes.
   base::Result<std::shared_ptr<const prover::Verifier>> verifier = base::Error{};
 };

@@ -52,12 +52,13 @@ class ProofSystemTest : public CoordinatorTest, public testing::WithParamInterfa
     const network::store::Submission submission{
         .id = TaskId::make(clock_.now(), random_),
         .project = statement::kDefaultProject,
-        .statement =
-            {store_->register_circuit({statement::kDefaultProject, "product"}, circuit, {})->id},
+        .statement = {store_->circuits()
+                          .register_circuit({statement::kDefaultProject, "product"}, circuit, {})
+                          ->id},
         .sealed_inputs = base::to_bytes("the encrypted inputs"),
         .expected = {"[null]"},
         .now = clock_.now()};
-    return store_->submit(submission, 10)->task.id;
+    return store_->tasks().submit(submission, 10)->task.id;
   }
   Proof prove_product() {
     const auto key = prover::engine::load_key(base::as_bytes(zkey_)).value();

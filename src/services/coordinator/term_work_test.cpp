@@ -33,12 +33,11 @@ TEST_F(CoordinatorTest, TasksThatWaitTogetherShareOneReadingOfTheirCircuit) {
 TEST_F(CoordinatorTest, AClaimThatAlwaysFailsHoldsUpNoOther) {
   struct Refusing final : network::store::FaultyStore {
     using FaultyStore::FaultyStore;
-    base::Result<std::optional<base::Bytes>> claim(network::task::Term term, const TaskId& id,
-                                                   network::task::Attempt attempt,
-                                                   const network::task::WorkerId& worker,
-                                                   base::Time now) override {
-      if (id == refused) return base::Error{base::ErrorCode::data_loss, "its row is damaged"};
-      return FaultyStore::claim(term, id, attempt, worker, now);
+    base::Result<std::map<TaskId, base::Bytes>> claim(network::task::Term term,
+                                                      const network::store::TaskStore::Claim& claim,
+                                                      base::Time now) override {
+      if (claim.id == refused) return base::Error{base::ErrorCode::data_loss, "its row is damaged"};
+      return FaultyStore::claim(term, claim, now);
     }
     TaskId refused;
   } store(*store_);
@@ -89,7 +88,7 @@ TEST_F(CoordinatorTest, ARemovalOfFilesThatHangsDelaysNeitherTasksNorTheirRemova
   });
   publish_key();
   const TaskId old = submit();
-  ASSERT_TRUE(store_->cancel(old, clock_.now() - std::chrono::days(31)).ok());
+  ASSERT_TRUE(store_->tasks().cancel(old, clock_.now() - std::chrono::days(31)).ok());
   const auto coordinator = lead();
   ASSERT_EQ(hangs.get_future().wait_for(base::kTestTimeout), std::future_status::ready);
 
@@ -97,7 +96,7 @@ TEST_F(CoordinatorTest, ARemovalOfFilesThatHangsDelaysNeitherTasksNorTheirRemova
   const TaskId id = submit();
   succeed(*coordinator, worker, next_assignment(worker), prove(inputs_of("7")));
   wait_for(id, Status::completed);
-  ASSERT_TRUE(eventually([&] { return !store_->find(old).ok(); }));
+  ASSERT_TRUE(eventually([&] { return !store_->tasks().find(old).ok(); }));
   may_go_on.set_value();
 }
 

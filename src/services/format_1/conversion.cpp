@@ -14,10 +14,10 @@ using network::task::TaskId;
 using statement::InputKind;
 
 base::Status find_inputs(const statement::CircuitId& id, const Ports& ports) {
-  ZKP_TRY(const Circuit circuit, ports.store.find_circuit(id));
+  ZKP_TRY(const Circuit circuit, ports.store.circuits().find_circuit(id));
   ZKP_TRY(const base::Bytes program, read_whole(ports.artifacts, circuit.program_digest));
   ZKP_TRY(const auto inputs, ports.proofs.inputs_of(program));
-  return ports.store.set_inputs(id, inputs);
+  return ports.store.circuits().set_inputs(id, inputs);
 }
 
 // Re-encrypts the task's inputs, and resumes it. Fails with data_loss if the key is the wrong one.
@@ -25,8 +25,8 @@ base::Status resume(const TaskId& id, const SharedKey& key, const Ports& ports) 
   ZKP_TRY(const auto sealed, ports.unconverted->sealed_inputs(id));
   if (!sealed) return {};
   ZKP_TRY(const base::SecretBytes plain, key.open(id, *sealed));
-  ZKP_TRY(const auto task, ports.store.find(id));
-  ZKP_TRY(const Circuit circuit, ports.store.find_circuit(task.statement.circuit));
+  ZKP_TRY(const auto task, ports.store.tasks().find(id));
+  ZKP_TRY(const Circuit circuit, ports.store.circuits().find_circuit(task.statement.circuit));
 
   network::store::Unconverted::Inputs inputs;
   if (base::as_text(plain.reveal()).starts_with("wtns")) inputs.kind = InputKind::witness;

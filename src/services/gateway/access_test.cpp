@@ -82,7 +82,7 @@ class AccessTest : public GatewayTest {
   void register_vote(const std::string& project) {
     network::store::Circuit circuit = proved_addition().circuit;
     circuit.program_digest = "sha256:" + std::string(64, 'd');
-    EXPECT_TRUE(store_->register_circuit({{project}, "vote"}, circuit, {}).ok());
+    EXPECT_TRUE(store_->circuits().register_circuit({{project}, "vote"}, circuit, {}).ok());
   }
   // Returns a token for pages of kShop and for the circuit "addition".
   std::string issue_token(const std::string& key, json more = json::object()) {
@@ -129,7 +129,7 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
   register_vote("shop");
   network::store::Circuit built_in = proved_addition().circuit;
   // This task keeps the circuit from being deleted.
-  EXPECT_TRUE(store_->submit({.project = {"shop"}, .statement = {"shop:vote@1"}}, 10).ok());
+  EXPECT_TRUE(store_->tasks().submit({.project = {"shop"}, .statement = {"shop:vote@1"}}, 10).ok());
   built_in.id = {"test/1"};
   built_in.key_digest = "sha256:" + std::string(64, 'b');
   publish({built_in, {}});
@@ -273,7 +273,7 @@ TEST_F(AccessTest, RejectsARequestBeforeItsBody) {
 TEST_F(AccessTest, ARevokedKeyStopsWorking) {
   const std::string key = issue("shop", Role::read);
   EXPECT_EQ(send(key, "GET", "/api/v1/proof").status, 200U);
-  ASSERT_TRUE(store_->revoke_api_key(id_of(key), {}, clock_.now()).ok());
+  ASSERT_TRUE(store_->accounts().revoke_api_key(id_of(key), {}, clock_.now()).ok());
   ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
   EXPECT_EQ(send(key, "GET", "/api/v1/proof").status, 401U);
 }
@@ -346,17 +346,17 @@ TEST_F(AccessTest, ChangesAreLoggedWithTheirKey) {
   register_vote("shop");
   network::store::Circuit second = proved_addition().circuit;
   second.key_digest = "sha256:" + std::string(64, 'e');
-  ASSERT_TRUE(store_->register_circuit({{"shop"}, "vote"}, second, {}).ok());
+  ASSERT_TRUE(store_->circuits().register_circuit({{"shop"}, "vote"}, second, {}).ok());
   network::store::Submission submission{.id = network::task::TaskId::make(clock_.now(), random_),
                                         .project = {"shop"},
                                         .statement = {"shop:vote@2"},
                                         .now = clock_.now()};
-  ASSERT_TRUE(store_->submit(submission, 10).ok());
+  ASSERT_TRUE(store_->tasks().submit(submission, 10).ok());
   complete(run_next(), proved_addition().proof);
 
   const auto reply = send(key, "PUT", "/api/v1/circuits/vote/current", R"({"version": 2})");
   EXPECT_EQ(reply.status, 200U) << reply.body;
-  const auto entry = store_->audit_log({}).value().at(0);
+  const auto entry = store_->accounts().audit_log({}).value().at(0);
   EXPECT_EQ(entry.author.name, "key " + id_of(key));
   EXPECT_EQ(entry.project.value, "shop");
   EXPECT_EQ(entry.change, "changed the current version of vote from vote@1 to vote@2");
@@ -551,7 +551,7 @@ TEST_F(UploadTest, NeedsAKeyAlsoAtItsEnd) {
   EXPECT_THAT(begin(late, key), HasSubstr("100 Continue"));
   valid.send(kEmptyForm);
   EXPECT_EQ(valid.read().status, 422U);  // The form has no files.
-  ASSERT_TRUE(store_->revoke_api_key(id_of(key), {}, clock_.now()).ok());
+  ASSERT_TRUE(store_->accounts().revoke_api_key(id_of(key), {}, clock_.now()).ok());
   ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
   late.send(kEmptyForm);
   EXPECT_EQ(late.read().status, 403U);
@@ -652,7 +652,7 @@ TEST_F(SessionTest, Ends) {
   EXPECT_EQ(status_with(session), 401U);
 
   const std::string next = log_in(key);
-  ASSERT_TRUE(store_->revoke_api_key(id_of(key), {}, clock_.now()).ok());
+  ASSERT_TRUE(store_->accounts().revoke_api_key(id_of(key), {}, clock_.now()).ok());
   ASSERT_TRUE(eventually([&] { return status_with(next) != 200; }));
   EXPECT_EQ(status_with(next), 401U);
 }

@@ -40,7 +40,7 @@ class AccountsTest : public GatewayTest {
     }
     return statuses;
   }
-  std::size_t pending() { return store_->counts().value().pending; }
+  std::size_t pending() { return store_->tasks().counts().value().pending; }
 
   // Restarts the gateway with a store that injects faults according to the rule.
   void start_with(FaultyStore::Rule rule) {
@@ -67,7 +67,7 @@ class AccountsTest : public GatewayTest {
     // The hash is the FNV-1a of "x".
     circuit.inputs = {{.name_hash = 0xaf63f54c86021707, .value_count = 1}};
     circuit.created_at = clock_.now();
-    return store_->register_circuit({{project}, name}, circuit, {}).value();
+    return store_->circuits().register_circuit({{project}, name}, circuit, {}).value();
   }
   network::http::TestReply remove(const std::string& name) {
     // Only files that were stored before the deletion are removed.
@@ -104,11 +104,12 @@ TEST_F(AccountsTest, EachTaskOfABatchHasItsOwnResult) {
   EXPECT_EQ(reply.header("Retry-After"), "");
 
   const std::string id = body["results"][4]["task"]["task_id"];
-  const auto task = store_->find(network::task::TaskId::parse(id).value()).value();
+  const auto task = store_->tasks().find(network::task::TaskId::parse(id).value()).value();
   EXPECT_EQ(task.priority, 9);
-  const auto single = store_->find(submit(urgent.dump())).value();
+  const auto single = store_->tasks().find(submit(urgent.dump())).value();
   EXPECT_EQ(inputs_of(task), inputs_of(single));
-  EXPECT_EQ(store_->expected_signals(task.id)->json, store_->expected_signals(single.id)->json);
+  EXPECT_EQ(expected_signals_of(*store_, task.id)->json,
+            expected_signals_of(*store_, single.id)->json);
 }
 
 TEST_F(AccountsTest, ABatchHasOneToAThousandTasks) {
@@ -158,7 +159,7 @@ TEST_F(AccountsTest, ABatchFindsEachCircuitOnceAndCanBeRepeatedAfterALostAnswer)
   gateway_.reset();
   EXPECT_THAT(calls, ElementsAre("standing", "current_circuit", "submit_all", "standing",
                                  "current_circuit"));
-  EXPECT_EQ(real_->counts()->pending, 20U);
+  EXPECT_EQ(real_->tasks().counts()->pending, 20U);
 }
 
 TEST_F(AccountsTest, ABatchReservesMemoryForItsTasks) {
@@ -256,7 +257,7 @@ TEST_F(AccountsTest, PagesOfUsageAddUpToTheWholeList) {
     add(name, "key" + base::to_rfc3339(clock_.now()));
     for (const char* body :
          {kVote, kAddition, R"({"circuit_type": "test", "public_inputs": [1]})"}) {
-      EXPECT_TRUE(store_->cancel(submit(body), clock_.now()).ok());
+      EXPECT_TRUE(store_->tasks().cancel(submit(body), clock_.now()).ok());
     }
     clock_.advance(days(2));
   }

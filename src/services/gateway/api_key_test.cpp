@@ -94,7 +94,7 @@ TEST_F(ApiKeyTest, ARevokedKeyCreatesNoOther) {
   options_.access.reread_keys = options_.access.trust_keys = 1h;
   start();
   ASSERT_EQ(send(admin, "GET", kKeys).status, 200U);
-  ASSERT_TRUE(store_->revoke_api_key(id_of(admin), {}, clock_.now()).ok());
+  ASSERT_TRUE(store_->accounts().revoke_api_key(id_of(admin), {}, clock_.now()).ok());
   EXPECT_EQ(send(admin, "POST", kKeys, new_key_).status, 403U);
   EXPECT_EQ(revoke(admin, id_of(other)).status, 403U);
   EXPECT_EQ(list(other).size(), 2U);

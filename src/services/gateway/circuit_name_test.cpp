@@ -19,7 +19,8 @@ class CircuitNameTest : public GatewayTest {
     circuit.key_digest = base::digest_name(base::sha256(base::as_bytes(verification_key_json)));
     circuit.verification_key_json = verification_key_json;
     circuit.setup_kind = setup_kind;
-    return store_->register_circuit({statement::kDefaultProject, "vote"}, circuit, {})
+    return store_->circuits()
+        .register_circuit({statement::kDefaultProject, "vote"}, circuit, {})
         .value()
         .id.id_in_project();
   }

@@ -39,8 +39,9 @@ TEST_F(CircuitTest, ShowsTheCatalogue) {
 TEST_F(CircuitTest, ListsRegisteredCircuitsInPages) {
   for (const char* name : {"vote", "age", "mint"}) {
     const network::store::Circuit circuit = proved_addition().circuit;
-    ASSERT_TRUE(
-        store_->register_circuit({statement::kDefaultProject, name}, circuit, {"key 1"}).ok());
+    ASSERT_TRUE(store_->circuits()
+                    .register_circuit({statement::kDefaultProject, name}, circuit, {"key 1"})
+                    .ok());
   }
   json page = client().get("/api/v1/circuits?limit=2").json();
   ASSERT_EQ(page["circuits"].size(), 6U + 2U);

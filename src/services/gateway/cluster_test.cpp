@@ -26,14 +26,14 @@ class ClusterTest : public GatewayTest {
   void register_broken(const std::string& project, const std::string& name) {
     network::store::Circuit circuit = proved_addition().circuit;
     circuit.program_digest = "sha256:" + std::string(64, 'd');
-    const auto added = store_->register_circuit({{project}, name}, circuit, {});
+    const auto added = store_->circuits().register_circuit({{project}, name}, circuit, {});
     ASSERT_TRUE(added.ok());
-    ASSERT_TRUE(store_
-                    ->submit({.id = network::task::TaskId::make(clock_.now(), random_),
-                              .project = {project},
-                              .statement = {added->id},
-                              .now = clock_.now()},
-                             10)
+    ASSERT_TRUE(store_->tasks()
+                    .submit({.id = network::task::TaskId::make(clock_.now(), random_),
+                             .project = {project},
+                             .statement = {added->id},
+                             .now = clock_.now()},
+                            10)
                     .ok());
     fail(run_next(), network::task::FailureCode::attempts_exhausted, "wrong key");
   }

@@ -377,7 +377,7 @@ class HttpGateway final : public Gateway {
   // Adds no values after an error, so that autoscalers do not mistake the pools for idle.
   void add_pools(status::Metrics& metrics) const {
     if (options_.pools.empty()) return;
-    const auto backlog = ports_.store.backlog();
+    const auto backlog = ports_.store.tasks().backlog();
     if (backlog.ok()) options_.pools.add_metrics(*backlog, metrics);
   }
 
@@ -387,7 +387,7 @@ class HttpGateway final : public Gateway {
                 status::Metrics::Type::Gauge);
     metrics.value(options_.is_open ? 1 : 0);
     // If the store does not answer, the remaining metrics are still returned.
-    if (const auto counts = ports_.store.counts(); counts.ok()) {
+    if (const auto counts = ports_.store.tasks().counts(); counts.ok()) {
       add_counts(*counts, metrics);
       (void)usage_.add_metrics(std::nullopt, metrics);
       add_pools(metrics);

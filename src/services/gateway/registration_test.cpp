@@ -44,7 +44,9 @@ class RegistrationTest : public GatewayTest {
     EXPECT_EQ(reply.status, 422U) << reply.body;
     const json errors = reply.json()["errors"];
     EXPECT_EQ(errors[0]["pointer"], "/" + part) << reply.body;
-    EXPECT_EQ(store_->registered_circuits({statement::kDefaultProject, ""}, 10).value().size(), 0U);
+    EXPECT_EQ(
+        store_->circuits().registered_circuits({statement::kDefaultProject, ""}, 10).value().size(),
+        0U);
     return errors[0]["detail"];
   }
   // Returns the key with the point at this offset of its header replaced.
@@ -539,7 +541,7 @@ TEST_P(UniversalKeyTest, NamesItsProofSystemAndCountsAsContributed) {
   EXPECT_EQ(added["setup"], "contributed");
   EXPECT_EQ(client().get(added["verification_key"]).json()["protocol"], GetParam());
   EXPECT_THAT(client().get(added["verifier"]).body, testing::HasSubstr("verifyProof"));
-  EXPECT_GT(store_->find_circuit("default:product@2")->memory_bytes, key_.size());
+  EXPECT_GT(store_->circuits().find_circuit("default:product@2")->memory_bytes, key_.size());
 }
 
 TEST_P(UniversalKeyTest, IsVerifiedOnlyWithItsPowersAndItsConstraints) {
@@ -572,7 +574,7 @@ TEST_P(UniversalKeyTest, TakesWitnessesButNoShares) {
       testing::HasSubstr("private proving needs a key for groth16, but that of product@1 is for " +
                          GetParam()));
   ASSERT_EQ(post({"witness", test_file("testdata/product.wtns")}).status, 202U);
-  EXPECT_EQ(store_->expected_signals(run_next().id).value(),
+  EXPECT_EQ(expected_signals_of(*store_, run_next().id).value(),
             statement::ExpectedSignals{R"(["178"])"});
 }
 

@@ -92,7 +92,7 @@ TEST_F(StatisticsTest, ShowsOnlyTheProject) {
                                    .project = {"shop"},
                                    .statement = {proved_addition().circuit.id},
                                    .now = clock_.now()};
-  ASSERT_TRUE(store_->submit(other, 10).ok());
+  ASSERT_TRUE(store_->tasks().submit(other, 10).ok());
   EXPECT_EQ(sum(statistics()["submitted"]), 0U);
 }
 
@@ -125,12 +125,12 @@ TEST_F(HistoryTest, AfterAnErrorNothingIsMissingOrCountedTwice) {
   base::SeededRandom random(1);
   for (int i = 0; i < 20; ++i) {
     now_ += 10s;
-    ASSERT_TRUE(memory_
-                    ->submit({.id = network::task::TaskId::make(now_, random),
-                              .project = {"default"},
-                              .statement = {"test/1"},
-                              .now = now_},
-                             100)
+    ASSERT_TRUE(memory_->tasks()
+                    .submit({.id = network::task::TaskId::make(now_, random),
+                             .project = {"default"},
+                             .statement = {"test/1"},
+                             .now = now_},
+                            100)
                     .ok());
     int calls = 0;
     store_.set([&, allowed = i % 5](std::string_view) {

@@ -36,7 +36,7 @@ TEST_F(SubmissionTest, AcceptsNamedAndPositionalInputs) {
     EXPECT_EQ(read, task);
     clock_.advance(base::Duration(1));  // Ids are sorted by time.
   }
-  const auto tasks = store_->list({}).value();
+  const auto tasks = store_->tasks().list({}).value();
   EXPECT_EQ(tasks[0].statement.circuit, "range_proof");
   EXPECT_EQ(tasks[0].priority, 9);
   EXPECT_EQ(tasks[0].max_attempts, 1);
@@ -46,9 +46,9 @@ TEST_F(SubmissionTest, AcceptsNamedAndPositionalInputs) {
 
 TEST_F(SubmissionTest, EncryptsTheInputsForTheirTask) {
   const auto id = submit(R"({"circuit_type": "addition", "private_inputs": ["hidden", 4]})");
-  const auto sealed = store_->sealed_inputs(id).value();
+  const auto sealed = store_->tasks().sealed_inputs(id).value();
   EXPECT_EQ(base::as_text(sealed).find("hidden"), std::string_view::npos);
-  const std::string opened = inputs_of(store_->find(id).value());
+  const std::string opened = inputs_of(store_->tasks().find(id).value());
   const auto inputs = prover::circuit::parse_inputs(base::as_bytes(opened)).value();
   EXPECT_THAT((*inputs).private_inputs, testing::ElementsAre("hidden", "4"));
 }
@@ -56,7 +56,7 @@ TEST_F(SubmissionTest, EncryptsTheInputsForTheirTask) {
 // The leader compares the proof's public signals with the expected ones.
 TEST_F(SubmissionTest, CalculatesThePublicSignals) {
   const auto expected = [&](const std::string& body) {
-    return store_->expected_signals(submit(body)).value().json;
+    return expected_signals_of(*store_, submit(body)).value().json;
   };
   EXPECT_EQ(expected(kAddition), R"(["7"])");
   EXPECT_EQ(expected(R"({"circuit_type": "addition", "inputs": {"a": 3, "b": 4, "sum": 8}})"),
@@ -158,7 +158,7 @@ TEST_F(SubmissionTest, ReportsThePlacesOfErrors) {
       EXPECT_EQ(problem["errors"][0]["pointer"], bad.pointer) << bad.name;
     }
   }
-  EXPECT_EQ(store_->counts()->pending, 0U);
+  EXPECT_EQ(store_->tasks().counts()->pending, 0U);
 }
 
 TEST_F(SubmissionTest, RejectsDeepNesting) {
@@ -223,7 +223,7 @@ TEST_F(SubmissionTest, ReturnsTheSameTaskForTheSameKeyAndBody) {
   EXPECT_EQ(other.status, 409U);
   EXPECT_NE(client.post(kPath, kAddition, {{"Idempotency-Key", "k2"}}).json()["task_id"],
             first.json()["task_id"]);
-  EXPECT_EQ(store_->counts()->pending, 2U);
+  EXPECT_EQ(store_->tasks().counts()->pending, 2U);
 }
 
 TEST_F(SubmissionTest, RejectsInvalidIdempotencyKeys) {

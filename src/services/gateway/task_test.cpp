@@ -71,7 +71,7 @@ TEST_F(TaskTest, ShowsItsHistory) {
   const network::task::Release release{
       .not_before = clock_.now(),
       .failure = network::task::Failure{network::task::FailureCode::out_of_memory, "too large"}};
-  ASSERT_TRUE(store_->release(kTerm, id, first.attempt, release, clock_.now()).ok());
+  ASSERT_TRUE(store_->tasks().release(kTerm, id, first.attempt, release, clock_.now()).ok());
   complete(run_next(), proved_addition().proof);
 
   const auto expected = nlohmann::json::parse(R"([
@@ -168,7 +168,7 @@ TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {
   EXPECT_EQ(client().post("/api/v1/proof?wait=1m", kAddition).status, 400U);
   auto waiting = std::async(std::launch::async,
                             [&] { return client().post("/api/v1/proof?wait=60s", kAddition); });
-  ASSERT_TRUE(eventually([&] { return store_->counts().value().pending > 0; }));
+  ASSERT_TRUE(eventually([&] { return store_->tasks().counts().value().pending > 0; }));
   const auto task = run_next();
   complete(task, proved_addition().proof);
   const auto reply = waiting.get();
@@ -212,7 +212,7 @@ TEST_F(RereadTest, SendsProgressWithoutNotifications) {
   auto client = this->client();
   client.send("GET " + path_of(id) + "/events HTTP/1.1\r\nHost: localhost\r\n\r\n");
   EXPECT_THAT(client.read_until("\n\n"), HasSubstr("\"running\""));
-  ASSERT_TRUE(store_->report_progress(kTerm, {{id, running.attempt, 0.5}}).ok());
+  ASSERT_TRUE(store_->tasks().report_progress(kTerm, {{id, running.attempt, 0.5}}).ok());
   EXPECT_THAT(client.read_until("0.5}\n\n"), HasSubstr("event: progress"));
 }
 

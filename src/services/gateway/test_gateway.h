@@ -133,7 +133,7 @@ class GatewayTest : public testing::Test {
     key.role = role;
     key.created_at = clock_.now();
     const std::string text = issue_api_key(key, random_);
-    EXPECT_TRUE(store_->add_api_key(key, {"operator ann"}).ok());
+    EXPECT_TRUE(store_->accounts().add_api_key(key, {"operator ann"}).ok());
     return text;
   }
 
@@ -147,30 +147,30 @@ class GatewayTest : public testing::Test {
   }
 
   void publish(const ProvedCircuit& made) {
-    EXPECT_TRUE(store_->publish_circuit(kTerm, made.circuit).ok());
+    EXPECT_TRUE(store_->circuits().publish_circuit(kTerm, made.circuit).ok());
   }
   // Claims the next task, and starts it on worker-1.
   network::task::Task run_next() {
     const auto task = claim_first(*store_, kTerm, 1, clock_.now()).value().at(0);
     clock_.advance(base::Duration(3));
-    EXPECT_TRUE(store_->start(kTerm, task.id, task.attempt, clock_.now()).ok());
+    EXPECT_TRUE(start_one(*store_, kTerm, task.id, task.attempt, clock_.now()).ok());
     return task;
   }
   // Returns the task's inputs as a worker would decrypt them.
   std::string inputs_of(const network::task::Task& task) {
-    const auto circuit = store_->find_circuit(task.statement.circuit).value();
+    const auto circuit = store_->circuits().find_circuit(task.statement.circuit).value();
     const InputOwner owner{task.id, task.project, circuit.id, circuit.key_digest,
                            circuit.program_digest};
-    const auto sealed = store_->sealed_inputs(task.id).value();
+    const auto sealed = store_->tasks().sealed_inputs(task.id).value();
     return base::to_string(keys_.open(owner, sealed).value().reveal());
   }
   void complete(const network::task::Task& task, const network::task::Proof& proof) {
     clock_.advance(base::Duration(41));
-    EXPECT_TRUE(store_->complete(kTerm, task.id, task.attempt, proof, clock_.now()).ok());
+    EXPECT_TRUE(complete_one(*store_, kTerm, task.id, task.attempt, proof, clock_.now()).ok());
   }
 
   void fail(const network::task::Task& task, network::task::FailureCode code, const char* why) {
-    EXPECT_TRUE(store_->fail(kTerm, task.id, task.attempt, {code, why}, clock_.now()).ok());
+    EXPECT_TRUE(store_->tasks().fail(kTerm, task.id, task.attempt, {code, why}, clock_.now()).ok());
   }
 
   static constexpr network::task::Term kTerm{1};

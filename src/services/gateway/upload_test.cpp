@@ -81,8 +81,8 @@ class PartsTest : public GatewayTest {
   // Returns the next task's decrypted inputs. Expects that the stored parts do not reveal them.
   std::string next_inputs() {
     const auto task = run_next();
-    const auto circuit = store_->find_circuit(task.statement.circuit).value();
-    const auto parts = read_parts_reference(store_->sealed_inputs(task.id).value()).value();
+    const auto circuit = store_->circuits().find_circuit(task.statement.circuit).value();
+    const auto parts = read_parts_reference(store_->tasks().sealed_inputs(task.id).value()).value();
     const auto fetch = [&](std::size_t number) {
       auto part = read_whole(*artifacts_, network::store::part_name(task.id, number));
       EXPECT_THAT(base::to_string(part.value()), testing::Not(HasSubstr("sssssssssssssss")));
@@ -132,7 +132,7 @@ TEST_F(PartsTest, ContinuesOnAnotherGatewayAndEndsWithItsTask) {
 
   const TestReply small = post_parts({task_, {"witness", witness_of(300)}});
   const auto expected_of = [&](const std::string& task) {
-    return store_->expected_signals(network::task::TaskId::parse(task).value()).value();
+    return expected_signals_of(*store_, network::task::TaskId::parse(task).value()).value();
   };
   EXPECT_EQ(expected_of(id), expected_of(small.json()["task_id"]));
   EXPECT_EQ(send("DELETE", "/api/v1/proof/" + id).status, 200U);

@@ -52,11 +52,12 @@ std::optional<Simulation::Leader> Simulation::find_leader() {
 
 void Simulation::check_attempts(const Leader& leader) {  // (2)
   std::map<AttemptRef, Schedule::Moment> unattended;
-  const auto in_flight = store_->in_flight().value();
+  const auto in_flight = store_->tasks().in_flight().value();
   for (const task::Task& task : in_flight) {
     const AttemptRef ref{task.id, task.attempt};
     const auto& chosen = *std::ranges::find(workers_, task.worker.value, &SimulatedWorker::name);
-    const std::string system = store_->find_circuit(task.statement.circuit)->proof_system;
+    const std::string system =
+        store_->circuits().find_circuit(task.statement.circuit)->proof_system;
     if (!chosen.traits().proof_systems.contains(system))
       report_violation(chosen.name() + " lacks " + system);  // (7)
     const bool attended = std::ranges::any_of(workers_, [&](const SimulatedWorker& worker) {
@@ -97,18 +98,18 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
   std::size_t slots = 0;
   std::uint64_t bytes = 0;
   std::map<statement::ProjectId, std::size_t> slots_of;
-  const auto in_flight = store_->in_flight().value();
+  const auto in_flight = store_->tasks().in_flight().value();
   for (const task::Task& task : in_flight) {
     slots_of[task.project] += 1;
     if (task.worker.value != worker.name()) continue;
     if (task.losses >= task::kLossesBeforeIsolation) return false;
     slots += 1;
-    bytes +=
-        store_->find_circuit(task.statement.circuit)->memory_bytes + task::memory_for_inputs(task);
+    bytes += store_->circuits().find_circuit(task.statement.circuit)->memory_bytes +
+             task::memory_for_inputs(task);
   }
   if (slots >= SimulatedWorker::kSlots) return false;
   bool could = false;
-  const auto heads = store_->queue_heads(1, store_time_.now()).value();
+  const auto heads = store_->tasks().queue_heads(1, store_time_.now()).value();
   for (const task::QueuedTask& head : heads) {
     const std::uint64_t limit = head.allowance.max_slots, max = worker.traits().memory_bytes;
     if (!head.has_key || head.memory_bytes > max) continue;
@@ -124,7 +125,7 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
 }
 
 void Simulation::check_end(const task::Task& task) {
-  const auto attempts = store_->attempts_of(task.id).value();
+  const auto attempts = store_->tasks().attempts_of(task.id).value();
   const auto proofs = std::ranges::count(attempts, "completed", &task::AttemptRecord::outcome);
   // A proof can come from an attempt that the backup does not have.
   const bool has_its_proof = proofs == 1 || (proofs == 0 && was_restored_ && task.proof);

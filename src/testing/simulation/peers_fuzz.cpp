@@ -55,7 +55,7 @@ class Network {
       submission.statement.circuit = statement::Shape{"square", {}};
       submission.expected = {"[49]"};
       submission.now = time_.now();
-      ZKP_ASSERT(store_->submit(submission, 10).ok());
+      ZKP_ASSERT(store_->tasks().submit(submission, 10).ok());
     }
     upload(kSquareConstraints);
     upload(kSquareKey);
@@ -77,9 +77,9 @@ class Network {
 
   void check_tasks() const {
     const auto verifier = proofs_.verifier("").value();
-    const std::vector<task::Task> tasks = store_->list({}).value();
+    const std::vector<task::Task> tasks = store_->tasks().list({}).value();
     for (const task::Task& listed : tasks) {
-      const task::Task found = store_->find(listed.id).value();
+      const task::Task found = store_->tasks().find(listed.id).value();
       if (found.status != task::Status::completed) continue;
       ZKP_ASSERT(verifier->verify(*found.proof).ok());
       ZKP_ASSERT(found.proof->public_signals_json == "[49]");

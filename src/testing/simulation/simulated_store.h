@@ -38,16 +38,15 @@ class Connection final : public store::FaultyStore {
   // These say whether the coordinator reaches the store, and whether the answers come back.
   bool connected = true, gets_answers = true;
 
-  base::Result<std::optional<base::Bytes>> claim(store::Term term, const store::TaskId& id,
-                                                 store::Attempt attempt,
-                                                 const store::WorkerId& worker,
-                                                 base::Time now) override {
+  base::Result<std::map<store::TaskId, base::Bytes>> claim(store::Term term,
+                                                           const store::TaskStore::Claim& claim,
+                                                           base::Time now) override {
     if (!schedule_.chance(faults_.late_claim)) {
-      return FaultyStore::claim(term, id, attempt, worker, now);
+      return FaultyStore::claim(term, claim, now);
     }
     schedule_.after(schedule_.draw(10ms, 3s), [=, this] {
-      const auto inputs = store_.claim(term, id, attempt, worker, now);
-      schedule_.note("late claim of {}: {}", id.to_string(), inputs.ok() && inputs->has_value());
+      const auto inputs = store_.tasks().claim_all(term, {claim}, now);
+      schedule_.note("late claim of {}: {}", claim.id.to_string(), inputs.ok() && !inputs->empty());
     });
     return base::Error{base::ErrorCode::unavailable, "the claim has timed out"};
   }

@@ -76,7 +76,7 @@ Simulation::Simulation(std::uint64_t seed)
   for (const char* project : kProjects) {
     const task::Allowance allowance{.weight = 1 + schedule_.draw(4),
                                     .max_slots = schedule_.chance(0.7) ? 0 : 1 + schedule_.draw(3)};
-    (void)store_->set_allowance({project}, allowance, {}, store_time_.now());
+    (void)store_->accounts().set_allowance({project}, allowance, {}, store_time_.now());
   }
 }
 
@@ -144,14 +144,15 @@ statement::CircuitId Simulation::register_circuit(const statement::CircuitName& 
       .proof_system = name.name == "plonk" ? name.name : statement::kGroth16,
       .setup_kind = statement::SetupKind::contributed,
       .memory_bytes = name.name == "large" ? kLargeTask : kSmallTask};
-  return store_->register_circuit(name, circuit, {})->id;
+  return store_->circuits().register_circuit(name, circuit, {})->id;
 }
 
 task::TaskId Simulation::submit(const statement::CircuitName& name) {
   store::Circuit circuit{.id = statement::Shape{"square", {}}};
   if (name.name != "square") {
-    const auto current = store_->current_circuit(name);
-    circuit = current.ok() ? *current : store_->find_circuit(register_circuit(name)).value();
+    const auto current = store_->circuits().current_circuit(name);
+    circuit =
+        current.ok() ? *current : store_->circuits().find_circuit(register_circuit(name)).value();
   }
   store::Submission submission{
       .project = name.project, .statement = {circuit.id}, .now = store_time_.now()};
@@ -168,7 +169,7 @@ task::TaskId Simulation::submit(const statement::CircuitName& name) {
   if (!faults_ended_ && schedule_.chance(0.1)) submission.now += 1h;  // A gateway's clock is wrong.
   schedule_.note("submit {} of {} for {}", submission.id.to_string(), name.project.value,
                  name.name);
-  if (store_->submit(submission, kMaxTasks).ok()) promises_.accepted.insert(submission.id);
+  if (store_->tasks().submit(submission, kMaxTasks).ok()) promises_.accepted.insert(submission.id);
   return submission.id;
 }
 
@@ -179,10 +180,10 @@ void Simulation::submit_any() {
 
 void Simulation::cancel_one() {
   const auto tasks =
-      store_->list({.project = {kProjects[schedule_.draw(kProjects.size())]}}).value();
+      store_->tasks().list({.project = {kProjects[schedule_.draw(kProjects.size())]}}).value();
   if (tasks.empty()) return;
   const task::TaskId id = tasks[schedule_.draw(tasks.size())].id;
-  if (store_->cancel(id, store_time_.now()).ok()) {
+  if (store_->tasks().cancel(id, store_time_.now()).ok()) {
     promises_.cancelled.insert(id);
     schedule_.note("cancel {}", id.to_string());
   }
@@ -252,7 +253,8 @@ void Simulation::disturb_store() {
   } else {
     schedule_.note("the store goes back to the backup");
     store::copy_memory_store({.from = *backup_, .to = *store_});
-    (void)artifacts_->remove_unused(store_->files_of_circuits().value(), base::Time::max());
+    (void)artifacts_->remove_unused(store_->circuits().files_of_circuits().value(),
+                                    base::Time::max());
     promises_ = promises_at_backup_;
     was_restored_ = true;
   }
@@ -289,7 +291,7 @@ std::string Simulation::run() {
   run_until_all_ended();
   run_without_faults();
   run_behind_a_backlog();
-  for (const task::TaskId& id : promises_.accepted) check_end(store_->find(id).value());
+  for (const task::TaskId& id : promises_.accepted) check_end(store_->tasks().find(id).value());
   return violation_;
 }
 
@@ -322,10 +324,10 @@ void Simulation::run_behind_a_backlog() {
   run_until_all_ended();
   if (!violation_.empty()) return;
   const auto claimed_at = [&](const task::TaskId& task_id) {
-    return store_->attempts_of(task_id)->at(0).assigned_at;
+    return store_->tasks().attempts_of(task_id)->at(0).assigned_at;
   };
   for (const task::TaskId& other : backlog) {
-    if (claimed_at(other) > store_->find(id)->created_at + kNotificationDelay &&
+    if (claimed_at(other) > store_->tasks().find(id)->created_at + kNotificationDelay &&
         claimed_at(other) + kNotificationDelay < claimed_at(id)) {
       report_violation(id.to_string() + " waited behind the backlog of another project");
     }

@@ -9,13 +9,13 @@
 
 #include "testing/store/test_claims.h"
 
-// Compares a store with 1,000,000 finished and 100,000 waiting tasks to one with a tenth of them. The
-// tasks have arrived at 100 a second, until now.
+// A benchmark that compares a store with 1,000,000 finished and 100,000 waiting tasks to a store
+// with a tenth as many. The tasks have arrived at 100 a second, up to kBacklogEnd.
 namespace zkp::network::store {
 
 inline constexpr base::Time kBacklogEnd{std::chrono::seconds(1'800'000'000)};
 
-// What differs in the drivers' SQL. Both are expressions of `ms`.
+// A driver's SQL expressions for the id and the time of a task that arrived at the Unix time `ms`.
 struct BacklogSql {
   std::string id, time;
 };
@@ -31,8 +31,8 @@ inline std::string insert_backlog(const BacklogSql& sql, int from_age, int to_ag
       finished ? "'completed', " + sql.time + ", '{}'" : "'pending', NULL, NULL");
 }
 
-// The counters are the median time of each call in the large store, and its ratio to that in the small one.
-// The stores take turns.
+// Reports the median time of each call in the large store, and its ratio to the time in the small
+// store. The two stores take turns.
 inline void compare_backlogs(benchmark::State& state,
                              const std::function<std::unique_ptr<Store>(int waiting)>& fill) {
   const std::array stores{fill(10'000), fill(100'000)};
@@ -40,7 +40,7 @@ inline void compare_backlogs(benchmark::State& state,
   const base::Time now = kBacklogEnd;
   const ProjectId project = statement::kDefaultProject;
   const auto submit = [&](Store& store, const CircuitId& circuit) {
-    return store
+    return store.tasks()
         .submit({.id = TaskId::make(now, random),
                  .project = project,
                  .statement = {circuit},
@@ -50,25 +50,27 @@ inline void compare_backlogs(benchmark::State& state,
                 1'000'000)
         .ok();
   };
-  for (const auto& store : stores) ZKP_ASSERT(submit(*store, {"test/2"}));  // waits for its key
+  // This task keeps waiting for the key of its circuit.
+  for (const auto& store : stores) ZKP_ASSERT(submit(*store, {"test/2"}));
   const std::map<std::string, std::function<bool(Store&)>> calls{
       {"submit", [&](Store& store) { return submit(store, {"test/1"}); }},
       {"claim", [&](Store& store) { return claim_first(store, {}, 1, now).ok(); }},
       {"list",
        [&](Store& store) {
-         return store.list({}).ok() && store.list({.status = task::Status::completed}).ok() &&
-                store.list({.project = {"other"}}).ok();
+         return store.tasks().list({}).ok() &&
+                store.tasks().list({.status = task::Status::completed}).ok() &&
+                store.tasks().list({.project = {"other"}}).ok();
        }},
       {"statistics",
        [&](Store& store) {
-         return store
+         return store.tasks()
              .activity(project, {now - std::chrono::seconds(30), {}, std::chrono::minutes(1)})
              .ok();
        }},
       {"poll", [&](Store& store) {
-         return store.counts().ok() && store.oldest_pending().ok() && store.next_due(now).ok() &&
-                store.wanted_circuits().ok() && store.in_flight().ok() &&
-                store.fail_overdue({}, 1, now).ok();
+         return store.tasks().counts().ok() && store.tasks().oldest_pending().ok() &&
+                store.tasks().next_due(now).ok() && store.circuits().wanted_circuits().ok() &&
+                store.tasks().in_flight().ok() && store.tasks().fail_overdue({}, 1, now).ok();
        }}};
   std::map<std::string, std::array<std::vector<double>, 2>> times;
   while (state.KeepRunning()) {
@@ -82,7 +84,7 @@ inline void compare_backlogs(benchmark::State& state,
       }
     }
   }
-  ZKP_ASSERT(stores[1]->counts()->assigned == times["claim"][1].size());
+  ZKP_ASSERT(stores[1]->tasks().counts()->assigned == times["claim"][1].size());
   for (auto& [name, both] : times) {
     for (auto& each : both) std::ranges::sort(each);
     const std::size_t middle = both[0].size() / 2;

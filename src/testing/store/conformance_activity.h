@@ -15,7 +15,7 @@ class ActivityConformance : public StoreConformance {
     publish("merkle_tree/1,1");
   }
   void pass(base::Duration time) { now_ += time; }
-  // submission() adds a millisecond to the time before.
+  // Submits a task at the current time. This offsets the millisecond that submission() adds.
   TaskId submit_now(const std::string& circuit = "test/1", const std::string& project = "default") {
     now_ -= 1ms;
     Submission wanted = submission(circuit);
@@ -34,7 +34,7 @@ class ActivityConformance : public StoreConformance {
                     const std::string& project = "default") {
     Interval interval{.from = kStart + from, .until = std::nullopt, .step = kStep};
     if (until) interval.until = kStart + *until;
-    return ok(store_->activity({project}, interval));
+    return ok(store_->tasks().activity({project}, interval));
   }
 
   static constexpr base::Duration kStep = 10s;
@@ -47,10 +47,10 @@ TEST_P(ActivityConformance, CountsWhatHappenedInTheInterval) {
   pass(2s);
   const TaskId completed = start_next();
   pass(1234ms);
-  complete(completed, 1);  // at 3.234 s
+  complete(completed, 1);  // The time is now 3.234 s.
   submit_now("merkle_tree/1,1");
   pass(15s);
-  const TaskId slow = start_next();  // at 18.234 s, after the end of the first step
+  const TaskId slow = start_next();  // At 18.234 s, the first step has ended.
   pass(50ms);
   complete(slow, 1);
   submit_now();

@@ -23,31 +23,33 @@ TEST_P(StoreConformance, SubmissionsMakeCircuitsWanted) {
   submit(first);
   submit(submission("test/2"));
   submit(submission("addition/1"));
-  EXPECT_THAT(names_of(ok(store_->wanted_circuits())), ElementsAre("addition/1", "test/2"));
-  const Circuit wanted = ok(store_->find_circuit({"test/2"}));
+  EXPECT_THAT(names_of(ok(store_->circuits().wanted_circuits())),
+              ElementsAre("addition/1", "test/2"));
+  const Circuit wanted = ok(store_->circuits().find_circuit({"test/2"}));
   EXPECT_FALSE(wanted.ready);
   EXPECT_EQ(wanted.created_at, first.now);
   EXPECT_EQ(wanted.failure, "");
-  EXPECT_EQ(code_of(store_->find_circuit({"test/3"})), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->circuits().find_circuit({"test/3"})), ErrorCode::not_found);
 }
 
-// Otherwise, somebody could make workers work for tasks that he has cancelled.
+// Otherwise, a client could keep workers busy with keys for tasks that it has cancelled.
 TEST_P(StoreConformance, OnlyWaitingTasksMakeCircuitsWanted) {
   cancel(submit(submission("test/2")));
-  EXPECT_THAT(ok(store_->wanted_circuits()), IsEmpty());
+  EXPECT_THAT(ok(store_->circuits().wanted_circuits()), IsEmpty());
   submit(submission("test/2"));
-  EXPECT_THAT(names_of(ok(store_->wanted_circuits())), ElementsAre("test/2"));
+  EXPECT_THAT(names_of(ok(store_->circuits().wanted_circuits())), ElementsAre("test/2"));
 }
 
 TEST_P(StoreConformance, PublishStoresTheCircuit) {
   const Submission wanted = submission("test/2");
   submit(wanted);
   Circuit made = circuit("test/2", "sha256:a");
-  made.ready = false;  // publish_circuit() sets it
+  made.ready = false;  // publish_circuit() sets it.
   made.created_at = now_;
-  EXPECT_TRUE(ok(store_->publish_circuit(kTerm, made)).ready);
-  for (const Circuit& found : {ok(store_->find_circuit({"test/2"})),
-                               ok(store_->find_circuit_by_key(kVote.project, "sha256:a"))}) {
+  EXPECT_TRUE(ok(store_->circuits().publish_circuit(kTerm, made)).ready);
+  for (const Circuit& found :
+       {ok(store_->circuits().find_circuit({"test/2"})),
+        ok(store_->circuits().find_circuit_by_key(kVote.project, "sha256:a"))}) {
     EXPECT_EQ(found.id.id_in_project(), "test/2");
     EXPECT_TRUE(found.ready);
     EXPECT_EQ(found.circuit_digest, made.circuit_digest);
@@ -58,17 +60,19 @@ TEST_P(StoreConformance, PublishStoresTheCircuit) {
     EXPECT_EQ(found.memory_bytes, made.memory_bytes);
     EXPECT_EQ(found.created_at, wanted.now);
   }
-  EXPECT_THAT(ok(store_->wanted_circuits()), IsEmpty());
-  EXPECT_EQ(code_of(store_->find_circuit_by_key(kVote.project, "sha256:b")), ErrorCode::not_found);
-  EXPECT_EQ(code_of(store_->find_circuit_by_key(kVote.project, "")), ErrorCode::not_found);
+  EXPECT_THAT(ok(store_->circuits().wanted_circuits()), IsEmpty());
+  EXPECT_EQ(code_of(store_->circuits().find_circuit_by_key(kVote.project, "sha256:b")),
+            ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->circuits().find_circuit_by_key(kVote.project, "")),
+            ErrorCode::not_found);
 }
 
 TEST_P(StoreConformance, PublishKeepsTheFirstKey) {
-  EXPECT_EQ(ok(store_->publish_circuit(kTerm, circuit("test/1", "sha256:a"))).key_digest,
+  EXPECT_EQ(ok(store_->circuits().publish_circuit(kTerm, circuit("test/1", "sha256:a"))).key_digest,
             "sha256:a");
-  EXPECT_EQ(ok(store_->publish_circuit(kTerm, circuit("test/1", "sha256:b"))).key_digest,
+  EXPECT_EQ(ok(store_->circuits().publish_circuit(kTerm, circuit("test/1", "sha256:b"))).key_digest,
             "sha256:a");
-  EXPECT_EQ(ok(store_->find_circuit({"test/1"})).key_digest, "sha256:a");
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"test/1"})).key_digest, "sha256:a");
 }
 
 TEST_P(StoreConformance, CircuitsOfAFamilyAreListed) {
@@ -77,56 +81,58 @@ TEST_P(StoreConformance, CircuitsOfAFamilyAreListed) {
     submit(submission(id));
   }
   publish("merkle_tree/1,1");
-  EXPECT_THAT(names_of(ok(store_->circuits_of({{}, "test"}, kNoLimit))),
+  EXPECT_THAT(names_of(ok(store_->circuits().circuits_of({{}, "test"}, kNoLimit))),
               ElementsAre("test/3", "test/1", "test/2"));
-  EXPECT_THAT(names_of(ok(store_->circuits_of({{}, "test"}, 2))), ElementsAre("test/1", "test/2"));
-  EXPECT_THAT(ok(store_->circuits_of({{}, "addition"}, kNoLimit)), IsEmpty());
+  EXPECT_THAT(names_of(ok(store_->circuits().circuits_of({{}, "test"}, 2))),
+              ElementsAre("test/1", "test/2"));
+  EXPECT_THAT(ok(store_->circuits().circuits_of({{}, "addition"}, kNoLimit)), IsEmpty());
 }
 
 TEST_P(StoreConformance, FailCircuitFailsItsTasks) {
   const std::vector<TaskId> ids = {submit(submission("test/2")), submit(submission("test/2"))};
   const TaskId other = submit(submission("test/3"));
   const task::Failure failure{task::FailureCode::internal, "no worker is large enough"};
-  EXPECT_THAT(ok(store_->fail_circuit(kTerm, {"test/2"}, failure, now_)),
+  EXPECT_THAT(ok(store_->circuits().fail_circuit(kTerm, {"test/2"}, failure, now_)),
               testing::UnorderedElementsAreArray(ids));
   for (const TaskId& id : ids) {
     EXPECT_EQ(find(id).status, Status::failed);
     ASSERT_TRUE(find(id).failure.has_value());
     EXPECT_EQ(find(id).failure->message, failure.message);
     EXPECT_EQ(find(id).finished_at, now_);
-    EXPECT_EQ(code_of(store_->sealed_inputs(id)), ErrorCode::not_found);
+    EXPECT_EQ(code_of(store_->tasks().sealed_inputs(id)), ErrorCode::not_found);
   }
   EXPECT_EQ(find(other).status, Status::pending);
-  EXPECT_EQ(ok(store_->find_circuit({"test/2"})).failure, failure.message);
-  EXPECT_THAT(names_of(ok(store_->wanted_circuits())), ElementsAre("test/3"));
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"test/2"})).failure, failure.message);
+  EXPECT_THAT(names_of(ok(store_->circuits().wanted_circuits())), ElementsAre("test/3"));
 
   submit(submission("test/2"));
-  EXPECT_THAT(names_of(ok(store_->wanted_circuits())), ElementsAre("test/2", "test/3"));
-  EXPECT_EQ(ok(store_->find_circuit({"test/2"})).failure, "");
+  EXPECT_THAT(names_of(ok(store_->circuits().wanted_circuits())), ElementsAre("test/2", "test/3"));
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"test/2"})).failure, "");
 }
 
 TEST_P(StoreConformance, FailCircuitStoresTheCodeIfThereIsNoMessage) {
   submit(submission("test/2"));
-  ok(store_->fail_circuit(kTerm, {"test/2"}, {task::FailureCode::out_of_memory, ""}, now_));
-  EXPECT_EQ(ok(store_->find_circuit({"test/2"})).failure, "out_of_memory");
-  EXPECT_THAT(ok(store_->wanted_circuits()), IsEmpty());
+  ok(store_->circuits().fail_circuit(kTerm, {"test/2"}, {task::FailureCode::out_of_memory, ""},
+                                     now_));
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"test/2"})).failure, "out_of_memory");
+  EXPECT_THAT(ok(store_->circuits().wanted_circuits()), IsEmpty());
 }
 
 TEST_P(StoreConformance, FailedCircuitsCanBePublished) {
   submit(submission("test/2"));
-  ok(store_->fail_circuit(kTerm, {"test/2"}, kFailure, now_));
+  ok(store_->circuits().fail_circuit(kTerm, {"test/2"}, kFailure, now_));
   publish("test/2");
-  EXPECT_TRUE(ok(store_->find_circuit({"test/2"})).ready);
-  EXPECT_EQ(ok(store_->find_circuit({"test/2"})).failure, "");
+  EXPECT_TRUE(ok(store_->circuits().find_circuit({"test/2"})).ready);
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"test/2"})).failure, "");
 }
 
 TEST_P(StoreConformance, ReadyCircuitsDoNotFail) {
   publish("test/2");
   const TaskId id = submit(submission("test/2"));
-  EXPECT_THAT(ok(store_->fail_circuit(kTerm, {"test/2"}, kFailure, now_)), IsEmpty());
-  EXPECT_THAT(ok(store_->fail_circuit(kTerm, {"test/3"}, kFailure, now_)), IsEmpty());
+  EXPECT_THAT(ok(store_->circuits().fail_circuit(kTerm, {"test/2"}, kFailure, now_)), IsEmpty());
+  EXPECT_THAT(ok(store_->circuits().fail_circuit(kTerm, {"test/3"}, kFailure, now_)), IsEmpty());
   EXPECT_EQ(find(id).status, Status::pending);
-  EXPECT_EQ(ok(store_->find_circuit({"test/2"})).failure, "");
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"test/2"})).failure, "");
 }
 
 inline Circuit with_key(const std::string& key) {
@@ -145,19 +151,20 @@ inline Circuit with_key(const std::string& key) {
 
 TEST_P(StoreConformance, OtherProjectsDoNotFindAKey) {
   ok(add_version(kVote, with_key("sha256:a")));
-  EXPECT_EQ(code_of(store_->find_circuit_by_key({"shop"}, "sha256:a")), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->circuits().find_circuit_by_key({"shop"}, "sha256:a")),
+            ErrorCode::not_found);
   const Circuit theirs = ok(add_version({{"shop"}, "mint"}, with_key("sha256:a")));
-  EXPECT_EQ(ok(store_->find_circuit_by_key({"shop"}, "sha256:a")).id, theirs.id);
+  EXPECT_EQ(ok(store_->circuits().find_circuit_by_key({"shop"}, "sha256:a")).id, theirs.id);
 }
 
-// The first upload can have had the wrong witness program.
+// The first registration of a key may have had the wrong witness program.
 TEST_P(StoreConformance, AKeyBelongsToACircuitThatHasNotFailed) {
   Circuit circuit = with_key("sha256:a");
   ok(add_version(kVote, circuit));
   circuit.program_digest = "sha256:other";
   ok(add_version(kVote, circuit));
   const auto found = [&] {
-    return ok(store_->find_circuit_by_key(kVote.project, "sha256:a")).id.id_in_project();
+    return ok(store_->circuits().find_circuit_by_key(kVote.project, "sha256:a")).id.id_in_project();
   };
   EXPECT_EQ(found(), "vote@1");
   reject("default:vote@1");
@@ -169,8 +176,9 @@ TEST_P(StoreConformance, AKeyBelongsToACircuitThatHasNotFailed) {
 TEST_P(StoreConformance, RegisteredCircuitsAreReady) {
   const Circuit asked = with_key("sha256:a");
   const Circuit made = ok(add_version(kVote, asked));
-  for (const Circuit& circuit : {made, ok(store_->find_circuit({"default:vote@1"})),
-                                 ok(store_->find_circuit_by_key(kVote.project, "sha256:a"))}) {
+  for (const Circuit& circuit :
+       {made, ok(store_->circuits().find_circuit({"default:vote@1"})),
+        ok(store_->circuits().find_circuit_by_key(kVote.project, "sha256:a"))}) {
     EXPECT_EQ(circuit.id.id_in_project(), "vote@1");
     EXPECT_TRUE(circuit.ready);
     EXPECT_FALSE(circuit.proven);
@@ -187,7 +195,7 @@ TEST_P(StoreConformance, RegisteredCircuitsAreReady) {
   }
   const TaskId id = submit(submission("default:vote@1"));
   EXPECT_EQ(claim(), std::vector{id});
-  EXPECT_THAT(ok(store_->wanted_circuits()), IsEmpty());
+  EXPECT_THAT(ok(store_->circuits().wanted_circuits()), IsEmpty());
 }
 
 TEST_P(StoreConformance, EachVersionHasItsProofSystem) {
@@ -195,10 +203,11 @@ TEST_P(StoreConformance, EachVersionHasItsProofSystem) {
   plonk.proof_system = "plonk";
   EXPECT_EQ(ok(add_version(kVote, with_key("sha256:a"))).proof_system, "groth16");
   EXPECT_EQ(ok(add_version(kVote, plonk)).proof_system, "plonk");
-  EXPECT_EQ(ok(store_->circuits_of(kVote, 2)).at(1).proof_system, "plonk");
+  EXPECT_EQ(ok(store_->circuits().circuits_of(kVote, 2)).at(1).proof_system, "plonk");
   for (const char* id : {"default:vote@1", "default:vote@2", "test/2"}) submit(submission(id));
   std::vector<std::string> systems;
-  for (const auto& head : ok(store_->queue_heads(1, now_))) systems.push_back(head.proof_system);
+  for (const auto& head : ok(store_->tasks().queue_heads(1, now_)))
+    systems.push_back(head.proof_system);
   EXPECT_THAT(systems, ElementsAre("groth16", "plonk", "groth16"));
 }
 
@@ -207,40 +216,41 @@ TEST_P(StoreConformance, InputsCanBeNamedLater) {
   ok(add_version(kVote, with_key("sha256:b")));
   statement::InputSignals named = made.inputs;
   named[1].name = "b";
-  EXPECT_TRUE(store_->set_inputs(made.id, named).ok());
-  EXPECT_TRUE(store_->set_inputs(made.id, named).ok());
-  EXPECT_EQ(ok(store_->find_circuit({"default:vote@1"})).inputs, named);
-  EXPECT_EQ(ok(store_->find_circuit({"default:vote@2"})).inputs, made.inputs);
-  EXPECT_EQ(code_of(store_->set_inputs({"default:vote@3"}, named)), ErrorCode::not_found);
+  EXPECT_TRUE(store_->circuits().set_inputs(made.id, named).ok());
+  EXPECT_TRUE(store_->circuits().set_inputs(made.id, named).ok());
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"default:vote@1"})).inputs, named);
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"default:vote@2"})).inputs, made.inputs);
+  EXPECT_EQ(code_of(store_->circuits().set_inputs({"default:vote@3"}, named)),
+            ErrorCode::not_found);
   publish("test/2");
-  EXPECT_EQ(code_of(store_->set_inputs({"test/2"}, named)), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->circuits().set_inputs({"test/2"}, named)), ErrorCode::not_found);
 }
 
 // Anybody can submit a task or register the same files again, with other names that have the same
 // hashes.
 TEST_P(StoreConformance, NamesFromARegistrationAreNotReplaced) {
   const Circuit made = ok(add_version(kVote, with_key("sha256:a")));
-  const auto inputs = [&] { return ok(store_->find_circuit(made.id)).inputs; };
+  const auto inputs = [&] { return ok(store_->circuits().find_circuit(made.id)).inputs; };
   const statement::InputSignals from_task{{UINT64_MAX, 6, "dimensions", {}}, {1, 1, "b", {}}};
-  EXPECT_TRUE(store_->set_inputs(made.id, from_task).ok());
+  EXPECT_TRUE(store_->circuits().set_inputs(made.id, from_task).ok());
   EXPECT_EQ(inputs(), from_task);
   statement::InputSignals registered = from_task;
   registered[0].dimensions = statement::Dimensions{2, 3};
   registered[1].dimensions = statement::Dimensions{};
-  EXPECT_TRUE(store_->set_inputs(made.id, registered).ok());
+  EXPECT_TRUE(store_->circuits().set_inputs(made.id, registered).ok());
   EXPECT_EQ(inputs(), registered);
   statement::InputSignals forged = registered;
   forged[0].name = "c";
   for (const auto& later : {from_task, forged}) {
-    EXPECT_TRUE(store_->set_inputs(made.id, later).ok());
+    EXPECT_TRUE(store_->circuits().set_inputs(made.id, later).ok());
     EXPECT_EQ(inputs(), registered);
   }
 
   Circuit complete = with_key("sha256:b");
   complete.inputs = registered;
   const CircuitId id = ok(add_version(kVote, complete)).id;
-  EXPECT_TRUE(store_->set_inputs(id, forged).ok());
-  EXPECT_EQ(ok(store_->find_circuit(id)).inputs, registered);
+  EXPECT_TRUE(store_->circuits().set_inputs(id, forged).ok());
+  EXPECT_EQ(ok(store_->circuits().find_circuit(id)).inputs, registered);
 }
 
 TEST_P(StoreConformance, AllSetupKindsAreStored) {
@@ -262,23 +272,24 @@ TEST_P(StoreConformance, NewFilesGetTheNextVersion) {
               "vote@" + std::to_string(version));
   }
   EXPECT_EQ(ok(add_version(kVote, with_key("sha256:4"))).id.id_in_project(), "vote@4");
-  EXPECT_THAT(names_of(ok(store_->circuits_of(kVote, 2))), ElementsAre("vote@10", "vote@11"));
-  EXPECT_EQ(ok(store_->circuits_of(kVote, kNoLimit)).size(), 11U);
+  EXPECT_THAT(names_of(ok(store_->circuits().circuits_of(kVote, 2))),
+              ElementsAre("vote@10", "vote@11"));
+  EXPECT_EQ(ok(store_->circuits().circuits_of(kVote, kNoLimit)).size(), 11U);
 }
 
 // Registers the next versions of "vote", with keys of these kinds.
 inline void register_versions(Store& store, const std::vector<SetupKind>& setup_kinds) {
   const CircuitName vote{statement::kDefaultProject, "vote"};
   for (const SetupKind kind : setup_kinds) {
-    const std::size_t count = store.circuits_of(vote, 100).value().size();
+    const std::size_t count = store.circuits().circuits_of(vote, 100).value().size();
     Circuit circuit = with_key("sha256:" + std::to_string(count + 1));
     circuit.setup_kind = kind;
-    EXPECT_TRUE(store.register_circuit(vote, circuit, {"operator ann"}).ok());
+    EXPECT_TRUE(store.circuits().register_circuit(vote, circuit, {"operator ann"}).ok());
   }
 }
 
 TEST_P(StoreConformance, TheFirstVersionStaysCurrent) {
-  EXPECT_EQ(code_of(store_->current_circuit(kVote)), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->circuits().current_circuit(kVote)), ErrorCode::not_found);
   register_versions(*store_, {SetupKind::development, SetupKind::contributed});
   EXPECT_EQ(current(), "vote@1");
   EXPECT_EQ(prove("default:vote@2"), Outcome::applied);
@@ -286,7 +297,7 @@ TEST_P(StoreConformance, TheFirstVersionStaysCurrent) {
   EXPECT_EQ(prove("default:vote@1"), Outcome::applied);
   register_versions(*store_, {SetupKind::contributed});
   EXPECT_EQ(current(), "vote@1");
-  reject("default:vote@1");  // has no effect, because the version is proven
+  reject("default:vote@1");  // This has no effect, because the version is proven.
   EXPECT_EQ(current(), "vote@1");
 }
 
@@ -316,8 +327,8 @@ TEST_P(StoreConformance, RegisteringTheSameFilesKeepsTheCurrentVersion) {
 
 TEST_P(StoreConformance, InsecureKeysAreNeverCurrent) {
   register_versions(*store_, {SetupKind::insecure});
-  EXPECT_EQ(code_of(store_->current_circuit(kVote)), ErrorCode::not_found);
-  EXPECT_FALSE(ok(store_->find_circuit({"default:vote@1"})).current);
+  EXPECT_EQ(code_of(store_->circuits().current_circuit(kVote)), ErrorCode::not_found);
+  EXPECT_FALSE(ok(store_->circuits().find_circuit({"default:vote@1"})).current);
   register_versions(*store_, {SetupKind::development, SetupKind::insecure});
   EXPECT_EQ(current(), "vote@2");
   reject("default:vote@2");
@@ -336,19 +347,20 @@ TEST_P(StoreConformance, DevelopmentKeysDoNotReplaceBetterOnes) {
 }
 
 TEST_P(StoreConformance, SetCurrentExpectsThePreviousVersion) {
-  EXPECT_EQ(ok(store_->set_current(kVote, {.from = 1, .to = 2})), Outcome::superseded);
+  EXPECT_EQ(ok(store_->circuits().set_current(kVote, {.from = 1, .to = 2})), Outcome::superseded);
   register_versions(*store_,
                     {SetupKind::contributed, SetupKind::contributed, SetupKind::contributed});
   for (const char* id : {"default:vote@2", "default:vote@3"}) {
     EXPECT_EQ(prove(id), Outcome::applied);
   }
-  EXPECT_EQ(ok(store_->set_current(kVote, {.from = 2, .to = 3})), Outcome::superseded);
+  EXPECT_EQ(ok(store_->circuits().set_current(kVote, {.from = 2, .to = 3})), Outcome::superseded);
   EXPECT_EQ(current(), "vote@1");
   for (const char* answer : {"lost", "received"}) {
-    EXPECT_EQ(ok(store_->set_current(kVote, {.from = 1, .to = 3})), Outcome::applied) << answer;
+    EXPECT_EQ(ok(store_->circuits().set_current(kVote, {.from = 1, .to = 3})), Outcome::applied)
+        << answer;
     EXPECT_EQ(current(), "vote@3");
   }
-  EXPECT_EQ(ok(store_->set_current(kVote, {.from = 1, .to = 2})), Outcome::superseded);
+  EXPECT_EQ(ok(store_->circuits().set_current(kVote, {.from = 1, .to = 2})), Outcome::superseded);
   EXPECT_EQ(current(), "vote@3");
 }
 
@@ -360,7 +372,7 @@ TEST_P(StoreConformance, ConcurrentRegistrationsMakeTheFirstVersionCurrent) {
           [this, i] { ok(add_version(kVote, with_key("sha256:" + std::to_string(i)))); });
     }
   }
-  EXPECT_EQ(ok(store_->circuits_of(kVote, kNoLimit)).size(), 8U);
+  EXPECT_EQ(ok(store_->circuits().circuits_of(kVote, kNoLimit)).size(), 8U);
   EXPECT_EQ(current(), "vote@1");
 }
 
@@ -375,23 +387,23 @@ TEST_P(StoreConformance, RegisteredCircuitsListsCurrentVersions) {
     ok(add_version({kVote.project, "open"}, insecure));
   }
   EXPECT_EQ(prove("default:mint@2"), Outcome::applied);
-  EXPECT_EQ(ok(store_->set_current({kVote.project, "mint"}, {.from = 1, .to = 2})),
+  EXPECT_EQ(ok(store_->circuits().set_current({kVote.project, "mint"}, {.from = 1, .to = 2})),
             Outcome::applied);
-  EXPECT_THAT(names_of(ok(store_->registered_circuits({kVote.project, ""}, 10))),
+  EXPECT_THAT(names_of(ok(store_->circuits().registered_circuits({kVote.project, ""}, 10))),
               ElementsAre("Mint@1", "mint@2", "open@2", "vote@1"));
-  EXPECT_THAT(names_of(ok(store_->registered_circuits({kVote.project, ""}, 2))),
+  EXPECT_THAT(names_of(ok(store_->circuits().registered_circuits({kVote.project, ""}, 2))),
               ElementsAre("Mint@1", "mint@2"));
-  EXPECT_THAT(names_of(ok(store_->registered_circuits({kVote.project, "mint"}, 2))),
+  EXPECT_THAT(names_of(ok(store_->circuits().registered_circuits({kVote.project, "mint"}, 2))),
               ElementsAre("open@2", "vote@1"));
-  EXPECT_THAT(ok(store_->registered_circuits({kVote.project, "vote"}, 2)), IsEmpty());
+  EXPECT_THAT(ok(store_->circuits().registered_circuits({kVote.project, "vote"}, 2)), IsEmpty());
 }
 
 // One request lists many circuits, and each can have large keys and many inputs.
 TEST_P(StoreConformance, ListsHaveNeitherKeysNorInputs) {
   const Circuit made = ok(add_version(kVote, with_key("sha256:a")));
   EXPECT_FALSE(made.inputs.empty());
-  for (const auto& list : {ok(store_->circuits_of(kVote, kNoLimit)),
-                           ok(store_->registered_circuits({kVote.project, ""}, 10))}) {
+  for (const auto& list : {ok(store_->circuits().circuits_of(kVote, kNoLimit)),
+                           ok(store_->circuits().registered_circuits({kVote.project, ""}, 10))}) {
     ASSERT_THAT(names_of(list), ElementsAre("vote@1"));
     EXPECT_EQ(list[0].verification_key_json, "");
     EXPECT_THAT(list[0].inputs, IsEmpty());
@@ -402,10 +414,10 @@ TEST_P(StoreConformance, ListsHaveNeitherKeysNorInputs) {
 
 TEST_P(StoreConformance, FilesOfCircuitsAreThoseOfAllVersions) {
   using testing::UnorderedElementsAre;
-  EXPECT_THAT(ok(store_->files_of_circuits()), IsEmpty());
-  submit(submission("test/1"));  // a circuit without files
+  EXPECT_THAT(ok(store_->circuits().files_of_circuits()), IsEmpty());
+  submit(submission("test/1"));  // This adds a circuit without files.
   publish("test/2");
-  const Circuit built_in = ok(store_->find_circuit({"test/2"}));
+  const Circuit built_in = ok(store_->circuits().find_circuit({"test/2"}));
   Circuit first = with_key("sha256:a"), second = with_key("sha256:b");
   first.circuit_digest = "";
   second.circuit_digest = "sha256:c";
@@ -413,14 +425,14 @@ TEST_P(StoreConformance, FilesOfCircuitsAreThoseOfAllVersions) {
   ok(add_version(kVote, first));
   ok(add_version(kVote, second));
   ok(add_version({{"other"}, "vote"}, second));
-  const Inventory own = ok(store_->inventory(kVote.project, {"sha256:a", "sha256:p"}));
+  const Inventory own = ok(store_->circuits().inventory(kVote.project, {"sha256:a", "sha256:p"}));
   EXPECT_EQ(own.versions, 2U);
   EXPECT_EQ(own.files.at("sha256:a"), (Inventory::File{1, true}));
   EXPECT_EQ(own.files.at("sha256:p"), (Inventory::File{2, true}));
-  const Inventory foreign = ok(store_->inventory({"other"}, {"sha256:a", "sha256:z"}));
+  const Inventory foreign = ok(store_->circuits().inventory({"other"}, {"sha256:a", "sha256:z"}));
   EXPECT_EQ(foreign.files.at("sha256:a"), (Inventory::File{0, true}));
   EXPECT_EQ(foreign.files.at("sha256:z"), (Inventory::File{0, false}));
-  EXPECT_THAT(ok(store_->files_of_circuits()),
+  EXPECT_THAT(ok(store_->circuits().files_of_circuits()),
               UnorderedElementsAre("sha256:a", "sha256:b", "sha256:c", "sha256:p",
                                    built_in.circuit_digest, built_in.key_digest));
 }
@@ -431,16 +443,16 @@ TEST_P(StoreConformance, ProjectsHaveSeparateCircuits) {
   ok(add_version(kVote, with_key("sha256:b")));
   const Circuit first = ok(add_version(other, with_key("sha256:b")));
   EXPECT_EQ(first.id, CircuitId("other:vote@1"));
-  EXPECT_EQ(ok(store_->current_circuit(other)).id, first.id);
-  EXPECT_EQ(ok(store_->circuits_of(other, kNoLimit)).size(), 1U);
-  EXPECT_THAT(names_of(ok(store_->registered_circuits({{"other"}, ""}, 10))),
+  EXPECT_EQ(ok(store_->circuits().current_circuit(other)).id, first.id);
+  EXPECT_EQ(ok(store_->circuits().circuits_of(other, kNoLimit)).size(), 1U);
+  EXPECT_THAT(names_of(ok(store_->circuits().registered_circuits({{"other"}, ""}, 10))),
               ElementsAre("vote@1"));
   reject("default:vote@1");
   EXPECT_EQ(current(), "vote@2");
-  EXPECT_EQ(ok(store_->current_circuit(other)).id, first.id);
+  EXPECT_EQ(ok(store_->circuits().current_circuit(other)).id, first.id);
   EXPECT_EQ(prove("default:vote@1"), Outcome::applied);
-  EXPECT_EQ(ok(store_->set_current(kVote, {.from = 2, .to = 1})), Outcome::applied);
-  EXPECT_FALSE(ok(store_->find_circuit(first.id)).proven);
+  EXPECT_EQ(ok(store_->circuits().set_current(kVote, {.from = 2, .to = 1})), Outcome::applied);
+  EXPECT_FALSE(ok(store_->circuits().find_circuit(first.id)).proven);
 }
 
 TEST_P(StoreConformance, AProofMakesItsCircuitProven) {
@@ -448,9 +460,9 @@ TEST_P(StoreConformance, AProofMakesItsCircuitProven) {
   const TaskId id = submit(submission("default:vote@1"));
   claim();
   assign(id, 1);
-  EXPECT_FALSE(ok(store_->find_circuit({"default:vote@1"})).proven);
+  EXPECT_FALSE(ok(store_->circuits().find_circuit({"default:vote@1"})).proven);
   EXPECT_EQ(complete(id, 1), Outcome::applied);
-  EXPECT_TRUE(ok(store_->find_circuit({"default:vote@1"})).proven);
+  EXPECT_TRUE(ok(store_->circuits().find_circuit({"default:vote@1"})).proven);
   EXPECT_EQ(find(id).key_digest, "sha256:a");
 }
 
@@ -462,8 +474,8 @@ TEST_P(StoreConformance, UnprovenCircuitsFailWhenATaskExhaustsItsAttempts) {
     const TaskId id = submit(asked);
     EXPECT_EQ(claim(), std::vector{id});
     assign(id, 1);
-    EXPECT_EQ(ok(store_->fail(kTerm, id, {1}, failure, now_)), Outcome::applied);
-    return ok(store_->find_circuit({"default:vote@1"})).failure;
+    EXPECT_EQ(ok(store_->tasks().fail(kTerm, id, {1}, failure, now_)), Outcome::applied);
+    return ok(store_->circuits().find_circuit({"default:vote@1"})).failure;
   };
   using task::FailureCode;
   EXPECT_EQ(failure_after({FailureCode::unsatisfied, "line 3"}), "");
@@ -480,7 +492,7 @@ TEST_P(StoreConformance, UnprovenCircuitsFailWhenATaskExhaustsItsAttempts) {
   claim();
   assign(id, 1);
   EXPECT_EQ(complete(id, 1), Outcome::applied);
-  EXPECT_EQ(ok(store_->find_circuit({"default:vote@1"})).failure, "");
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"default:vote@1"})).failure, "");
   EXPECT_EQ(failure_after({FailureCode::attempts_exhausted, "a broken disk"}), "");
 }
 
@@ -495,10 +507,10 @@ TEST_P(StoreConformance, AnswersToSharesSayNothingAboutTheirCircuit) {
     return id;
   };
   EXPECT_EQ(complete(begin(), 1), Outcome::applied);
-  EXPECT_FALSE(ok(store_->find_circuit({"default:vote@1"})).proven);
+  EXPECT_FALSE(ok(store_->circuits().find_circuit({"default:vote@1"})).proven);
   const task::Failure failure{task::FailureCode::attempts_exhausted, "a broken disk"};
-  EXPECT_EQ(ok(store_->fail(kTerm, begin(), {1}, failure, now_)), Outcome::applied);
-  EXPECT_EQ(ok(store_->find_circuit({"default:vote@1"})).failure, "");
+  EXPECT_EQ(ok(store_->tasks().fail(kTerm, begin(), {1}, failure, now_)), Outcome::applied);
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"default:vote@1"})).failure, "");
 }
 
 }  // namespace zkp::network::store

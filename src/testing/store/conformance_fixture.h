@@ -65,10 +65,10 @@ class StoreConformance : public testing::TestWithParam<Driver> {
     return submission;
   }
   TaskId submit(const Submission& submission) {
-    return ok(store_->submit(submission, kNoLimit)).task.id;
+    return ok(store_->tasks().submit(submission, kNoLimit)).task.id;
   }
   TaskId submit() { return submit(submission()); }
-  task::Task find(const TaskId& id) { return ok(store_->find(id)); }
+  task::Task find(const TaskId& id) { return ok(store_->tasks().find(id)); }
 
   static Circuit circuit(const std::string& id, const std::string& key = "sha256:key") {
     Circuit circuit;
@@ -82,11 +82,11 @@ class StoreConformance : public testing::TestWithParam<Driver> {
     return circuit;
   }
   void publish(const std::string& id = "test/1") {
-    ok(store_->publish_circuit(kTerm, circuit(id)));
+    ok(store_->circuits().publish_circuit(kTerm, circuit(id)));
   }
 
   base::Result<Circuit> add_version(const CircuitName& name, const Circuit& circuit) {
-    return store_->register_circuit(name, circuit, kAnn);
+    return store_->circuits().register_circuit(name, circuit, kAnn);
   }
 
   ApiKey new_key(const std::string& project = "default") {
@@ -119,7 +119,7 @@ class StoreConformance : public testing::TestWithParam<Driver> {
     EXPECT_EQ(start(id, 1), Outcome::applied);
     return id;
   }
-  // A pending task whose first attempt was released.
+  // Returns a pending task whose first attempt was released.
   TaskId released_task() {
     const TaskId id = running_task();
     EXPECT_EQ(release(id, 1, {.not_before = now_}), Outcome::applied);
@@ -127,20 +127,20 @@ class StoreConformance : public testing::TestWithParam<Driver> {
   }
 
   Outcome assign(const TaskId& id, std::uint64_t attempt, const std::string& worker = "worker-1") {
-    return ok(store_->claim(kTerm, id, {attempt}, {worker}, now_)) ? Outcome::applied
-                                                                   : Outcome::superseded;
+    return ok(claim_one(*store_, kTerm, id, {attempt}, {worker}, now_)) ? Outcome::applied
+                                                                        : Outcome::superseded;
   }
   Outcome start(const TaskId& id, std::uint64_t attempt) {
-    return ok(store_->start(kTerm, id, {attempt}, now_));
+    return ok(start_one(*store_, kTerm, id, {attempt}, now_));
   }
   Outcome complete(const TaskId& id, std::uint64_t attempt) {
-    return ok(store_->complete(kTerm, id, {attempt}, kProof, now_));
+    return ok(complete_one(*store_, kTerm, id, {attempt}, kProof, now_));
   }
-  Outcome release(const TaskId& id, std::uint64_t attempt, const Store::Release& release) {
-    return ok(store_->release(kTerm, id, {attempt}, release, now_));
+  Outcome release(const TaskId& id, std::uint64_t attempt, const task::Release& release) {
+    return ok(store_->tasks().release(kTerm, id, {attempt}, release, now_));
   }
   Outcome fail(const TaskId& id, std::uint64_t attempt) {
-    return ok(store_->fail(kTerm, id, {attempt}, kFailure, now_));
+    return ok(store_->tasks().fail(kTerm, id, {attempt}, kFailure, now_));
   }
   // Completes a task of this circuit, which makes the circuit proven.
   Outcome prove(const std::string& circuit) {
@@ -153,18 +153,18 @@ class StoreConformance : public testing::TestWithParam<Driver> {
     const TaskId id = submit(submission(circuit));
     EXPECT_EQ(claim(), std::vector{id});
     const task::Failure failure{task::FailureCode::attempts_exhausted, "does not verify"};
-    EXPECT_EQ(ok(store_->fail(kTerm, id, {1}, failure, now_)), Outcome::applied);
+    EXPECT_EQ(ok(store_->tasks().fail(kTerm, id, {1}, failure, now_)), Outcome::applied);
   }
-  // The current version of "vote".
+  // Returns the current version of "vote".
   std::string current() {
-    const Circuit circuit = ok(store_->current_circuit(kVote));
+    const Circuit circuit = ok(store_->circuits().current_circuit(kVote));
     EXPECT_TRUE(circuit.current);
-    EXPECT_EQ(ok(store_->find_circuit(circuit.id)).current, true);
+    EXPECT_EQ(ok(store_->circuits().find_circuit(circuit.id)).current, true);
     return circuit.id.id_in_project();
   }
-  void cancel(const TaskId& id) { ok(store_->cancel(id, now_)); }
-  std::vector<Store::AttemptRecord> attempts(const TaskId& id) {
-    return ok(store_->attempts_of(id));
+  void cancel(const TaskId& id) { ok(store_->tasks().cancel(id, now_)); }
+  std::vector<task::AttemptRecord> attempts(const TaskId& id) {
+    return ok(store_->tasks().attempts_of(id));
   }
 
   inline static const CircuitName kVote{statement::kDefaultProject, "vote"};

@@ -37,7 +37,7 @@ class StoreModel {
   void submit(Submission submission, Choices& draw) {
     submission.options.priority = static_cast<int>(draw.below(10));
     if (draw.below(2) == 0) submission.options.deadline = std::chrono::seconds(draw.below(60) + 1);
-    const auto submitted = store_.submit(submission, 1'000'000);
+    const auto submitted = store_.tasks().submit(submission, 1'000'000);
     RC_ASSERT(submitted.ok());
     tasks_[submission.id].task = accepted_task(submission);
     compare(submission.id);
@@ -46,13 +46,16 @@ class StoreModel {
   // Makes a random step that is not a submission.
   void step(Choices& draw, base::Time now) {
     if (tasks_.empty()) return;
-    switch (draw.below(9)) {
+    switch (draw.below(10)) {
       case 0:
       case 1:
         claim(draw.below(3) + 1, now);
         return;
       case 2:
         fail_overdue(now);
+        return;
+      case 3:
+        batch(draw, now);
         return;
       default:
         transition(draw, now);
@@ -71,7 +74,7 @@ class StoreModel {
                  interval, expected);
       }
     }
-    const auto activity = store_.activity(project, interval);
+    const auto activity = store_.tasks().activity(project, interval);
     RC_ASSERT(activity.ok());
     RC_ASSERT(*activity == expected);
   }
@@ -80,20 +83,20 @@ class StoreModel {
   void end(base::Time now) {
     for (auto& [id, record] : tasks_) {
       const bool cancelled = task::cancel(record, now) == Outcome::applied;
-      RC_ASSERT(store_.cancel(id, now).ok() == cancelled);
+      RC_ASSERT(store_.tasks().cancel(id, now).ok() == cancelled);
       compare(id);
     }
   }
 
  private:
   void compare(const TaskId& id) {
-    const auto task = store_.find(id);
+    const auto task = store_.tasks().find(id);
     RC_ASSERT(task.ok());
-    const auto attempts = store_.attempts_of(id);
+    const auto attempts = store_.tasks().attempts_of(id);
     RC_ASSERT(attempts.ok());
     RC_ASSERT(*task == tasks_.at(id).task);
     RC_ASSERT(*attempts == tasks_.at(id).attempts);
-    RC_ASSERT(store_.sealed_inputs(id).ok() == !task::is_terminal(task->status));
+    RC_ASSERT(store_.tasks().sealed_inputs(id).ok() == !task::is_terminal(task->status));
   }
 
   void claim(std::size_t limit, base::Time now) {
@@ -120,12 +123,12 @@ class StoreModel {
       if (!task::is_overdue(record.task, now)) continue;
       overdue.push_back(id);
     }
-    auto failed = store_.fail_overdue(term_, 1000, now);
+    auto failed = store_.tasks().fail_overdue(term_, 1000, now);
     RC_ASSERT(failed.ok());
     std::ranges::sort(*failed);
     RC_ASSERT(*failed == overdue);
     for (const TaskId& id : overdue) {
-      const auto task = store_.find(id);
+      const auto task = store_.tasks().find(id);
       RC_ASSERT(task.ok() && task->failure.has_value());
       task::TaskRecord& record = tasks_.at(id);
       task::fail(record, record.task.attempt,
@@ -134,13 +137,45 @@ class StoreModel {
     }
   }
 
+  // Claims, starts or completes a random subset of the tasks with one call.
+  void batch(Choices draw, base::Time now) {
+    const std::uint32_t kind = draw.below(3);
+    std::vector<TaskStore::Claim> claims;
+    std::vector<TaskStore::Start> starts;
+    std::vector<TaskStore::Completion> completions;
+    std::set<TaskId> expected;
+    for (auto& [id, record] : tasks_) {
+      if (draw.below(3) == 1) continue;
+      const Attempt attempt = kind == 0 ? record.task.attempt.next() : record.task.attempt;
+      const WorkerId worker{id.to_string()};
+      const task::Proof proof{id.to_string(), "[]"};
+      claims.push_back({id, attempt, worker});
+      starts.push_back({id, attempt});
+      completions.push_back({id, attempt, proof});
+      const Outcome outcome = kind == 0   ? task::claim(record, attempt, worker, term_, now)
+                              : kind == 1 ? task::start(record, attempt, now)
+                                          : task::complete(record, attempt, proof, files_, now);
+      if (outcome == Outcome::applied) expected.insert(id);
+    }
+    TaskStore& tasks = store_.tasks();
+    std::set<TaskId> applied;
+    if (kind == 0) {
+      const auto inputs = tasks.claim_all(term_, claims, now).value();
+      for (const auto& entry : inputs) applied.insert(entry.first);
+    }
+    if (kind == 1) applied = tasks.start_all(term_, starts, now).value();
+    if (kind == 2) applied = tasks.complete_all(term_, completions, now).value();
+    RC_ASSERT(applied == expected);
+    for (const auto& entry : tasks_) compare(entry.first);
+  }
+
   // Makes a random transition, sometimes twice, like a leader that has not received the response.
   void transition(Choices draw, base::Time now) {
     const int times = draw.below(4) == 0 ? 2 : 1;
     for (int i = 0; i < times; ++i) transition_once(draw, now);
   }
 
-  // A random transition of a random task. The attempt is usually the latest one.
+  // Makes a random transition of a random task. The attempt is usually the latest one.
   void transition_once(Choices draw, base::Time now) {
     const std::uint32_t kind = draw.below(7);
     auto& [id, record] =
@@ -155,38 +190,39 @@ class StoreModel {
     switch (kind) {
       case 0:
       case 1: {
-        const auto inputs = store_.claim(term_, id, attempt, worker, now);
+        const auto inputs = claim_one(store_, term_, id, attempt, worker, now);
         RC_ASSERT(inputs.ok());
         agree(inputs->has_value() ? Outcome::applied : Outcome::superseded,
               task::claim(record, attempt, worker, term_, now));
         break;
       }
       case 2:
-        agree(store_.start(term_, id, attempt, now), task::start(record, attempt, now));
+        agree(start_one(store_, term_, id, attempt, now), task::start(record, attempt, now));
         break;
       case 3: {
         const double fraction = draw.below(5) / 4.0;
-        RC_ASSERT(store_.report_progress(term_, {{id, attempt, fraction}}).ok());
+        RC_ASSERT(store_.tasks().report_progress(term_, {{id, attempt, fraction}}).ok());
         task::report_progress(record, attempt, fraction);
         break;
       }
       case 4: {
         const task::Proof proof{"{}", "[]"};
-        agree(store_.complete(term_, id, attempt, proof, now),
+        agree(complete_one(store_, term_, id, attempt, proof, now),
               task::complete(record, attempt, proof, files_, now));
         break;
       }
       case 5: {
         task::Release release{.not_before = now + std::chrono::seconds(draw.below(3)),
-                              .memory_floor_bytes = draw.below(3)};
+                              .memory_floor_bytes = draw.below(3),
+                              .is_loss = draw.below(2) == 0};
         if (draw.below(2) == 0) release.failure = {task::FailureCode::out_of_memory, "why"};
-        agree(store_.release(term_, id, attempt, release, now),
+        agree(store_.tasks().release(term_, id, attempt, release, now),
               task::release(record, attempt, release, term_, now));
         break;
       }
       default: {
         const task::Failure failure{task::FailureCode::unsatisfied, "why"};
-        agree(store_.fail(term_, id, attempt, failure, now),
+        agree(store_.tasks().fail(term_, id, attempt, failure, now),
               task::fail(record, attempt, failure, now));
       }
     }

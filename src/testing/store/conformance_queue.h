@@ -18,7 +18,7 @@ TEST_P(StoreConformance, SubmitStoresTheTask) {
   wanted.statement.inputs = statement::InputKind::witness;
   wanted.trace = base::Trace::make(random_);
   wanted.options = {.priority = 7, .max_attempts = 2, .deadline = 600s};
-  const Submitted submitted = ok(store_->submit(wanted, kNoLimit));
+  const Submitted submitted = ok(store_->tasks().submit(wanted, kNoLimit));
   EXPECT_TRUE(submitted.created);
   for (const task::Task& task : {submitted.task, find(wanted.id)}) {
     EXPECT_EQ(task.id, wanted.id);
@@ -45,7 +45,7 @@ TEST_P(StoreConformance, SubmitStoresTheTask) {
 
 TEST_P(StoreConformance, FindReportsUnknownTasks) {
   submit();
-  EXPECT_EQ(code_of(store_->find(submission().id)), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->tasks().find(submission().id)), ErrorCode::not_found);
 }
 
 TEST_P(StoreConformance, SubmitRejectsAnExistingId) {
@@ -53,9 +53,9 @@ TEST_P(StoreConformance, SubmitRejectsAnExistingId) {
   submit(first);
   Submission second = submission("test/2");
   second.id = first.id;
-  EXPECT_EQ(code_of(store_->submit(second, kNoLimit)), ErrorCode::conflict);
+  EXPECT_EQ(code_of(store_->tasks().submit(second, kNoLimit)), ErrorCode::conflict);
   EXPECT_EQ(find(first.id).statement, first.statement);
-  EXPECT_EQ(code_of(store_->find_circuit({"test/2"})), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->circuits().find_circuit({"test/2"})), ErrorCode::not_found);
 }
 
 TEST_P(StoreConformance, ProjectsHaveSeparateTasksAndIdempotencyKeys) {
@@ -64,10 +64,10 @@ TEST_P(StoreConformance, ProjectsHaveSeparateTasksAndIdempotencyKeys) {
   first.request_digest = "a";
   second.project = {"other"};
   second.request_digest = "b";
-  EXPECT_TRUE(ok(store_->submit(first, kNoLimit)).created);
-  EXPECT_TRUE(ok(store_->submit(second, kNoLimit)).created);
+  EXPECT_TRUE(ok(store_->tasks().submit(first, kNoLimit)).created);
+  EXPECT_TRUE(ok(store_->tasks().submit(second, kNoLimit)).created);
   for (const Submission& one : {first, second}) {
-    const auto listed = ok(store_->list({.project = one.project}));
+    const auto listed = ok(store_->tasks().list({.project = one.project}));
     ASSERT_EQ(listed.size(), 1U);
     EXPECT_EQ(listed[0].id, one.id);
     EXPECT_EQ(listed[0].project, one.project);
@@ -82,25 +82,25 @@ TEST_P(StoreConformance, TheSameIdempotencyKeyAndRequestReturnTheFirstTask) {
   Submission second = submission();
   second.idempotency_key = "key";
   second.request_digest = "a";
-  const Submitted again = ok(store_->submit(second, kNoLimit));
+  const Submitted again = ok(store_->tasks().submit(second, kNoLimit));
   EXPECT_FALSE(again.created);
   EXPECT_EQ(again.task.id, first.id);
-  EXPECT_EQ(code_of(store_->find(second.id)), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->tasks().find(second.id)), ErrorCode::not_found);
 
   second.request_digest = "b";
-  EXPECT_EQ(code_of(store_->submit(second, kNoLimit)), ErrorCode::conflict);
-  EXPECT_EQ(ok(store_->counts()).pending, 1U);
+  EXPECT_EQ(code_of(store_->tasks().submit(second, kNoLimit)), ErrorCode::conflict);
+  EXPECT_EQ(ok(store_->tasks().counts()).pending, 1U);
 
   cancel(first.id);
   second.request_digest = "a";
-  EXPECT_EQ(ok(store_->submit(second, kNoLimit)).task.status, Status::cancelled);
+  EXPECT_EQ(ok(store_->tasks().submit(second, kNoLimit)).task.status, Status::cancelled);
 }
 
 TEST_P(StoreConformance, RequestsWithoutAnIdempotencyKeyAreNotMerged) {
   Submission first = submission(), second = submission();
   first.request_digest = second.request_digest = "a";
-  EXPECT_TRUE(ok(store_->submit(first, kNoLimit)).created);
-  EXPECT_TRUE(ok(store_->submit(second, kNoLimit)).created);
+  EXPECT_TRUE(ok(store_->tasks().submit(first, kNoLimit)).created);
+  EXPECT_TRUE(ok(store_->tasks().submit(second, kNoLimit)).created);
 }
 
 TEST_P(StoreConformance, AFullQueueRejectsNewTasksOnly) {
@@ -108,11 +108,11 @@ TEST_P(StoreConformance, AFullQueueRejectsNewTasksOnly) {
   first.idempotency_key = "key";
   submit(first);
   const TaskId other = submit();
-  EXPECT_EQ(code_of(store_->submit(submission("new/1"), 2)), ErrorCode::resource_exhausted);
-  EXPECT_EQ(code_of(store_->find_circuit({"new/1"})), ErrorCode::not_found);
-  EXPECT_FALSE(ok(store_->submit(first, 2)).created);
+  EXPECT_EQ(code_of(store_->tasks().submit(submission("new/1"), 2)), ErrorCode::resource_exhausted);
+  EXPECT_EQ(code_of(store_->circuits().find_circuit({"new/1"})), ErrorCode::not_found);
+  EXPECT_FALSE(ok(store_->tasks().submit(first, 2)).created);
   cancel(other);
-  EXPECT_TRUE(ok(store_->submit(submission(), 2)).created);
+  EXPECT_TRUE(ok(store_->tasks().submit(submission(), 2)).created);
 }
 
 TEST_P(StoreConformance, AQuotaCountsThePendingTasksOfItsProject) {
@@ -126,11 +126,12 @@ TEST_P(StoreConformance, AQuotaCountsThePendingTasksOfItsProject) {
   first.idempotency_key = "key";
   submit(first);
   const TaskId second = submit(with_quota("shop"));
-  EXPECT_EQ(code_of(store_->submit(with_quota("shop"), kNoLimit)), ErrorCode::resource_exhausted);
-  EXPECT_FALSE(ok(store_->submit(first, kNoLimit)).created);
-  EXPECT_TRUE(ok(store_->submit(with_quota("mint"), kNoLimit)).created);
+  EXPECT_EQ(code_of(store_->tasks().submit(with_quota("shop"), kNoLimit)),
+            ErrorCode::resource_exhausted);
+  EXPECT_FALSE(ok(store_->tasks().submit(first, kNoLimit)).created);
+  EXPECT_TRUE(ok(store_->tasks().submit(with_quota("mint"), kNoLimit)).created);
   cancel(second);
-  EXPECT_TRUE(ok(store_->submit(with_quota("shop"), kNoLimit)).created);
+  EXPECT_TRUE(ok(store_->tasks().submit(with_quota("shop"), kNoLimit)).created);
 }
 
 TEST_P(StoreConformance, ListReturnsPagesNewestFirst) {
@@ -138,7 +139,7 @@ TEST_P(StoreConformance, ListReturnsPagesNewestFirst) {
   for (int i = 0; i < 5; ++i) ids.push_back(submit());
   const auto page = [&](TaskFilter filter) {
     std::vector<TaskId> found;
-    for (const auto& task : ok(store_->list(filter))) found.push_back(task.id);
+    for (const auto& task : ok(store_->tasks().list(filter))) found.push_back(task.id);
     return found;
   };
   EXPECT_THAT(page({.limit = 2}), ElementsAre(ids[4], ids[3]));
@@ -168,7 +169,7 @@ TEST_P(StoreConformance, CountsIncludeEveryState) {
   cancel(ids[4]);
   submit();
   submit();
-  const Counts counts = ok(store_->counts());
+  const Counts counts = ok(store_->tasks().counts());
   EXPECT_EQ(counts.pending, 2U);
   EXPECT_EQ(counts.assigned, 1U);
   EXPECT_EQ(counts.running, 1U);
@@ -188,7 +189,8 @@ TEST_P(StoreConformance, ClaimTakesTheLowestRankFirst) {
   const TaskId later = submit_with(5);
   const TaskId important = submit_with(9);
   now_ += 5min;
-  const TaskId late_but_important = submit_with(9);  // 5 min later, but gains only 4 min
+  // This task comes 5 minutes later, but its priority gains only 4 minutes.
+  const TaskId late_but_important = submit_with(9);
   EXPECT_THAT(claim(2), ElementsAre(important, ordinary));
   EXPECT_THAT(claim(), ElementsAre(later, late_but_important));
   EXPECT_THAT(claim(), IsEmpty());
@@ -205,10 +207,10 @@ TEST_P(StoreConformance, ClaimAssignsTheTask) {
   EXPECT_EQ(task.attempt.value, 1U);
   EXPECT_EQ(task.worker.value, "worker-1");
   EXPECT_EQ(task.assigned_at, now_);
-  EXPECT_EQ(ok(store_->sealed_inputs(wanted.id)), wanted.sealed_inputs);
-  EXPECT_EQ(ok(store_->expected_signals(wanted.id)), wanted.expected);
-  EXPECT_EQ(code_of(store_->expected_signals(submission().id)), ErrorCode::not_found);
-  EXPECT_EQ(code_of(store_->sealed_inputs(submission().id)), ErrorCode::not_found);
+  EXPECT_EQ(ok(store_->tasks().sealed_inputs(wanted.id)), wanted.sealed_inputs);
+  EXPECT_EQ(ok(expected_signals_of(*store_, wanted.id)), wanted.expected);
+  EXPECT_EQ(code_of(expected_signals_of(*store_, submission().id)), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->tasks().sealed_inputs(submission().id)), ErrorCode::not_found);
 }
 
 TEST_P(StoreConformance, EachQueueShowsItsHead) {
@@ -216,15 +218,15 @@ TEST_P(StoreConformance, EachQueueShowsItsHead) {
   release(larger, 1, {.not_before = now_, .memory_floor_bytes = 1});
   const std::vector<TaskId> backlog = {submit(), submit(), submit()};
   const TaskId without_key = submit(submission("test/2"));
-  Submission of_shop = submission();
-  of_shop.project = {"shop"};
-  submit(of_shop);
-  ok(store_->set_allowance({"shop"}, {3, 2}, kAnn, now_));
+  Submission shop_task = submission();
+  shop_task.project = {"shop"};
+  submit(shop_task);
+  ok(store_->accounts().set_allowance({"shop"}, {3, 2}, kAnn, now_));
 
-  const auto heads = ok(store_->queue_heads(2, now_));
+  const auto heads = ok(store_->tasks().queue_heads(2, now_));
   std::vector<TaskId> ids;
   for (const task::QueuedTask& head : heads) ids.push_back(head.task.id);
-  ASSERT_THAT(ids, ElementsAre(larger, backlog[0], backlog[1], without_key, of_shop.id));
+  ASSERT_THAT(ids, ElementsAre(larger, backlog[0], backlog[1], without_key, shop_task.id));
   EXPECT_EQ(heads[0].task, find(larger));
   EXPECT_EQ(heads[0].key_digest, "sha256:key");
   EXPECT_EQ(heads[0].memory_bytes, circuit("test/1").memory_bytes);
@@ -235,10 +237,11 @@ TEST_P(StoreConformance, EachQueueShowsItsHead) {
 
 TEST_P(StoreConformance, ChangesOfAllowancesAreLogged) {
   for (const Allowance allowance : {Allowance{2, 0}, {2, 0}, {2, 5}}) {
-    ok(store_->set_allowance({"shop"}, allowance, kAnn, now_));
-    EXPECT_EQ(ok(store_->allowances()), (std::map<ProjectId, Allowance>{{{"shop"}, allowance}}));
+    ok(store_->accounts().set_allowance({"shop"}, allowance, kAnn, now_));
+    EXPECT_EQ(ok(store_->accounts().allowances()),
+              (std::map<ProjectId, Allowance>{{{"shop"}, allowance}}));
   }
-  const auto log = ok(store_->audit_log({}));
+  const auto log = ok(store_->accounts().audit_log({}));
   ASSERT_EQ(log.size(), 2U);
   EXPECT_EQ(log[0].change, "set the weight to 2, and the limit of slots to 5");
 }
@@ -248,7 +251,7 @@ TEST_P(StoreConformance, AProjectThatFillsTheQueueLeavesATenthToEachOtherOne) {
     for (int count = 0;; ++count) {
       Submission wanted = submission();
       wanted.project = {project};
-      if (count > 30 || !store_->submit(wanted, 30).ok()) return count;
+      if (count > 30 || !store_->tasks().submit(wanted, 30).ok()) return count;
     }
   };
   EXPECT_EQ(accepted_of("batch"), 30);
@@ -304,11 +307,11 @@ TEST_P(StoreConformance, OverdueTasksFailInAllStates) {
   EXPECT_EQ(claim(2).size(), 2U);
   assign(ids[1], 1);
   start(ids[1], 1);
-  EXPECT_THAT(ok(store_->fail_overdue(kTerm, 10, now_)), IsEmpty());
+  EXPECT_THAT(ok(store_->tasks().fail_overdue(kTerm, 10, now_)), IsEmpty());
   now_ += 60s;
-  EXPECT_EQ(ok(store_->fail_overdue(kTerm, 2, now_)).size(), 2U);
-  EXPECT_EQ(ok(store_->fail_overdue(kTerm, 2, now_)).size(), 1U);
-  EXPECT_THAT(ok(store_->fail_overdue(kTerm, 2, now_)), IsEmpty());
+  EXPECT_EQ(ok(store_->tasks().fail_overdue(kTerm, 2, now_)).size(), 2U);
+  EXPECT_EQ(ok(store_->tasks().fail_overdue(kTerm, 2, now_)).size(), 1U);
+  EXPECT_THAT(ok(store_->tasks().fail_overdue(kTerm, 2, now_)), IsEmpty());
   for (const TaskId& id : ids) {
     const task::Task task = find(id);
     EXPECT_EQ(task.status, Status::failed);
@@ -316,27 +319,27 @@ TEST_P(StoreConformance, OverdueTasksFailInAllStates) {
     EXPECT_EQ(task.failure->code, task::FailureCode::deadline_exceeded);
     EXPECT_FALSE(task.failure->message.empty());
     EXPECT_EQ(task.finished_at, now_);
-    EXPECT_EQ(code_of(store_->sealed_inputs(id)), ErrorCode::not_found);
-    EXPECT_EQ(code_of(store_->expected_signals(id)), ErrorCode::not_found);
+    EXPECT_EQ(code_of(store_->tasks().sealed_inputs(id)), ErrorCode::not_found);
+    EXPECT_EQ(code_of(expected_signals_of(*store_, id)), ErrorCode::not_found);
   }
   EXPECT_EQ(find(patient).status, Status::pending);
   EXPECT_EQ(attempts(ids[1]).at(0).outcome, "deadline_exceeded");
 }
 
 TEST_P(StoreConformance, NextDueReturnsTheEarliestTime) {
-  EXPECT_EQ(ok(store_->next_due(now_)), std::nullopt);
+  EXPECT_EQ(ok(store_->tasks().next_due(now_)), std::nullopt);
   const TaskId id = running_task();
-  EXPECT_EQ(ok(store_->next_due(now_)), std::nullopt);
+  EXPECT_EQ(ok(store_->tasks().next_due(now_)), std::nullopt);
   release(id, 1, {.not_before = now_ + 30s});
-  EXPECT_EQ(ok(store_->next_due(now_)), now_ + 30s);
+  EXPECT_EQ(ok(store_->tasks().next_due(now_)), now_ + 30s);
   const base::Time not_before = now_ + 30s;
   Submission wanted = submission();
   wanted.options.deadline = 10s;
   submit(wanted);
-  EXPECT_EQ(ok(store_->next_due(now_)), wanted.now + 10s);
+  EXPECT_EQ(ok(store_->tasks().next_due(now_)), wanted.now + 10s);
   cancel(wanted.id);
-  EXPECT_EQ(ok(store_->next_due(now_)), not_before);
-  EXPECT_EQ(ok(store_->next_due(not_before)), std::nullopt);
+  EXPECT_EQ(ok(store_->tasks().next_due(now_)), not_before);
+  EXPECT_EQ(ok(store_->tasks().next_due(not_before)), std::nullopt);
 }
 
 TEST_P(StoreConformance, RemoveFinishedDeletesOldTerminalTasksOnly) {
@@ -355,30 +358,30 @@ TEST_P(StoreConformance, RemoveFinishedDeletesOldTerminalTasksOnly) {
   cancel(recent);
   const TaskId waiting = submit();
 
-  EXPECT_EQ(ok(store_->remove_finished(kTerm, between, 1)), 1U);
-  EXPECT_EQ(ok(store_->remove_finished(kTerm, between, 10)), 1U);
-  EXPECT_EQ(ok(store_->remove_finished(kTerm, between, 10)), 0U);
-  EXPECT_EQ(ok(store_->remove_finished(kTerm, find(recent).finished_at.value(), 10)), 0U);
-  EXPECT_EQ(code_of(store_->find(with_key.id)), ErrorCode::not_found);
-  EXPECT_EQ(code_of(store_->find(cancelled)), ErrorCode::not_found);
+  EXPECT_EQ(ok(store_->tasks().remove_finished(kTerm, between, 1)), 1U);
+  EXPECT_EQ(ok(store_->tasks().remove_finished(kTerm, between, 10)), 1U);
+  EXPECT_EQ(ok(store_->tasks().remove_finished(kTerm, between, 10)), 0U);
+  EXPECT_EQ(ok(store_->tasks().remove_finished(kTerm, find(recent).finished_at.value(), 10)), 0U);
+  EXPECT_EQ(code_of(store_->tasks().find(with_key.id)), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->tasks().find(cancelled)), ErrorCode::not_found);
   EXPECT_THAT(attempts(with_key.id), IsEmpty());
   EXPECT_EQ(find(recent).status, Status::cancelled);
   EXPECT_EQ(find(waiting).status, Status::pending);
 
   Submission again = submission();
   again.idempotency_key = "key";
-  EXPECT_TRUE(ok(store_->submit(again, kNoLimit)).created);
+  EXPECT_TRUE(ok(store_->tasks().submit(again, kNoLimit)).created);
 }
 
 TEST_P(StoreConformance, OldestPendingReturnsTheTimeOfSubmission) {
-  EXPECT_EQ(ok(store_->oldest_pending()), std::nullopt);
+  EXPECT_EQ(ok(store_->tasks().oldest_pending()), std::nullopt);
   publish();
   const TaskId first = submit();
   now_ += 5s;
   const TaskId second = submit();
-  EXPECT_EQ(ok(store_->oldest_pending()), find(first).created_at);
+  EXPECT_EQ(ok(store_->tasks().oldest_pending()), find(first).created_at);
   cancel(first);
-  EXPECT_EQ(ok(store_->oldest_pending()), find(second).created_at);
+  EXPECT_EQ(ok(store_->tasks().oldest_pending()), find(second).created_at);
 }
 
 TEST_P(StoreConformance, CheckSucceeds) { EXPECT_TRUE(store_->check().ok()); }

@@ -22,7 +22,7 @@ class NotificationLog {
     }
     changed_.notify_all();
   }
-  // Waits for a notification. False after 10 s.
+  // Waits for a notification. Returns false after 10 s.
   bool wait_for(Notification::Kind kind, const TaskId& id, Status status) {
     std::unique_lock lock(mutex_);
     return changed_.wait_for(lock, std::chrono::seconds(10), [&] {
@@ -78,7 +78,7 @@ TEST_P(StoreConformance, NotificationsAreSentAfterTheCommit) {
         changed.wait_for(lock, std::chrono::seconds(10), [&] { return notified.size() > seen; }));
     const TaskId id = notified[seen++];
     lock.unlock();
-    EXPECT_TRUE(store_->find(id).ok());
+    EXPECT_TRUE(store_->tasks().find(id).ok());
     lock.lock();
   }
 }
@@ -111,7 +111,7 @@ TEST_P(StoreConformance, EndingASubscriptionWaitsForARunningCall) {
     while (!ended && std::chrono::steady_clock::now() < until) std::this_thread::yield();
     if (ended) ended_during_call = true;
   });
-  NotificationLog other;  // called after the first one
+  NotificationLog other;  // Its listener is called after the first one.
   const auto other_subscription =
       store_->subscribe([&](const Notification& notification) { other.add(notification); });
   const TaskId id = submit();
@@ -143,7 +143,7 @@ TEST_P(StoreConformance, ExactlyOneOfCancelAndCompleteSucceeds) {
     {
       const std::jthread one([&] {
         meet();
-        cancel_won = store_->cancel(id, now_).ok();
+        cancel_won = store_->tasks().cancel(id, now_).ok();
       });
       const std::jthread other([&] {
         meet();
@@ -166,7 +166,7 @@ TEST_P(StoreConformance, ConcurrentClaimsTakeEachTaskOnce) {
     std::vector<std::jthread> threads;
     for (auto& mine : taken) {
       threads.emplace_back([this, &mine, worker = WorkerId{std::to_string(threads.size())}] {
-        while (ok(store_->counts()).pending > 0) {
+        while (ok(store_->tasks().counts()).pending > 0) {
           for (const auto& task : ok(claim_first(*store_, kTerm, 7, now_, worker))) {
             mine.push_back(task.id);
           }
@@ -192,12 +192,12 @@ TEST_P(StoreConformance, ConcurrentSubmissionsWithOneIdempotencyKeyCreateOneTask
     std::vector<std::jthread> threads;
     for (const Submission& mine : submissions) {
       threads.emplace_back([this, &mine, &created] {
-        if (ok(store_->submit(mine, kNoLimit)).created) ++created;
+        if (ok(store_->tasks().submit(mine, kNoLimit)).created) ++created;
       });
     }
   }
   EXPECT_EQ(created, 1);
-  EXPECT_EQ(ok(store_->counts()).pending, 1U);
+  EXPECT_EQ(ok(store_->tasks().counts()).pending, 1U);
 }
 
 TEST_P(StoreConformance, ConcurrentSubmissionsDoNotExceedTheLimit) {
@@ -209,13 +209,13 @@ TEST_P(StoreConformance, ConcurrentSubmissionsDoNotExceedTheLimit) {
     for (int i = 0; i < 8; ++i) {
       threads.emplace_back([&] {
         for (std::size_t mine = next++; mine < submissions.size(); mine = next++) {
-          if (store_->submit(submissions[mine], 10).ok()) ++accepted;
+          if (store_->tasks().submit(submissions[mine], 10).ok()) ++accepted;
         }
       });
     }
   }
   EXPECT_EQ(accepted, 10U);
-  EXPECT_EQ(ok(store_->counts()).pending, 10U);
+  EXPECT_EQ(ok(store_->tasks().counts()).pending, 10U);
 }
 
 }  // namespace zkp::network::store

@@ -13,7 +13,7 @@ using testing::IsEmpty;
 
 TEST_P(StoreConformance, AnAttemptCompletesItsTask) {
   const TaskId id = claimed_task();
-  EXPECT_EQ(code_of(store_->find(submission().id)), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->tasks().find(submission().id)), ErrorCode::not_found);
   EXPECT_EQ(assign(id, 1), Outcome::applied);
   EXPECT_EQ(find(id).worker.value, "worker-1");
   EXPECT_EQ(find(id).status, Status::assigned);
@@ -42,7 +42,8 @@ TEST_P(StoreConformance, ClaimReturnsTheInputs) {
   publish();
   const Submission wanted = submission();
   submit(wanted);
-  EXPECT_EQ(ok(store_->claim(kTerm, wanted.id, {1}, {"worker-1"}, now_)), wanted.sealed_inputs);
+  EXPECT_EQ(ok(claim_one(*store_, kTerm, wanted.id, {1}, {"worker-1"}, now_)),
+            wanted.sealed_inputs);
 }
 
 TEST_P(StoreConformance, ClaimCanBeRepeated) {
@@ -86,7 +87,7 @@ TEST_P(StoreConformance, AttemptsAreRecorded) {
   EXPECT_THAT(attempts(submission().id), IsEmpty());
 }
 
-TEST_P(StoreConformance, ADeclinedAttemptIsNoFailureOfTheTask) {
+TEST_P(StoreConformance, ADeclinedAttemptIsNotAFailureOfTheTask) {
   const TaskId id = claimed_task();
   release(id, 1, {.not_before = now_, .failure = task::Failure{task::FailureCode::declined, "x"}});
   EXPECT_EQ(find(id).failures, 0);
@@ -95,7 +96,7 @@ TEST_P(StoreConformance, ADeclinedAttemptIsNoFailureOfTheTask) {
 
 TEST_P(StoreConformance, ReleaseReturnsTheTaskToTheQueue) {
   const TaskId id = running_task();
-  ok(store_->report_progress(kTerm, {{id, {1}, 0.5}}));
+  ok(store_->tasks().report_progress(kTerm, {{id, {1}, 0.5}}));
   const task::Failure failure{task::FailureCode::out_of_memory, "x"};
   EXPECT_EQ(release(id, 1, {now_ + 5s, failure, 1000}), Outcome::applied);
   task::Task task = find(id);
@@ -125,7 +126,7 @@ TEST_P(StoreConformance, TransitionsOfAnOldAttemptChangeNothing) {
   EXPECT_EQ(start(id, 1), Outcome::superseded);
   EXPECT_EQ(release(id, 1, {now_}), Outcome::superseded);
   EXPECT_EQ(fail(id, 1), Outcome::superseded);
-  ok(store_->report_progress(kTerm, {{id, {1}, 0.5}}));
+  ok(store_->tasks().report_progress(kTerm, {{id, {1}, 0.5}}));
   const task::Task task = find(id);
   EXPECT_EQ(task.status, Status::assigned);
   EXPECT_EQ(task.worker.value, "worker-2");
@@ -168,8 +169,8 @@ TEST_P(StoreConformance, TerminalTasksDoNotChange) {
     EXPECT_EQ(complete(id, 1), Outcome::superseded);
     EXPECT_EQ(release(id, 1, {now_}), Outcome::superseded);
     EXPECT_EQ(fail(id, 1), Outcome::superseded);
-    ok(store_->report_progress(kTerm, {{id, {1}, 0.25}}));
-    EXPECT_EQ(code_of(store_->cancel(id, now_)), ErrorCode::conflict);
+    ok(store_->tasks().report_progress(kTerm, {{id, {1}, 0.25}}));
+    EXPECT_EQ(code_of(store_->tasks().cancel(id, now_)), ErrorCode::conflict);
     EXPECT_EQ(find(id).status, status);
     EXPECT_NE(find(id).progress, 0.25);
   }
@@ -193,14 +194,14 @@ TEST_P(StoreConformance, FailStoresTheReason) {
 
 TEST_P(StoreConformance, UnfinishedTasksCanBeCancelled) {
   const TaskId id = running_task();
-  const task::Task cancelled = ok(store_->cancel(id, now_));
+  const task::Task cancelled = ok(store_->tasks().cancel(id, now_));
   EXPECT_EQ(cancelled.status, Status::cancelled);
   EXPECT_EQ(cancelled.finished_at, now_);
   EXPECT_EQ(find(id).status, Status::cancelled);
   EXPECT_EQ(attempts(id).at(0).outcome, "cancelled");
-  EXPECT_EQ(code_of(store_->cancel(submission().id, now_)), ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->tasks().cancel(submission().id, now_)), ErrorCode::not_found);
   const TaskId waiting = submit();
-  EXPECT_EQ(ok(store_->cancel(waiting, now_)).status, Status::cancelled);
+  EXPECT_EQ(ok(store_->tasks().cancel(waiting, now_)).status, Status::cancelled);
   EXPECT_THAT(claim(), IsEmpty());
 }
 
@@ -211,14 +212,14 @@ TEST_P(StoreConformance, TransitionsOfUnknownTasksAreSuperseded) {
   EXPECT_EQ(complete(id, 1), Outcome::superseded);
   EXPECT_EQ(release(id, 1, {now_}), Outcome::superseded);
   EXPECT_EQ(fail(id, 1), Outcome::superseded);
-  ok(store_->report_progress(kTerm, {{id, {1}, 0.25}}));
+  ok(store_->tasks().report_progress(kTerm, {{id, {1}, 0.25}}));
 }
 
 TEST_P(StoreConformance, ProgressIsClampedToZeroAndOne) {
   const TaskId id = running_task();
   for (const auto& [reported, kept] :
        {std::pair{0.25, 0.25}, {7.0, 1.0}, {-1.0, 0.0}, {0.5, 0.5}, {std::nan(""), 0.0}}) {
-    ok(store_->report_progress(kTerm, {{id, {1}, reported}}));
+    ok(store_->tasks().report_progress(kTerm, {{id, {1}, reported}}));
     EXPECT_EQ(find(id).progress, kept);
   }
 }
@@ -230,7 +231,7 @@ TEST_P(StoreConformance, InFlightReturnsAssignedAndRunningTasks) {
   start(ids[1], 1);
   cancel(ids[2]);
   submit();
-  const auto tasks = ok(store_->in_flight());
+  const auto tasks = ok(store_->tasks().in_flight());
   ASSERT_EQ(tasks.size(), 2U);
   EXPECT_EQ(tasks[0].id, ids[0]);
   EXPECT_EQ(tasks[0].status, Status::assigned);
@@ -248,10 +249,10 @@ TEST_P(StoreConformance, InputsAreDeletedWhenTheTaskEnds) {
   complete(ids[0], 1);
   fail(ids[1], 1);
   cancel(ids[2]);
-  EXPECT_TRUE(store_->sealed_inputs(ids[3]).ok());
-  ok(store_->fail_overdue(kTerm, 10, now_ + 10s));
+  EXPECT_TRUE(store_->tasks().sealed_inputs(ids[3]).ok());
+  ok(store_->tasks().fail_overdue(kTerm, 10, now_ + 10s));
   for (const TaskId& id : ids) {
-    EXPECT_EQ(code_of(store_->sealed_inputs(id)), ErrorCode::not_found);
+    EXPECT_EQ(code_of(store_->tasks().sealed_inputs(id)), ErrorCode::not_found);
   }
 }
 
@@ -278,22 +279,22 @@ TEST_P(StoreConformance, CallsOfAnOlderTermChangeNothing) {
   now_ += 1s;
   ok(store_->take_leadership(kTerm.next()));
   constexpr auto kFenced = ErrorCode::failed_precondition;
-  EXPECT_EQ(code_of(store_->claim(kTerm, waiting, {1}, {"worker-2"}, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->start(kTerm, id, {1}, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->report_progress(kTerm, {{id, {1}, 0.5}})), kFenced);
-  EXPECT_EQ(code_of(store_->complete(kTerm, id, {1}, kProof, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->release(kTerm, id, {1}, {now_}, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->fail(kTerm, id, {1}, kFailure, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->fail_overdue(kTerm, 10, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->publish_circuit(kTerm, circuit("test/2"))), kFenced);
-  EXPECT_EQ(code_of(store_->fail_circuit(kTerm, {"test/2"}, kFailure, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->remove_finished(kTerm, now_ + 1s, 10)), kFenced);
+  EXPECT_EQ(code_of(claim_one(*store_, kTerm, waiting, {1}, {"worker-2"}, now_)), kFenced);
+  EXPECT_EQ(code_of(start_one(*store_, kTerm, id, {1}, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->tasks().report_progress(kTerm, {{id, {1}, 0.5}})), kFenced);
+  EXPECT_EQ(code_of(complete_one(*store_, kTerm, id, {1}, kProof, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->tasks().release(kTerm, id, {1}, {now_}, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->tasks().fail(kTerm, id, {1}, kFailure, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->tasks().fail_overdue(kTerm, 10, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->circuits().publish_circuit(kTerm, circuit("test/2"))), kFenced);
+  EXPECT_EQ(code_of(store_->circuits().fail_circuit(kTerm, {"test/2"}, kFailure, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->tasks().remove_finished(kTerm, now_ + 1s, 10)), kFenced);
   EXPECT_EQ(find(id).status, Status::running);
   EXPECT_EQ(find(id).progress, 0);
   EXPECT_EQ(find(waiting).status, Status::pending);
   EXPECT_EQ(find(hurried.id).status, Status::pending);
-  EXPECT_FALSE(ok(store_->find_circuit({"test/2"})).ready);
-  EXPECT_EQ(ok(store_->find_circuit({"test/2"})).failure, "");
+  EXPECT_FALSE(ok(store_->circuits().find_circuit({"test/2"})).ready);
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"test/2"})).failure, "");
   EXPECT_EQ(ok(claim_first(*store_, kTerm.next(), 10, now_)).size(), 1U);
 }
 

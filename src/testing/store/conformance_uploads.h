@@ -3,6 +3,7 @@
 #include "network/store/upload_store.h"
 #include "testing/store/conformance_fixture.h"
 
+// Tests for the records of uploads.
 namespace zkp::network::store {
 
 inline Upload upload_for(const Submission& task, std::uint64_t size_bytes = 10) {
@@ -54,7 +55,7 @@ TEST_P(StoreConformance, AnUploadEndsWithItsTaskOrElseWhenItExpires) {
   EXPECT_TRUE(ok(uploads.remove_open(foreign.id)));
   EXPECT_THAT(ok(uploads.remove_ended(open.expires_at)), testing::IsEmpty());
   EXPECT_EQ(ok(uploads.remove_ended(now_ + std::chrono::days(99))), std::vector{open.id});
-  ok(store_->cancel(used.id, now_));
+  ok(store_->tasks().cancel(used.id, now_));
   EXPECT_EQ(ok(uploads.remove_ended(now_)), std::vector{used.id});
   EXPECT_THAT(ok(uploads.ids()), testing::IsEmpty());
 }
@@ -65,7 +66,7 @@ TEST_P(StoreConformance, AnUploadGetsATaskOrARemoval) {
   task.has_upload = true;
   ok(uploads.add(upload_for(task)));
   EXPECT_TRUE(ok(uploads.remove_open(task.id)));
-  EXPECT_EQ(code_of(store_->submit(task, kNoLimit)), base::ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->tasks().submit(task, kNoLimit)), base::ErrorCode::not_found);
   ok(uploads.add(upload_for(task)));
   submit(task);
   EXPECT_FALSE(ok(uploads.remove_open(task.id)));

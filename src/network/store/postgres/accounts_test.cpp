@@ -1,4 +1,4 @@
-// Batches, deletion and usage, where several connections or releases meet.
+// Tests of batches, deletion and usage with several connections or releases at the same time.
 #include <atomic>
 
 #include "network/store/postgres/migrations.h"
@@ -12,7 +12,7 @@ using testing::HasSubstr;
 
 class PostgresAccountsTest : public PostgresTest {
  protected:
-  // As a gateway of release 2 submits.
+  // A gateway of release 2 submits like this.
   static constexpr const char* kSubmitVote =
       "SELECT submit_task(gen_random_uuid(), 'default', 'vote', 'default:vote@1', 'signals', '', "
       "'[]', 5, 3, 0, now(), NULL, NULL, '', 100000, 0)";
@@ -40,25 +40,26 @@ class PostgresAccountsTest : public PostgresTest {
 
 TEST_F(PostgresAccountsTest, ADeletionWaitsForASubmissionAndCountsIt) {
   const auto store = open();
-  ok(store->register_circuit(kVote, circuit(), {}));
+  ok(store->circuits().register_circuit(kVote, circuit(), {}));
   run(*outsider_, std::string("BEGIN; ") + kSubmitVote);
-  std::jthread deleting(
-      [&] { EXPECT_EQ(code_of(store->delete_circuits({kVote, {{1, 0}}})), ErrorCode::conflict); });
+  std::jthread deleting([&] {
+    EXPECT_EQ(code_of(store->circuits().delete_circuits({kVote, {{1, 0}}})), ErrorCode::conflict);
+  });
   EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
   run(*outsider_, "COMMIT");
 }
 
 TEST_F(PostgresAccountsTest, SubmissionsWaitForADeletionAndAreRefused) {
   const auto store = open(), other = open();
-  ok(store->register_circuit(kVote, circuit(), {}));
+  ok(store->circuits().register_circuit(kVote, circuit(), {}));
   const Submission single = submission("default:vote@1");
   const Batch batch{{submission("default:vote@1")}};
   run(*outsider_, "BEGIN; SELECT delete_circuits('default', 'vote', '{1}', '{0}', now())");
   {
     const std::jthread one(
-        [&] { EXPECT_EQ(code_of(store->submit(single, kNoLimit)), ErrorCode::conflict); });
+        [&] { EXPECT_EQ(code_of(store->tasks().submit(single, kNoLimit)), ErrorCode::conflict); });
     const std::jthread many([&] {
-      EXPECT_EQ(code_of(ok(other->submit_all(batch, kNoLimit)).at(0)), ErrorCode::conflict);
+      EXPECT_EQ(code_of(ok(other->tasks().submit_all(batch, kNoLimit)).at(0)), ErrorCode::conflict);
     });
     EXPECT_TRUE(eventually([&] {
       return number(
@@ -90,7 +91,7 @@ TEST_F(PostgresAccountsTest, BatchesOfSeveralStoresShareKeysAndLimits) {
         if (c.has_keys) next.idempotency_key = std::to_string(i);
       }
     }
-    // All begin when this lock ends.
+    // All batches begin when this lock is released.
     run(*outsider_,
         fmt::format("BEGIN; SELECT pg_advisory_xact_lock(7205, hashtext('{}'))", c.project)
             .c_str());
@@ -99,7 +100,7 @@ TEST_F(PostgresAccountsTest, BatchesOfSeveralStoresShareKeysAndLimits) {
     threads.reserve(batches.size());
     for (const Batch& batch : batches) {
       threads.emplace_back([&, store = open()] {
-        for (const auto& result : ok(store->submit_all(batch, c.max_pending))) {
+        for (const auto& result : ok(store->tasks().submit_all(batch, c.max_pending))) {
           EXPECT_TRUE(result.ok() || !c.has_keys);
           created += result.ok() && result->created ? 1 : 0;
         }
@@ -118,16 +119,19 @@ TEST_F(PostgresAccountsTest, TasksFromBeforeTheMigrationAreCountedInStepsBeforeT
   options_ = server().options(server().make_empty_database());
   outsider_ = connect();
   watcher_ = connect();
-  constexpr std::size_t kOfRelease2 = 8;
-  for (const char* migration : migrations().first(kOfRelease2)) run(*outsider_, migration);
+  constexpr std::size_t kMigrationsOfRelease2 = 8;
+  for (const char* migration : migrations().first(kMigrationsOfRelease2))
+    run(*outsider_, migration);
   add_history(100);
   run(*outsider_, std::string(kSubmitVote) + "; " + kSubmitVote);
-  for (const char* migration : migrations().subspan(kOfRelease2)) run(*outsider_, migration);
+  for (const char* migration : migrations().subspan(kMigrationsOfRelease2))
+    run(*outsider_, migration);
   EXPECT_EQ(counted("cancelled"), 0);
 
   EXPECT_EQ(number("SELECT remove_finished(0, now(), 10)"), 10);
   EXPECT_EQ(counted("cancelled"), 12);
-  // Their clocks are wrong: one is in the part that is counted, and one in the rest.
+  // These tasks end at wrong times: one in the part of the history that is counted, and one in the
+  // rest.
   for (const char* time : {"2020-01-01 00:00:01Z", "2020-01-01 00:00:20Z"}) {
     run(*outsider_, fmt::format("SELECT cancel_task(id, '{}') FROM queued_tasks LIMIT 1", time));
   }
@@ -141,14 +145,14 @@ TEST_F(PostgresAccountsTest, TasksFromBeforeTheMigrationAreCountedInStepsBeforeT
   EXPECT_EQ(number("SELECT sum(input_bytes)::bigint FROM usage_totals"), 1000);
 }
 
-TEST_F(PostgresAccountsTest, TransitionsDoNotWaitForWhoeverCounts) {
+TEST_F(PostgresAccountsTest, TransitionsDoNotWaitForTheCountingOfUsage) {
   const auto store = open();
   const Term term{1};
-  ok(store->complete(term, assigned_task(*store, term), {1}, {}, now_));
+  ok(complete_one(*store, term, assigned_task(*store, term), {1}, {}, now_));
   run(*outsider_, "BEGIN; SELECT count_usage(10)");
-  ok(store->complete(term, assigned_task(*store, term), {1}, {}, now_));
+  ok(complete_one(*store, term, assigned_task(*store, term), {1}, {}, now_));
   run(*outsider_, "ROLLBACK");
-  EXPECT_EQ(ok(store->usage_totals(1)).at(0).usage.proofs, 2U);
+  EXPECT_EQ(ok(store->accounts().usage_totals(1)).at(0).usage.proofs, 2U);
 }
 
 }  // namespace

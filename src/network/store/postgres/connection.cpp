@@ -16,9 +16,9 @@ using std::chrono::steady_clock;
 
 constexpr Query kPrepareSession{
     "prepare_session",
-    // synchronous_commit = on: a commit returns when it is on the disks of the server and of its
-    // synchronous standby, whatever the server's settings are. remote_apply is stricter, and stays.
-    // jit = off: the statements are short, and compiling one takes longer than running it.
+    // With synchronous_commit = on, a commit returns when it is on the disks of the server and of
+    // its synchronous standby, whatever the server's settings are. remote_apply is stricter, and is
+    // kept. JIT is off, because compiling these short statements takes longer than running them.
     "SELECT set_config('statement_timeout', $1, false), set_config('lock_timeout', $2, false), "
     "set_config('idle_in_transaction_session_timeout', $1, false), set_config('jit', 'off', "
     "false), "
@@ -30,11 +30,11 @@ constexpr Query kPrepareSession{
 constexpr Query kProcess{"", "SELECT pg_backend_pid()"};
 constexpr const char* kBegin = "BEGIN ISOLATION LEVEL READ COMMITTED";
 
-// A newer term has taken over: see api/sql/postgres/0002_transitions.sql.
+// This SQLSTATE says that a newer term has taken over (api/sql/postgres/0002_transitions.sql).
 constexpr std::string_view kFenced = "ZK001";
 constexpr std::string_view kDiskFull = "53100", kReadOnly = "25006";
 
-constexpr std::chrono::milliseconds kLookForStop{100};
+constexpr std::chrono::milliseconds kStopCheckInterval{100};
 constexpr int kPoolerProbes = 8;
 
 Error sessions_are_shared() {
@@ -47,19 +47,19 @@ Error sessions_are_shared() {
 
 // Maps the beginning of an SQLSTATE to a code. The first match counts.
 constexpr std::array<std::pair<std::string_view, ErrorCode>, 14> kCodes = {{
-    {"08", ErrorCode::unavailable},          // connection
-    {"22021", ErrorCode::invalid_argument},  // a text that is not UTF-8
+    {"08", ErrorCode::unavailable},          // The connection has failed.
+    {"22021", ErrorCode::invalid_argument},  // A text is not UTF-8.
     {"22P05", ErrorCode::invalid_argument},
-    {"23505", ErrorCode::conflict},     // unique constraint
-    {"25006", ErrorCode::unavailable},  // the server is a standby
-    {"25P03", ErrorCode::unavailable},  // idle for too long in a transaction
-    {"40", ErrorCode::unavailable},     // rolled back, for example after a deadlock
+    {"23505", ErrorCode::conflict},     // A unique constraint is violated.
+    {"25006", ErrorCode::unavailable},  // The server is a standby.
+    {"25P03", ErrorCode::unavailable},  // A transaction was idle for too long.
+    {"40", ErrorCode::unavailable},     // The server has rolled back, as after a deadlock.
     {"42501", ErrorCode::permission_denied},
-    {"53", ErrorCode::unavailable},  // too many connections, out of memory, the disk is full
+    {"53", ErrorCode::unavailable},  // The server is out of connections, memory or disk space.
     {"54", ErrorCode::too_large},
-    {"55P03", ErrorCode::unavailable},  // timeout of a lock
-    {"57", ErrorCode::unavailable},     // the statement was cancelled, or the server shuts down
-    {"58", ErrorCode::unavailable},     // error of the server's operating system
+    {"55P03", ErrorCode::unavailable},  // The wait for a lock has timed out.
+    {"57", ErrorCode::unavailable},     // The statement was cancelled, or the server stops.
+    {"58", ErrorCode::unavailable},     // The server's operating system has failed.
     {"XX", ErrorCode::data_loss},
 }};
 
@@ -68,7 +68,7 @@ const char* field(const PGresult* result, int name) {
   return text == nullptr ? "" : text;
 }
 
-// The text for clients, who must not learn addresses and paths.
+// Returns the text for clients, who must not learn addresses and paths.
 const char* text_for_clients(ErrorCode code, std::string_view state = "") {
   if (state == kDiskFull) return "the database's disk is full";
   return code == ErrorCode::unavailable ? "the database does not answer" : "";
@@ -80,7 +80,7 @@ Error error_of(const PGresult* result) {
   const char* message = field(result, PG_DIAG_MESSAGE_PRIMARY);
   if (state == kFenced) return {ErrorCode::failed_precondition, message};
   if (state == "42P05" || state == "26000") {
-    return sessions_are_shared();  // prepared twice, or never
+    return sessions_are_shared();  // The prepared statement already exists, or is missing.
   }
   const auto* const known =
       std::ranges::find_if(kCodes, [&](const auto& code) { return state.starts_with(code.first); });
@@ -116,7 +116,8 @@ bool reports_read_only(const PGconn* handle) {
 
 // A command that was sent in a pipeline. The server returns one result for each, in order.
 struct Connection::Sent {
-  enum class What { boundary, preparation, step } what;  // boundary: BEGIN, COMMIT or ROLLBACK
+  // A boundary is a BEGIN, COMMIT or ROLLBACK.
+  enum class What { boundary, preparation, step } what;
   std::size_t step;
   const char* query_name;
 };
@@ -125,7 +126,7 @@ base::Result<std::unique_ptr<Connection>> Connection::open(const PostgresOptions
                                                            const PostgresSettings& settings) {
   ZKP_TRY(auto connection, connect(options, settings));
   ZKP_TRY(connection->session_.process, connection->ask_for_process());
-  // A pooler invents the number that it greets with.
+  // A pooler reports an invented process id when the connection opens.
   if (connection->session_.process != PQbackendPID(connection->handle_.get())) {
     ZKP_TRY(const auto second, connect(options, settings));
     ZKP_CHECK(connection->check_pooler(*second));
@@ -177,7 +178,8 @@ base::Result<std::int64_t> Connection::ask_for_process() {
   return rows.number(0, 0);
 }
 
-// With transaction pooling, the second connection gets this one's process, or this one gets another.
+// Detects transaction pooling: the second connection then gets this connection's server process, or
+// this connection gets another process.
 base::Status Connection::check_pooler(Connection& second) {
   for (int i = 0; i < kPoolerProbes; ++i) {
     Connection& asked = i % 3 == 0 ? second : *this;
@@ -324,7 +326,7 @@ Rows::Handle Connection::next_result(Deadline deadline) {
   return Rows::Handle(PQgetResult(handle_.get()));
 }
 
-// Sends the buffered data, and waits until there is data to read. False after an error or a
+// Sends the buffered data, and waits until there is data to read. Returns false after an error or a
 // timeout.
 bool Connection::wait_until_ready(Deadline deadline) {
   while (true) {
@@ -334,7 +336,8 @@ bool Connection::wait_until_ready(Deadline deadline) {
     if (left.count() <= 0 || stop_.stop_requested()) return false;
     pollfd ready{.fd = socket(), .events = POLLIN, .revents = 0};
     if (unsent == 1) ready.events |= POLLOUT;
-    const int count = ::poll(&ready, 1, static_cast<int>(std::min(left, kLookForStop).count()));
+    const int count =
+        ::poll(&ready, 1, static_cast<int>(std::min(left, kStopCheckInterval).count()));
     if (count < 0 && errno != EINTR) return false;
     if (count == 1 && (ready.revents & ~POLLOUT) != 0) return true;
   }
@@ -343,7 +346,7 @@ bool Connection::wait_until_ready(Deadline deadline) {
 Error Connection::give_up(std::string_view why) {
   broken_ = true;
   std::string_view reason = PQerrorMessage(handle_.get());
-  reason = reason.substr(0, reason.find('\n'));  // the other lines are hints
+  reason = reason.substr(0, reason.find('\n'));  // The other lines are hints.
   if (stop_.stop_requested()) reason = "the server is no longer the primary";
   return {.code = ErrorCode::unavailable,
           .message = fmt::format("database: {}{}{}", why, reason.empty() ? "" : ": ", reason),

@@ -46,14 +46,15 @@ constexpr Query kFinishObject{
     "finish_object",
     "UPDATE artifact_objects SET block_digests = $2, "
     "unsettled_at = CASE WHEN $3::bigint > 0 THEN now() END WHERE key = $1 RETURNING key"};
-// A copy that has replaced its original has no copy_of. This also holds if that commit is still running.
+// A copy that has replaced its original has no copy_of. This also holds if that commit is still
+// running.
 constexpr Query kDropContent{
     "drop_content",
     "DELETE FROM artifact_uploads u WHERE u.id = $1 AND (u.copy_of IS NOT NULL) = ($2::bigint = 1) "
     "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id) "
     "AND NOT EXISTS (SELECT FROM artifact_parts p WHERE p.upload_id = u.id)"};
 
-// Gives the file or part of the content $1 the content $2, and retires $1.
+// Replaces the content $1 of a file or part with the content $2, and retires $1.
 constexpr Query kReplaceContent{
     "replace_content",
     "WITH file AS (UPDATE artifacts SET upload_id = $2, chunk_bytes = $3 "
@@ -72,8 +73,8 @@ constexpr Query kDropSomeChunks{"drop_some_chunks",
                                 "artifact_chunks c ON c.upload_id = u.id "
                                 "WHERE u.id = $1 OR u.copy_of = $1 LIMIT 64) RETURNING number"};
 
-// A request that timed out can still arrive. So the row of an object with such a request stays for a
-// while, and the object is deleted again: after growing pauses, and once more at the end.
+// A request that timed out can still arrive. So the row of an object with such a request stays for
+// a while, and the object is deleted again: after growing pauses, and once more at the end.
 constexpr Query kListDeleted{"deleted_objects",
                              "SELECT key, block_digests IS NOT NULL, "
                              "coalesce(unsettled_at < now() - interval '15 minutes', true) "
@@ -82,7 +83,7 @@ constexpr Query kSettleObject{"settle_object",
                               "UPDATE artifact_objects SET unsettled_at = NULL WHERE key = $1"};
 constexpr Query kUnfinishObject{"unfinish_object",
                                 "UPDATE artifact_objects SET block_digests = NULL WHERE key = $1"};
-constexpr Query kForgetObject{"forget_object", "DELETE FROM artifact_objects WHERE key = $1"};
+constexpr Query kDeleteObjectRow{"forget_object", "DELETE FROM artifact_objects WHERE key = $1"};
 
 }  // namespace
 
@@ -93,11 +94,11 @@ Contents::Contents(const PostgresOptions& options, std::shared_ptr<s3::Bucket> b
 }
 
 base::Result<Rows> Contents::query(const Query& query, const Params& params) {
-  return pool_.use([&](Connection& c) { return c.query(query, params); });
+  return pool_.read(query, params);
 }
 
 base::Result<Rows> Contents::write(const Query& query, const Params& params) {
-  return pool_.write([&](Connection& c) { return c.query(query, params); });
+  return pool_.write(query, params);
 }
 
 base::Result<s3::Bucket*> Contents::bucket() const {
@@ -142,7 +143,7 @@ base::Result<base::Bytes> Contents::read_chunks(const Stored& stored, std::uint6
     const std::uint64_t count = std::min(end - offset, stored.chunk_bytes - within);
     Params params;
     params.number(stored.content).count(offset / stored.chunk_bytes);
-    params.count(within + 1).count(count);  // SQL counts bytes from 1
+    params.count(within + 1).count(count);  // SQL counts bytes from 1.
     ZKP_TRY(const Rows rows, query(kReadChunk, params));
     const base::Bytes piece = rows.empty() ? base::Bytes() : rows.bytes(0, 0);
     if (piece.size() != count) {
@@ -218,20 +219,20 @@ base::Status Contents::delete_objects(std::chrono::steady_clock::time_point dead
   std::set<std::string> unsettled;
   for (int row = 0; row < rows.count(); ++row) {
     const std::string key = rows.text(row, 0);
-    const bool is_whole = rows.flag(row, 1), is_last_time = rows.flag(row, 2);
+    const bool is_complete = rows.flag(row, 1), is_last_time = rows.flag(row, 2);
     const auto now = std::chrono::steady_clock::now();
     if (row > 0 && now > deadline) return {};
     if (!is_last_time) unsettled.insert(key);
     const auto earlier = repetitions_.find(key);
     const bool is_first_time = earlier == repetitions_.end();
     if (!is_last_time && !is_first_time && now < earlier->second.at) continue;
-    if (!is_whole) ZKP_CHECK(objects->abort(key));
+    if (!is_complete) ZKP_CHECK(objects->abort(key));
     ZKP_CHECK(objects->remove(key));
     if (is_last_time) {
-      ZKP_CHECK(write(kForgetObject, Params().text(key)));
+      ZKP_CHECK(write(kDeleteObjectRow, Params().text(key)));
       continue;
     }
-    if (is_whole) ZKP_CHECK(write(kUnfinishObject, Params().text(key)));
+    if (is_complete) ZKP_CHECK(write(kUnfinishObject, Params().text(key)));
     const auto pause = is_first_time ? upkeep_interval() : 2 * earlier->second.pause;
     repetitions_[key] = {.at = now + pause, .pause = pause};
   }
@@ -246,7 +247,7 @@ base::Result<std::unique_ptr<NewContent>> NewContent::begin(std::shared_ptr<Cont
   if (options.as_object) {
     ZKP_TRY(bucket, contents->own_bucket());
     base::SystemRandom random;
-    stored.key = std::string(kKeyStart) + base::random_id(random);
+    stored.key = std::string(kKeyPrefix) + base::random_id(random);
   }
   Params params = options.part_of ? Params().id(*options.part_of) : Params().null();
   params.number(options.copy_of.value_or(0));
@@ -269,7 +270,7 @@ base::Status NewContent::append(base::ByteView piece) {
   stored_.size_bytes += piece.size();
   if (object_) {
     const base::Status appended = object_->append(piece);
-    return appended.ok() ? appended : failed(appended.error());
+    return appended.ok() ? appended : note_failure(appended.error());
   }
   while (!piece.empty()) {
     const base::ByteView taken = piece.first(std::min(piece.size(), kChunkBytes - chunk_.size()));
@@ -288,7 +289,7 @@ base::Result<Stored> NewContent::finish(base::ByteView last) {
   }
   stored_.size_bytes += last.size();
   const auto digests = object_->finish(last);
-  if (!digests.ok()) return failed(digests.error());
+  if (!digests.ok()) return note_failure(digests.error());
   s3::Bucket* const bucket = contents_->bucket().value();
   const std::uint64_t repeated = bucket->repeated_writes() - repeated_writes_;
   ZKP_TRY(
@@ -299,8 +300,9 @@ base::Result<Stored> NewContent::finish(base::ByteView last) {
   return base::Error{base::ErrorCode::unavailable, "the file was deleted while it was written"};
 }
 
-// A request without an answer is always repeated.
-base::Error NewContent::failed(base::Error error) {
+// A request without an answer is always repeated. If none was repeated, the storage has answered
+// with a refusal, so no delayed request can still write the object.
+base::Error NewContent::note_failure(base::Error error) {
   is_refused_ = s3::is_storage_error(error) &&
                 contents_->bucket().value()->repeated_writes() == repeated_writes_;
   return error;

@@ -13,21 +13,23 @@
 #include "network/store/postgres/ownership.h"
 #include "network/store/postgres/pool.h"
 
-// The bytes of files and parts, wherever they are. A content is a row of `artifact_uploads`, with its
-// chunks or its object. api/sql/postgres/0009_object_storage.sql has the rules.
+// Reads and writes the bytes of files and parts, in the database or in object storage. A "content"
+// is one stored copy of these bytes: a row of `artifact_uploads`, with its chunks or its object.
+// api/sql/postgres/0009_object_storage.sql has the rules.
 namespace zkp::network::store::postgres {
 
 inline constexpr std::size_t kChunkBytes = 256 * 1024;
 
-// A file or a part, and its present content.
+// A file or a part, and where its current content is.
 struct Stored {
   std::string name;
   std::int64_t content = 0;
   std::uint64_t size_bytes = 0, chunk_bytes = 0;
-  std::string key;  // of its object; empty if it is in the database
+  // The key of its object, or empty if the content is in the database.
+  std::string key;
 };
 
-// Thread-safe.
+// Gives access to all contents of one database. It is thread-safe.
 class Contents {
  public:
   // `bucket` is null in a program without object storage.
@@ -38,28 +40,30 @@ class Contents {
   base::Result<Rows> write(const Query& query, const Params& params = {});
   [[nodiscard]] bool has_bucket() const { return bucket_ != nullptr; }
   [[nodiscard]] base::Result<s3::Bucket*> bucket() const;
-  // Whoever writes or deletes objects calls this. It fails unless the bucket is this database's.
+  // Returns the bucket for writing or deleting objects. Fails unless it belongs to this database.
   [[nodiscard]] base::Result<s3::Bucket*> own_bucket();
-  // REQUIRES: has_bucket().
+  // REQUIRES: has_bucket() is true.
   [[nodiscard]] Ownership& ownership() { return *ownership_; }
-  // How often a program with a bucket looks after it.
+  // Returns how often a program probes its bucket and deletes objects.
   [[nodiscard]] std::chrono::milliseconds upkeep_interval() const;
 
-  base::Result<Stored> find(const std::string& name);  // not_found
-  // As ArtifactStore::read(). It fails if the content is replaced meanwhile.
+  base::Result<Stored> find(const std::string& name);  // It can fail with not_found.
+  // Reads like ArtifactStore::read(), but fails if the content is replaced meanwhile.
   base::Result<base::Bytes> read(const Stored& stored, std::uint64_t offset, std::size_t max);
-  // Those of the bytes from `begin` to `end`. REQUIRES: it has an object.
+  // Returns the digests of the blocks that hold the bytes from `begin` to `end`.
+  // REQUIRES: the content is an object.
   base::Result<base::Bytes> block_digests(const Stored& stored, std::uint64_t begin,
                                           std::uint64_t end);
 
-  // Whether the storage says that the object is missing, or has another size.
+  // Returns whether the storage says that the object is missing or has another size.
   base::Result<bool> is_lost(const Stored& stored);
-  // Gives a file or a part the copy as its content, unless it has changed.
+  // Makes `copy` the content of a file or part, unless its content has changed since `old`.
   base::Status replace(const Stored& old, const Stored& copy);
 
-  // Deletes the contents that files and parts have given up, in steps that hold no lock for long.
+  // Deletes the contents that files and parts no longer use, in steps that hold no lock for long.
   base::Status drop_retired();
-  // Deletes the objects whose content was deleted. It begins no further one after the deadline.
+  // Deletes the objects whose content was deleted. After the deadline, it begins no further
+  // deletion.
   base::Status delete_objects(std::chrono::steady_clock::time_point deadline =
                                   std::chrono::steady_clock::time_point::max());
 
@@ -73,17 +77,17 @@ class Contents {
   const std::shared_ptr<s3::Bucket> bucket_;
   std::optional<Ownership> ownership_;
 
-  // When to delete an object again, for which a request may still arrive.
+  // When to delete an object again, because a delayed request may still write it.
   struct Repetition {
     std::chrono::steady_clock::time_point at;
     std::chrono::milliseconds pause;
   };
-  std::mutex deleting_;  // guards repetitions_
+  std::mutex deleting_;  // It guards repetitions_.
   std::map<std::string, Repetition> repetitions_;
 };
 
 // A content that is being written. The destructor deletes it, unless a file or a part refers to it.
-// One thread at a time.
+// Only one thread at a time may use it.
 class NewContent {
  public:
   struct Options {
@@ -106,14 +110,16 @@ class NewContent {
       : contents_(std::move(contents)), stored_(std::move(stored)), is_copy_(is_copy) {}
 
   base::Status write_chunk();
-  // Returns the error of a request for the object, and notes whether the storage has refused that.
-  base::Error failed(base::Error error);
+  // Passes on the error of a request for the object, and notes whether the storage refused the
+  // request.
+  base::Error note_failure(base::Error error);
 
   const std::shared_ptr<Contents> contents_;
   Stored stored_;
   const bool is_copy_;
   std::optional<s3::ObjectWriter> object_;
-  std::uint64_t repeated_writes_ = 0;  // of the bucket, at the beginning
+  // The bucket's count of repeated writes when this content was begun.
+  std::uint64_t repeated_writes_ = 0;
   bool is_refused_ = false;
   base::Bytes chunk_;
   std::uint64_t chunks_ = 0;

@@ -23,7 +23,7 @@ class Load {
  public:
   Load(Store& store, int clients) : store_(store) {
     EXPECT_TRUE(store_.take_leadership(kTerm).ok());
-    EXPECT_TRUE(store_.publish_circuit(kTerm, circuit()).ok());
+    EXPECT_TRUE(store_.circuits().publish_circuit(kTerm, circuit()).ok());
     for (int i = 0; i < clients; ++i)
       threads_.emplace_back([this, i](const std::stop_token& stop) { submit(stop, i); });
     threads_.emplace_back([this](const std::stop_token& stop) { lead(stop); });
@@ -36,20 +36,20 @@ class Load {
   [[nodiscard]] std::size_t accepted() const { return accepted_count_; }
   [[nodiscard]] std::size_t completed() const { return completed_count_; }
   [[nodiscard]] std::size_t failures() const { return failures_; }
-  // The number of errors other than `unavailable`.
+  // Returns the number of errors other than `unavailable`.
   [[nodiscard]] std::size_t other_failures() const { return other_failures_; }
 
   // Checks that the store contains every acknowledged write exactly once. REQUIRES: stop() was
   // called.
   void check(Store& store) const {
-    for (const auto& [id, key] : accepted_) EXPECT_TRUE(store.find(id).ok()) << key;
+    for (const auto& [id, key] : accepted_) EXPECT_TRUE(store.tasks().find(id).ok()) << key;
     for (const TaskId& id : completed_) {
-      const auto task = store.find(id);
+      const auto task = store.tasks().find(id);
       ASSERT_TRUE(task.ok());
       EXPECT_EQ(task->status, task::Status::completed);
-      const auto attempts = store.attempts_of(id);
+      const auto attempts = store.tasks().attempts_of(id);
       ASSERT_TRUE(attempts.ok());
-      EXPECT_EQ(std::ranges::count(*attempts, "completed", &Store::AttemptRecord::outcome), 1);
+      EXPECT_EQ(std::ranges::count(*attempts, "completed", &task::AttemptRecord::outcome), 1);
     }
     std::set<std::string> keys;
     for (const auto& [id, key] : accepted_) EXPECT_TRUE(keys.insert(key).second) << key;
@@ -80,7 +80,7 @@ class Load {
       while (!stop.stop_requested()) {
         submission.now = clock.now();
         submission.id = TaskId::make(submission.now, random);
-        const auto submitted = store_.submit(submission, 10'000'000);
+        const auto submitted = store_.tasks().submit(submission, 10'000'000);
         if (!submitted) {
           note(submitted.error());
           continue;
@@ -102,7 +102,7 @@ class Load {
     }
   }
   void finish(const task::Task& task, base::Time now) {
-    const auto completed = store_.complete(kTerm, task.id, task.attempt, {"{}", "[]"}, now);
+    const auto completed = complete_one(store_, kTerm, task.id, task.attempt, {"{}", "[]"}, now);
     if (!completed) return note(completed.error());
     EXPECT_EQ(*completed, Outcome::applied);
     completed_.push_back(task.id);
@@ -136,7 +136,7 @@ TEST_F(FaultsTest, ACrashLosesNoAcknowledgedWrites) {
     const std::size_t failures = load.failures();
     ASSERT_TRUE(server().crash());
     EXPECT_TRUE(eventually([&] { return load.failures() > failures + 4; }));
-    EXPECT_EQ(code_of(store->counts()), ErrorCode::unavailable);
+    EXPECT_EQ(code_of(store->tasks().counts()), ErrorCode::unavailable);
     EXPECT_EQ(code_of(store->check()), ErrorCode::unavailable);
     ASSERT_TRUE(server().start_again());
   }
@@ -168,8 +168,8 @@ TEST_F(FaultsTest, AHangingServerIsUnavailable) {
   // This is more than the default, so a store that ignored it would give up too early.
   options_.call_timeout = 5s;
   const auto store = open();
-  ok(store->submit(submission(), kNoLimit));
-  EXPECT_EQ(ok(store->counts()).pending, 1U);
+  ok(store->tasks().submit(submission(), kNoLimit));
+  EXPECT_EQ(ok(store->tasks().counts()).pending, 1U);
   std::vector<pid_t> backends;
   const Rows rows = query(*outsider_,
                           "SELECT pid FROM pg_stat_activity WHERE datname = "
@@ -178,10 +178,10 @@ TEST_F(FaultsTest, AHangingServerIsUnavailable) {
   EXPECT_GE(backends.size(), 2U);
   for (const pid_t backend : backends) ASSERT_EQ(::kill(backend, SIGSTOP), 0);
   const auto start = std::chrono::steady_clock::now();
-  EXPECT_EQ(code_of(store->submit(submission(), kNoLimit)), ErrorCode::unavailable);
+  EXPECT_EQ(code_of(store->tasks().submit(submission(), kNoLimit)), ErrorCode::unavailable);
   EXPECT_GE(std::chrono::steady_clock::now() - start, options_.call_timeout);
-  EXPECT_EQ(code_of(store->counts()), ErrorCode::unavailable);
-  EXPECT_TRUE(store->submit(submission(), kNoLimit).ok()) << "on a new connection";
+  EXPECT_EQ(code_of(store->tasks().counts()), ErrorCode::unavailable);
+  EXPECT_TRUE(store->tasks().submit(submission(), kNoLimit).ok()) << "on a new connection";
   for (const pid_t backend : backends) EXPECT_EQ(::kill(backend, SIGCONT), 0);
 }
 
@@ -207,20 +207,20 @@ TEST_F(FaultsTest, ASilentServerIsUnavailable) {
 
 TEST_F(FaultsTest, AStandbyIsUnavailable) {
   const auto store = open();
-  ok(store->submit(submission(), kNoLimit));
+  ok(store->tasks().submit(submission(), kNoLimit));
   run(*outsider_,
       "DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET default_transaction_read_only "
       "= on', current_database()); END $$");
   cut();
   EXPECT_TRUE(eventually([&] {
-    const auto refused = store->submit(submission(), kNoLimit);
+    const auto refused = store->tasks().submit(submission(), kNoLimit);
     return !refused.ok() && refused.error().message.find("read-only") != std::string::npos &&
            refused.error().code == ErrorCode::unavailable;
   }));
   run(*outsider_,
       "SET default_transaction_read_only = off; DO $$ BEGIN EXECUTE format('ALTER "
       "DATABASE %I RESET ALL', current_database()); END $$");
-  EXPECT_TRUE(eventually([&] { return store->submit(submission(), kNoLimit).ok(); }));
+  EXPECT_TRUE(eventually([&] { return store->tasks().submit(submission(), kNoLimit).ok(); }));
 }
 
 }  // namespace

@@ -13,21 +13,22 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::chrono::seconds kTimeout{60};
-constexpr std::chrono::hours kConversionTimeout{24};  // it copies all tasks
+constexpr std::chrono::hours kConversionTimeout{24};  // The conversion copies all tasks.
 
 // The numbers of migrations in releases 1 and 2. Release 1 had other texts, and stored no digest.
 constexpr std::size_t kFormat1Version = 4, kFormat2Version = 5;
-constexpr std::size_t kArtifactsMigration = 2;  // the index of 0003_artifacts.sql
+constexpr std::size_t kArtifactsMigration = 2;  // This is the index of 0003_artifacts.sql.
 
 // 0002_transitions.sql lists the advisory locks.
 constexpr const char* kBeginMigration =
     "BEGIN ISOLATION LEVEL READ COMMITTED; "
     "SET LOCAL statement_timeout = '55s'; SET LOCAL lock_timeout = '55s'; "
     "SELECT pg_advisory_xact_lock(7201, 0)";
-// Takes all tables that migrations change, while older programs use them in any order. The first lock
-// only ends an autovacuum. Each try then gives up long before PostgreSQL would look for a deadlock, and
-// the next one begins with the table that was in use. If that one stays in use, as by pg_dump, the
-// migration fails with `unavailable`, so that those who wait behind it can go on.
+// Locks all tables that migrations change, while older programs use them in any order. The first
+// lock only cancels an autovacuum. Each try then gives up long before PostgreSQL would look for a
+// deadlock, and the next try begins with the table that was in use. If that table stays in use, as
+// it does during pg_dump, the migration fails with `unavailable`, so that the sessions that wait
+// behind it can go on.
 constexpr const char* kLockTables = R"(DO $$
 DECLARE
   names text[] := ARRAY(SELECT t FROM unnest('{tasks, queued_tasks, circuits, deleted_circuits, api_keys,
@@ -58,26 +59,28 @@ constexpr const char* kCreateVersion =
     "INSERT INTO schema_version (version) VALUES (0) ON CONFLICT DO NOTHING";
 
 constexpr Query kHasVersion{"has_version", "SELECT to_regclass('schema_version') IS NOT NULL"};
-// The column min_known exists only if a migration has added it, and old databases have no digest.
+// The column least_known exists only if a migration has added it, and old databases have no digest.
 constexpr Query kVersion{"version",
                          "SELECT version, coalesce((to_jsonb(s) ->> 'least_known')::bigint, "
                          "0), coalesce(to_jsonb(s) ->> 'digest', '') FROM schema_version AS s"};
 constexpr Query kSetVersion{"set_version", "UPDATE schema_version SET version = $1, digest = $2"};
-// Programs that wait for the conversion have another name.
+// A program that waits for the conversion changes its name, so that kOtherSessions does not count
+// it.
 constexpr const char* kAnnounceConversion = "SET application_name = 'zkp conversion'";
 constexpr Query kOtherSessions{"other_sessions",
                                "SELECT count(*) FROM pg_stat_activity "
                                "WHERE datname = current_database() AND application_name = 'zkp'"};
 
 struct Schema {
-  std::size_t version = 0;    // the number of migrations that were applied
-  std::size_t min_known = 0;  // the number of migrations that a program must know to use it
-  std::string digest;         // of the texts of the migrations
+  // The number of migrations that were applied, and the digest of their texts.
+  std::size_t version = 0;
+  std::string digest;
+  std::size_t min_known = 0;  // A program must know this many migrations.
 
   [[nodiscard]] bool is_format_1() const { return version == kFormat1Version && digest.empty(); }
 };
 
-// The digest of the first `count` migrations.
+// Returns the digest of the first `count` migrations.
 std::string digest_of_first(std::size_t count) {
   return base::to_hex(digest_of_migrations(migrations().first(count)));
 }
@@ -91,8 +94,7 @@ base::Result<Schema> schema_of(Connection& connection) {
         ErrorCode::data_loss,
         "database: schema_version has no row. Has a restore failed, or left out the data?"};
   }
-  return Schema{static_cast<std::size_t>(rows.unsigned_number(0, 0)),
-                static_cast<std::size_t>(rows.unsigned_number(0, 1)), rows.text(0, 2)};
+  return Schema{rows.unsigned_number(0, 0), rows.text(0, 2), rows.unsigned_number(0, 1)};
 }
 
 base::Status refuse_incompatible(const Schema& schema) {
@@ -125,9 +127,9 @@ base::Status convert_format_1(Connection& connection) {
   return connection.script(script.c_str(), kConversionTimeout);
 }
 
-// Applies the missing migrations. REQUIRES: a transaction that holds the lock for migrations.
-// If the database was new, creates the table first: the session can have a cached result that the
-// table is missing.
+// Applies the missing migrations. If the database was new, it creates the table schema_version
+// first, because the session can have cached that the table is missing.
+// REQUIRES: a transaction is open and holds the lock for migrations.
 base::Status run_missing(Connection& connection, bool is_new) {
   if (is_new) ZKP_CHECK(connection.script(kCreateVersion, kTimeout));
   ZKP_TRY(const Schema schema, schema_of(connection));

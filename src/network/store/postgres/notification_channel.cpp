@@ -13,7 +13,7 @@ namespace {
 
 using task::Status;
 
-constexpr std::chrono::milliseconds kInterval{10}, kProgressWaits{100};
+constexpr std::chrono::milliseconds kInterval{10}, kProgressDelay{100};
 constexpr std::chrono::milliseconds kFirstPause{50}, kLongestPause{1000};
 constexpr std::size_t kMaxOutgoing = 16'384;
 constexpr std::size_t kIdLength = 36;
@@ -42,7 +42,7 @@ char letter_of(const Notification& notification) {
   return known->first;
 }
 
-// Only event streams show it. Nobody has to act on it.
+// Returns whether the notification is only shown in event streams, and no program has to act on it.
 bool is_progress(const Notification& notification) {
   return notification.kind == Notification::Kind::task_changed &&
          (notification.status == Status::assigned || notification.status == Status::running);
@@ -105,7 +105,7 @@ NotificationChannel::~NotificationChannel() {
 void NotificationChannel::send(const std::vector<Notification>& notifications) {
   if (notifications.empty()) return;
   Clock::time_point due = Clock::now();
-  if (std::ranges::all_of(notifications, is_progress)) due += kProgressWaits;
+  if (std::ranges::all_of(notifications, is_progress)) due += kProgressDelay;
   {
     const std::lock_guard lock(mutex_);
     outgoing_.insert(outgoing_.end(), notifications.begin(), notifications.end());
@@ -156,7 +156,7 @@ void NotificationChannel::serve(const std::stop_token& stop, Connection& connect
     if (now >= send_at) {
       if (!send_some(connection)) return;
       not_before = now + kInterval;
-      continue;  // the query may have read notifications into the connection's buffer
+      continue;  // The query may have read notifications into the connection's buffer.
     }
     wait(connection.socket(), std::min(send_at, now + kLongestPause));
   }
@@ -179,7 +179,7 @@ bool NotificationChannel::send_some(Connection& connection) {
 void NotificationChannel::wait(int socket, Clock::time_point until) {
   std::array<pollfd, 2> sources{};
   sources[0] = {.fd = wake_up_, .events = POLLIN, .revents = 0};
-  sources[1] = {.fd = socket, .events = POLLIN, .revents = 0};  // negative: none
+  sources[1] = {.fd = socket, .events = POLLIN, .revents = 0};  // poll() ignores a negative one.
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - Clock::now());
   (void)::poll(sources.data(), sources.size(), std::max(0, static_cast<int>(left.count())));
   std::uint64_t count = 0;

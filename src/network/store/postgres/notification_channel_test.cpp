@@ -52,7 +52,7 @@ class NotificationChannelTest : public PostgresTest {
   bool reaches(Store& store, NotificationLog& log) {
     return eventually([&] {
       const Submission probe = submission();
-      ok(store.submit(probe, kNoLimit));
+      ok(store.tasks().submit(probe, kNoLimit));
       return log.wait_for(probe.id, Status::pending, std::chrono::milliseconds(200));
     });
   }
@@ -93,12 +93,12 @@ TEST_F(NotificationChannelTest, StoresReceiveNotificationsOfOthers) {
   ok(leader->take_leadership({7}));
   const TaskId id = submission().id;
   const Submission wanted = submission();
-  ok(gateway->submit(wanted, kNoLimit));
+  ok(gateway->tasks().submit(wanted, kNoLimit));
   EXPECT_TRUE(at_leader.wait_for(wanted.id, Status::pending));
-  ok(gateway->cancel(wanted.id, now_));
+  ok(gateway->tasks().cancel(wanted.id, now_));
   EXPECT_TRUE(at_leader.wait_for(wanted.id, Status::cancelled));
   const TaskId done = assigned_task(*leader, {7});
-  ok(leader->complete({7}, done, {1}, {"{}", "[]"}, now_));
+  ok(complete_one(*leader, {7}, done, {1}, {"{}", "[]"}, now_));
   EXPECT_TRUE(at_gateway.wait_for(done, Status::completed));
   EXPECT_EQ(at_gateway.count(id), 0);
 }
@@ -108,9 +108,9 @@ TEST_F(NotificationChannelTest, AStoreReceivesItsOwnNotificationsOnce) {
   NotificationLog own(*store), others(*other);
   ASSERT_TRUE(reaches(*store, others));
   const Submission first = submission(), last = submission();
-  ok(store->submit(first, kNoLimit));
+  ok(store->tasks().submit(first, kNoLimit));
   EXPECT_TRUE(others.wait_for(first.id, Status::pending)) << "so PostgreSQL has delivered it";
-  ok(other->submit(last, kNoLimit));
+  ok(other->tasks().submit(last, kNoLimit));
   EXPECT_TRUE(own.wait_for(last.id, Status::pending));
   EXPECT_EQ(own.count(first.id), 1);
 }
@@ -141,7 +141,7 @@ TEST_F(NotificationChannelTest, CombinesNotificationsIntoOnePayload) {
   EXPECT_TRUE(others.wait_for(notifications.back().id, Status::pending));
 }
 
-TEST_F(NotificationChannelTest, ProgressArrivesWithoutOtherNews) {
+TEST_F(NotificationChannelTest, ProgressArrivesWithoutOtherNotifications) {
   const auto store = open(), other = open();
   NotificationLog others(*other);
   ASSERT_TRUE(reaches(*store, others));
@@ -179,7 +179,7 @@ TEST_F(NotificationChannelTest, Reconnects) {
   EXPECT_GE(cut(), 2);
   EXPECT_TRUE(eventually([&] {
     const Submission probe = submission();
-    return store->submit(probe, kNoLimit).ok() &&
+    return store->tasks().submit(probe, kNoLimit).ok() &&
            others.wait_for(probe.id, Status::pending, std::chrono::milliseconds(200));
   }));
 }

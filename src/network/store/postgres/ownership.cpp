@@ -18,8 +18,8 @@ constexpr Query kIdentity{"database_identity",
                           "NOT NULL FROM database_identity"};
 constexpr Query kNoteLostClaim{"note_lost_claim",
                                "UPDATE database_identity SET lost_claim = nullif($1, '')"};
-// Returns the place of the coordinators that ran last, and whether they still run. It returns nothing if
-// one of them has the place $1, or if their rows come from a dump.
+// Returns the place of the coordinators that ran last, and whether they still run. It returns
+// nothing if one of them has the place $1, or if their rows come from a dump.
 constexpr Query kOtherPlace{
     "other_place",
     "WITH last AS (SELECT * FROM coordinator_buckets WHERE place <> '' AND seen_at > greatest("
@@ -27,7 +27,7 @@ constexpr Query kOtherPlace{
     "(SELECT restored_at FROM origin))) "
     "SELECT place, seen_at > now() - interval '30 seconds' FROM last "
     "WHERE $1 NOT IN (SELECT place FROM last) ORDER BY seen_at DESC LIMIT 1"};
-constexpr Query kForgetOtherPlaces{"forget_other_places",
+constexpr Query kDeleteOtherPlaces{"forget_other_places",
                                    "DELETE FROM coordinator_buckets WHERE place <> $1"};
 constexpr Query kAnyObject{
     "any_object",
@@ -80,27 +80,29 @@ std::string lineage_of(const std::string& name) { return name.substr(0, name.fin
 }  // namespace
 
 bool is_our_key(std::string_view key) {
-  return key.starts_with(kKeyStart) && key.size() == kKeyStart.size() + 32 &&
-         base::from_hex(key.substr(kKeyStart.size())).ok();
+  return key.starts_with(kKeyPrefix) && key.size() == kKeyPrefix.size() + 32 &&
+         base::from_hex(key.substr(kKeyPrefix.size())).ok();
 }
 
-struct Ownership::Sight {
+// What the marker and the database say at one moment.
+struct Ownership::Observation {
   std::string self, place;
   std::string lost_claim;
   bool is_restored = false;
-  // These are the words of the marker. Each may be empty. A copy of a bucket has the place of its original.
+  // The three words of the marker, each of which may be empty. In a copy of a bucket, the marker
+  // still names the original's place.
   std::string owner, owners_place, claimant;
-  // This is the place of the coordinators that ran last, unless one of them has ours.
+  // The place of the coordinators that ran last, or empty if one of them has this program's place.
   std::string other_place;
   bool is_other_place_used = false;
 
   [[nodiscard]] std::string own_marker() const { return self + ' ' + place; }
 };
 
-base::Status Ownership::look() {
-  const std::lock_guard looking(looking_);
-  ZKP_TRY(const Sight sight, see());
-  ZKP_TRY(const base::Status verdict, decide(sight));
+base::Status Ownership::refresh() {
+  const std::lock_guard refreshing(refreshing_);
+  ZKP_TRY(const Observation seen, observe());
+  ZKP_TRY(const base::Status verdict, decide(seen));
   const std::lock_guard lock(mutex_);
   verdict_ = verdict;
   return verdict;
@@ -110,8 +112,9 @@ base::Status Ownership::check() {
   std::unique_lock lock(mutex_);
   if (verdict_) return *verdict_;
   lock.unlock();
-  ZKP_CHECK(bucket_.probe());  // so that callers do not wait for each other while it is down
-  return look();
+  // Probing first keeps callers from waiting for each other while the storage is down.
+  ZKP_CHECK(bucket_.probe());
+  return refresh();
 }
 
 bool Ownership::is_owner() const {
@@ -125,47 +128,45 @@ bool Ownership::is_claiming() const {
 }
 
 base::Status Ownership::check_relation() {
-  const std::lock_guard looking(looking_);
-  ZKP_TRY(const Sight sight, see());
-  if (sight.is_other_place_used) return coordinators_use(sight.other_place, sight.place);
-  ZKP_TRY(const bool related, is_related(sight));
+  const std::lock_guard refreshing(refreshing_);
+  ZKP_TRY(const Observation seen, observe());
+  if (seen.is_other_place_used) return coordinators_use(seen.other_place, seen.place);
+  ZKP_TRY(const bool related, is_related(seen));
   if (related) return {};
   return not_ours();
 }
 
-base::Result<Ownership::Sight> Ownership::see() {
+base::Result<Ownership::Observation> Ownership::observe() {
   ZKP_CHECK(bucket_.probe());
   ZKP_TRY(const std::string marker, bucket_.read_marker());
-  Sight sight;
-  sight.place = bucket_.place();
-  std::istringstream(marker) >> sight.owner >> sight.owners_place >> sight.claimant;
-  const auto rows = pool_.write([](Connection& c) { return c.query(kIdentity, {}); });
+  Observation seen;
+  seen.place = bucket_.place();
+  std::istringstream(marker) >> seen.owner >> seen.owners_place >> seen.claimant;
+  const auto rows = pool_.write(kIdentity);
   if (rows.ok()) {
-    last_name_ = sight.self = rows->text(0, 0);
-    sight.lost_claim = rows->text(0, 1);
-    sight.is_restored = rows->flag(0, 2);
-    if (role_ != Role::coordinator) ZKP_CHECK(see_coordinators(sight));
-    return sight;
+    last_name_ = seen.self = rows->text(0, 0);
+    seen.lost_claim = rows->text(0, 1);
+    seen.is_restored = rows->flag(0, 2);
+    if (role_ != Role::coordinator) ZKP_CHECK(observe_coordinators(seen));
+    return seen;
   }
   // The owner keeps its bucket while its database is down.
-  if (!sight.claimant.empty() && sight.owner == last_name_) {
-    ZKP_CHECK(bucket_.write_marker(sight.owner + ' ' + sight.owners_place));
+  if (!seen.claimant.empty() && seen.owner == last_name_) {
+    ZKP_CHECK(bucket_.write_marker(seen.owner + ' ' + seen.owners_place));
   }
   return rows.error();
 }
 
-base::Status Ownership::see_coordinators(Sight& sight) {
-  ZKP_TRY(const Rows rows, pool_.use([&](Connection& c) {
-    return c.query(kOtherPlace, Params().text(sight.place));
-  }));
+base::Status Ownership::observe_coordinators(Observation& seen) {
+  ZKP_TRY(const Rows rows, pool_.read(kOtherPlace, Params().text(seen.place)));
   if (rows.empty()) return {};
-  sight.other_place = rows.text(0, 0);
-  sight.is_other_place_used = rows.flag(0, 1);
+  seen.other_place = rows.text(0, 0);
+  seen.is_other_place_used = rows.flag(0, 1);
   return {};
 }
 
 // The outer error means that nothing was decided.
-base::Result<base::Status> Ownership::decide(const Sight& sight) {
+base::Result<base::Status> Ownership::decide(const Observation& seen) {
   const auto conclude = [&](base::Status verdict,
                             std::optional<Clock::time_point> claimed_at = {}) {
     const std::lock_guard lock(mutex_);
@@ -173,12 +174,11 @@ base::Result<base::Status> Ownership::decide(const Sight& sight) {
     return base::Result<base::Status>(std::move(verdict));
   };
   const auto note_lost_claim = [&](const std::string& claim) {
-    return pool_.write(
-        [&](Connection& c) { return c.query(kNoteLostClaim, Params().text(claim)); });
+    return pool_.write(kNoteLostClaim, Params().text(claim));
   };
   const auto take = [&]() -> base::Result<base::Status> {
-    ZKP_CHECK(bucket_.write_marker(sight.own_marker()));
-    if (sight.lost_claim == sight.own_marker()) ZKP_CHECK(note_lost_claim(""));
+    ZKP_CHECK(bucket_.write_marker(seen.own_marker()));
+    if (seen.lost_claim == seen.own_marker()) ZKP_CHECK(note_lost_claim(""));
     return conclude({});
   };
   const auto wait = [&] {
@@ -188,59 +188,57 @@ base::Result<base::Status> Ownership::decide(const Sight& sight) {
                     claimed_at_.value_or(Clock::now()));
   };
 
-  if (sight.is_other_place_used) return conclude(coordinators_use(sight.other_place, sight.place));
-  if (!sight.other_place.empty() && role_ == Role::command) {
-    return conclude(coordinators_used(sight.other_place, sight.place));
+  if (seen.is_other_place_used) return conclude(coordinators_use(seen.other_place, seen.place));
+  if (!seen.other_place.empty() && role_ == Role::command) {
+    return conclude(coordinators_used(seen.other_place, seen.place));
   }
-  if (!sight.other_place.empty() && role_ == Role::adoption) {
-    ZKP_CHECK(pool_.write(
-        [&](Connection& c) { return c.query(kForgetOtherPlaces, Params().text(sight.place)); }));
+  if (!seen.other_place.empty() && role_ == Role::adoption) {
+    ZKP_CHECK(pool_.write(kDeleteOtherPlaces, Params().text(seen.place)));
   }
-  if (sight.owner == sight.self && sight.owners_place != sight.place) {
-    return role_ == Role::command ? conclude(is_copy(sight.owners_place)) : take();
+  if (seen.owner == seen.self && seen.owners_place != seen.place) {
+    return role_ == Role::command ? conclude(is_copy(seen.owners_place)) : take();
   }
-  if (sight.owner == sight.self) {
-    if (sight.claimant.empty()) return conclude({});
+  if (seen.owner == seen.self) {
+    if (seen.claimant.empty()) return conclude({});
     base::log_warning("object storage: another database has claimed this network's bucket in vain");
     return take();
   }
-  if (sight.claimant == sight.self) {
+  if (seen.claimant == seen.self) {
     return claimed_at_ && Clock::now() - *claimed_at_ >= claim_time_ ? take() : wait();
   }
   if (claimed_at_) {
-    ZKP_CHECK(note_lost_claim(sight.own_marker()));
+    ZKP_CHECK(note_lost_claim(seen.own_marker()));
     return conclude(in_use());
   }
-  const bool has_lost = !sight.owner.empty() && sight.lost_claim == sight.own_marker();
+  const bool has_lost = !seen.owner.empty() && seen.lost_claim == seen.own_marker();
   if (has_lost && role_ != Role::adoption) return conclude(in_use());
-  if (sight.owner.empty() && sight.is_restored && role_ == Role::command) {
+  if (seen.owner.empty() && seen.is_restored && role_ == Role::command) {
     return conclude(may_be_in_use());
   }
-  ZKP_TRY(const bool may, may_take(sight));
+  ZKP_TRY(const bool may, may_take(seen));
   if (!may) return conclude(not_ours());
-  if (sight.owner.empty()) return take();
+  if (seen.owner.empty()) return take();
   ZKP_CHECK(
-      bucket_.write_marker(fmt::format("{} {} {}", sight.owner, sight.owners_place, sight.self)));
+      bucket_.write_marker(fmt::format("{} {} {}", seen.owner, seen.owners_place, seen.self)));
   return wait();
 }
 
-base::Result<bool> Ownership::is_related(const Sight& sight) {
-  if (lineage_of(sight.owner) == lineage_of(sight.self)) return true;
-  ZKP_TRY(const std::vector<std::string> stored, bucket_.first_keys(std::string(kKeyStart)));
+base::Result<bool> Ownership::is_related(const Observation& seen) {
+  if (lineage_of(seen.owner) == lineage_of(seen.self)) return true;
+  ZKP_TRY(const std::vector<std::string> stored, bucket_.first_keys(std::string(kKeyPrefix)));
   for (const std::string& key : stored) {
-    ZKP_TRY(const Rows known,
-            pool_.use([&](Connection& c) { return c.query(kKnowsKey, Params().text(key)); }));
+    ZKP_TRY(const Rows known, pool_.read(kKnowsKey, Params().text(key)));
     if (!known.empty()) return true;
   }
   return false;
 }
 
-base::Result<bool> Ownership::may_take(const Sight& sight) {
+base::Result<bool> Ownership::may_take(const Observation& seen) {
   if (role_ == Role::adoption) return true;
-  ZKP_TRY(const bool related, is_related(sight));
+  ZKP_TRY(const bool related, is_related(seen));
   if (related || role_ == Role::command) return related;
-  ZKP_TRY(const std::vector<std::string> stored, bucket_.first_keys(std::string(kKeyStart)));
-  ZKP_TRY(const Rows listed, pool_.use([](Connection& c) { return c.query(kAnyObject, {}); }));
+  ZKP_TRY(const std::vector<std::string> stored, bucket_.first_keys(std::string(kKeyPrefix)));
+  ZKP_TRY(const Rows listed, pool_.read(kAnyObject));
   return listed.empty() && std::ranges::none_of(stored, is_our_key);
 }
 

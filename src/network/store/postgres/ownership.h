@@ -10,14 +10,15 @@
 
 namespace zkp::network::store::postgres {
 
-inline constexpr std::string_view kKeyStart = "zkp-";
-// Whether a network has made this key.
+inline constexpr std::string_view kKeyPrefix = "zkp-";
+// Returns whether this object key has the form of the keys that a network makes.
 bool is_our_key(std::string_view key);
 
-// Makes sure that only one database writes and deletes objects below an address. The bucket's marker
-// names that database. Another one, such as a restored copy, adds a claim to the marker, and gets the
-// bucket unless a running program of the owner removes the claim in time
-// (docs/decisions/0061-a-bucket-names-its-database.md). Thread-safe.
+// Makes sure that only one database writes and deletes objects in a "place", which is a bucket with
+// a prefix. A special object there, the marker, names that database. Another database, such as a
+// restored copy, adds a claim to the marker, and gets the bucket unless a running program of the
+// owner removes the claim in time (docs/decisions/0061-a-bucket-names-its-database.md). It is
+// thread-safe.
 class Ownership {
  public:
   // Each program may take a bucket whose objects or marker its database knows. Gateways and
@@ -25,38 +26,41 @@ class Ownership {
   // choose another bucket than that of the running coordinators.
   enum class Role { command, adoption, gateway, coordinator };
 
-  // REQUIRES: the pool and the bucket outlive this.
+  // REQUIRES: the pool and the bucket outlive this object.
   Ownership(Pool& pool, s3::Bucket& bucket, Role role, std::chrono::milliseconds claim_time)
       : pool_(pool), bucket_(bucket), role_(role), claim_time_(claim_time) {}
 
-  // Reads the marker, and defends the bucket or takes a step to get it. A storage_error() unless
-  // this database now owns it.
-  base::Status look();
-  // The result of the last look() that could read the marker. It looks if there was none.
+  // Reads the marker. Removes another database's claim, or takes the next step towards owning the
+  // bucket. Fails with a storage_error() unless this database now owns the bucket.
+  base::Status refresh();
+  // Returns the result of the last refresh() that could read the marker, and calls it if there was
+  // none.
   base::Status check();
 
   [[nodiscard]] bool is_owner() const;
-  // Whether a later look() may find that the claim has succeeded.
+  // Returns whether a later refresh() may find that this database's claim has succeeded.
   [[nodiscard]] bool is_claiming() const;
-  // Fails if the bucket has the objects of an unrelated database, or if the running coordinators use
-  // another one. It does not change the bucket.
+  // Fails if the bucket has the objects of an unrelated database, or if the running coordinators
+  // use another one. It does not change the bucket.
   base::Status check_relation();
 
  private:
-  struct Sight;
-  base::Result<Sight> see();
-  base::Status see_coordinators(Sight& sight);
-  base::Result<base::Status> decide(const Sight& sight);
-  base::Result<bool> is_related(const Sight& sight);
-  base::Result<bool> may_take(const Sight& sight);
+  struct Observation;
+  base::Result<Observation> observe();
+  base::Status observe_coordinators(Observation& seen);
+  base::Result<base::Status> decide(const Observation& seen);
+  base::Result<bool> is_related(const Observation& seen);
+  base::Result<bool> may_take(const Observation& seen);
 
   Pool& pool_;
   s3::Bucket& bucket_;
   const Role role_;
   const std::chrono::milliseconds claim_time_;
-  std::mutex looking_;
-  std::string last_name_;     // of the database; guarded by looking_
-  mutable std::mutex mutex_;  // guards the rest, which changes only while looking_ is held
+  std::mutex refreshing_;
+  // The database's name in markers, as last read. refreshing_ guards it.
+  std::string last_name_;
+  // It guards the members below, which change only while refreshing_ is held too.
+  mutable std::mutex mutex_;
   std::optional<base::Status> verdict_;
   std::optional<std::chrono::steady_clock::time_point> claimed_at_;
 };

@@ -33,7 +33,7 @@ void Pool::give_back(Lease lease) {
 }
 
 // Closes the idle connections. If one of them was broken, the others probably are too.
-void Pool::forget_idle() {
+void Pool::close_idle() {
   std::vector<std::unique_ptr<Connection>> dead;
   const std::lock_guard lock(mutex_);
   dead.swap(idle_);

@@ -10,8 +10,8 @@
 
 namespace zkp::network::store::postgres {
 
-// Some connections for queries, and for writes that take long. Callers wait for a free
-// connection. Broken connections are replaced. Thread-safe.
+// A pool of connections for queries and for writes that take long. Callers wait for a free
+// connection, and broken connections are replaced. It is thread-safe.
 class Pool {
  public:
   explicit Pool(PostgresOptions options, std::size_t max_connections = 8)
@@ -33,25 +33,33 @@ class Pool {
       give_back(*std::move(lease));
       const bool at_once = std::chrono::steady_clock::now() - start < options_.call_timeout / 2;
       if (!lost || !was_kept || !at_once) return result;
-      forget_idle();
+      close_idle();
     }
   }
 
-  // The same for a function that may write.
+  // Works like use(), for a function that may write. Fails at once while commits hang.
   template <class Use>
   auto write(Use change) -> std::invoke_result_t<Use, Connection&> {
     ZKP_CHECK(primary_->check_commits());
     return use(std::move(change));
   }
-  // The same for one that is not idempotent. It is never called again.
+  // Works like write(), for a function that is not idempotent and is therefore never called again.
   template <class Use>
   auto write_once(Use change) -> std::invoke_result_t<Use, Connection&> {
     ZKP_CHECK(primary_->check_commits());
     ZKP_TRY(Lease lease, take());
     auto result = change(*lease.connection);
-    if (!result.ok() && !lease.connection->alive()) forget_idle();
+    if (!result.ok() && !lease.connection->alive()) close_idle();
     give_back(std::move(lease));
     return result;
+  }
+
+  // These two run one idempotent query in its own transaction.
+  base::Result<Rows> read(const Query& query, const Params& params = {}) {
+    return use([&](Connection& connection) { return connection.query(query, params); });
+  }
+  base::Result<Rows> write(const Query& query, const Params& params = {}) {
+    return write([&](Connection& connection) { return connection.query(query, params); });
   }
 
   [[nodiscard]] std::chrono::milliseconds call_timeout() const { return options_.call_timeout; }
@@ -63,7 +71,7 @@ class Pool {
   };
   base::Result<Lease> take();
   void give_back(Lease lease);
-  void forget_idle();
+  void close_idle();
 
   PostgresOptions options_;
   const std::size_t max_connections_;

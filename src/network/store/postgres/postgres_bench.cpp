@@ -44,11 +44,12 @@ BENCHMARK_DEFINE_F(SubmitBenchmark, Submit)(benchmark::State& state) {
     Store& store = *stores_[static_cast<std::size_t>(state.thread_index()) % stores_.size()];
     submission.now = clock.now();
     submission.id = TaskId::make(submission.now, random);
-    if (!store.submit(submission, ++submitted_ + distance).ok()) state.SkipWithError("refused");
+    if (!store.tasks().submit(submission, ++submitted_ + distance).ok())
+      state.SkipWithError("refused");
   }
   state.SetItemsProcessed(state.iterations());
 }
-// `near`: close to the limit of the queue, where gateways submit one after the other (see
+// With `near`, the queue is close to its limit, where gateways submit one after the other (see
 // enter_queue in api/sql/postgres).
 BENCHMARK_REGISTER_F(SubmitBenchmark, Submit)
     ->ArgNames({"gateways", "near"})
@@ -69,7 +70,7 @@ void backlog(benchmark::State& state) {
   compare_backlogs(state, [&](int waiting) {
     PostgresOptions options = server->options(server->make_database());
     auto store = open_postgres_store(options).value();
-    ZKP_ASSERT(store->publish_circuit({}, {.id = {"test/1"}}).ok());
+    ZKP_ASSERT(store->circuits().publish_circuit({}, {.id = {"test/1"}}).ok());
     const BacklogSql sql{"(lpad(to_hex(ms), 12, '0') || '70008000000000000000')::uuid",
                          "to_timestamp(ms / 1e3)"};
     options.call_timeout = std::chrono::hours(1);

@@ -23,8 +23,8 @@ TEST_F(PostgresTest, CallsOfAnOldLeaderChangeNothing) {
   const TaskId id = assigned_task(*old_store, kOld);
   Submission hurried = submission("test/2");
   hurried.options.deadline = 1s;
-  ok(new_store->submit(hurried, kNoLimit));
-  ok(new_store->submit(submission(), kNoLimit));
+  ok(new_store->tasks().submit(hurried, kNoLimit));
+  ok(new_store->tasks().submit(submission(), kNoLimit));
   now_ += 1s;
   ok(new_store->take_leadership(kNew));
   const auto state = [&] {
@@ -35,19 +35,19 @@ TEST_F(PostgresTest, CallsOfAnOldLeaderChangeNothing) {
   constexpr auto kFenced = ErrorCode::failed_precondition;
   const task::Failure failure{task::FailureCode::internal, "x"};
   EXPECT_EQ(code_of(old_store->take_leadership(kOld)), kFenced);
-  EXPECT_EQ(code_of(old_store->claim(kOld, id, {1}, {"worker-2"}, now_)), kFenced);
-  EXPECT_EQ(code_of(old_store->start(kOld, id, {1}, now_)), kFenced);
-  EXPECT_EQ(code_of(old_store->report_progress(kOld, {{id, {1}, 0.5}})), kFenced);
-  EXPECT_EQ(code_of(old_store->complete(kOld, id, {1}, {"{}", "[]"}, now_)), kFenced);
-  EXPECT_EQ(code_of(old_store->release(kOld, id, {1}, {now_}, now_)), kFenced);
-  EXPECT_EQ(code_of(old_store->fail(kOld, id, {1}, failure, now_)), kFenced);
-  EXPECT_EQ(code_of(old_store->fail_overdue(kOld, 10, now_)), kFenced);
-  EXPECT_EQ(code_of(old_store->publish_circuit(kOld, circuit("test/2"))), kFenced);
-  EXPECT_EQ(code_of(old_store->fail_circuit(kOld, {"test/2"}, failure, now_)), kFenced);
-  EXPECT_EQ(code_of(old_store->remove_finished(kOld, now_ + 1s, 10)), kFenced);
+  EXPECT_EQ(code_of(claim_one(*old_store, kOld, id, {1}, {"worker-2"}, now_)), kFenced);
+  EXPECT_EQ(code_of(start_one(*old_store, kOld, id, {1}, now_)), kFenced);
+  EXPECT_EQ(code_of(old_store->tasks().report_progress(kOld, {{id, {1}, 0.5}})), kFenced);
+  EXPECT_EQ(code_of(complete_one(*old_store, kOld, id, {1}, {"{}", "[]"}, now_)), kFenced);
+  EXPECT_EQ(code_of(old_store->tasks().release(kOld, id, {1}, {now_}, now_)), kFenced);
+  EXPECT_EQ(code_of(old_store->tasks().fail(kOld, id, {1}, failure, now_)), kFenced);
+  EXPECT_EQ(code_of(old_store->tasks().fail_overdue(kOld, 10, now_)), kFenced);
+  EXPECT_EQ(code_of(old_store->circuits().publish_circuit(kOld, circuit("test/2"))), kFenced);
+  EXPECT_EQ(code_of(old_store->circuits().fail_circuit(kOld, {"test/2"}, failure, now_)), kFenced);
+  EXPECT_EQ(code_of(old_store->tasks().remove_finished(kOld, now_ + 1s, 10)), kFenced);
   EXPECT_EQ(state(), before);
   EXPECT_EQ(number("SELECT count(*) FROM circuits WHERE ready OR failure <> ''"), 1);
-  EXPECT_EQ(ok(new_store->start(kNew, id, {1}, now_)), Outcome::applied);
+  EXPECT_EQ(ok(start_one(*new_store, kNew, id, {1}, now_)), Outcome::applied);
 }
 
 // A transition of the old term either ends before the new term begins, or is rolled back.
@@ -58,23 +58,24 @@ TEST_F(PostgresTest, ANewTermEndsTheTransitionsOfTheOldOne) {
   run(*outsider_,
       fmt::format("BEGIN; SELECT FROM tasks WHERE id = '{}' FOR UPDATE", id.to_string()));
   std::optional<base::Result<Outcome>> late;
-  std::jthread starting([&] { late.emplace(old_store->start(kOld, id, {1}, now_)); });
+  std::jthread starting([&] { late.emplace(start_one(*old_store, kOld, id, {1}, now_)); });
   EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
   ok(new_store->take_leadership(kNew));
-  const Status status_then = ok(new_store->find(id)).status;
+  const Status status_then = ok(new_store->tasks().find(id)).status;
   run(*outsider_, "ROLLBACK");
   starting.join();
-  EXPECT_EQ(ok(new_store->find(id)).status, status_then);
+  EXPECT_EQ(ok(new_store->tasks().find(id)).status, status_then);
   EXPECT_EQ(code_of(*late), ErrorCode::unavailable)
       << "the new leader has terminated its connection";
-  EXPECT_EQ(code_of(old_store->start(kOld, id, {1}, now_)), ErrorCode::failed_precondition);
+  EXPECT_EQ(code_of(start_one(*old_store, kOld, id, {1}, now_)), ErrorCode::failed_precondition);
 }
 
 TEST_F(PostgresTest, AHangingLeaderDoesNotBlockTheNextOne) {
   const auto store = open();
   const auto stopped = connect();
   run(*stopped, "BEGIN; SELECT fence(0)");
-  ok(store->take_leadership(kNew));  // else it would be `unavailable` after the call's timeout
+  // If the hanging leader blocked this call, it would time out with `unavailable`.
+  ok(store->take_leadership(kNew));
   EXPECT_FALSE(stopped->script("COMMIT", 1s).ok());
 }
 
@@ -92,17 +93,17 @@ TEST_F(PostgresTest, SeveralStoresDoNotExceedTheLimitOfTheQueue) {
     for (std::size_t i = 0; i < 9; ++i) {
       threads.emplace_back([&, i] {
         for (std::size_t mine = next++; mine < submissions.size(); mine = next++) {
-          if (stores[i % 3]->submit(submissions[mine], 50).ok()) ++accepted;
+          if (stores[i % 3]->tasks().submit(submissions[mine], 50).ok()) ++accepted;
         }
       });
     }
   }
   EXPECT_EQ(accepted, 50U);
-  EXPECT_EQ(ok(stores[0]->counts()).pending, 50U);
+  EXPECT_EQ(ok(stores[0]->tasks().counts()).pending, 50U);
   EXPECT_EQ(number("SELECT count(*) FROM tasks"), 50);
 }
 
-// SQL that submits a task, as another gateway does.
+// Returns SQL that submits a task, as another gateway does.
 std::string submit_sql(int max_pending) {
   return fmt::format(
       "SELECT submit_task('00000000-0000-7000-8000-000000000001', 'default', 'test', 'test/2', "
@@ -115,8 +116,9 @@ TEST_F(PostgresTest, SubmissionsNearTheLimitWaitForOthers) {
   const auto store = open();
   for (const int limit_of_the_other : {1, 100'000}) {
     run(*outsider_, "DELETE FROM tasks; BEGIN; " + submit_sql(limit_of_the_other));
-    std::jthread submitting(
-        [&] { EXPECT_EQ(code_of(store->submit(submission(), 1)), ErrorCode::resource_exhausted); });
+    std::jthread submitting([&] {
+      EXPECT_EQ(code_of(store->tasks().submit(submission(), 1)), ErrorCode::resource_exhausted);
+    });
     EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
     run(*outsider_, "COMMIT");
   }
@@ -125,25 +127,26 @@ TEST_F(PostgresTest, SubmissionsNearTheLimitWaitForOthers) {
 TEST_F(PostgresTest, SubmissionsFarFromTheLimitDoNotWait) {
   const auto store = open();
   ok(store->take_leadership(kOld));
-  ok(store->publish_circuit(kOld, circuit("test/2")));
+  ok(store->circuits().publish_circuit(kOld, circuit("test/2")));
   run(*outsider_, "BEGIN; " + submit_sql(100'000));
-  EXPECT_TRUE(store->submit(submission("test/2"), 100'000).ok());
+  EXPECT_TRUE(store->tasks().submit(submission("test/2"), 100'000).ok());
   run(*outsider_, "COMMIT");
-  EXPECT_EQ(ok(store->counts()).pending, 2U);
+  EXPECT_EQ(ok(store->tasks().counts()).pending, 2U);
 }
 
 TEST_F(PostgresTest, TransitionsDoNotWaitForReadingInputs) {
   const auto store = open();
   ok(store->take_leadership(kOld));
-  ok(store->publish_circuit(kOld, circuit()));
+  ok(store->circuits().publish_circuit(kOld, circuit()));
   const Submission large = submission();
-  ok(store->submit(large, kNoLimit));
+  ok(store->tasks().submit(large, kNoLimit));
   const TaskId other = assigned_task(*store, kOld);
   run(*outsider_, "BEGIN; LOCK TABLE task_inputs IN ACCESS EXCLUSIVE MODE");
-  std::jthread assigning(
-      [&] { EXPECT_TRUE(ok(store->claim(kOld, large.id, {1}, {"worker-1"}, now_)).has_value()); });
+  std::jthread assigning([&] {
+    EXPECT_TRUE(ok(claim_one(*store, kOld, large.id, {1}, {"worker-1"}, now_)).has_value());
+  });
   EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
-  EXPECT_EQ(ok(store->release(kOld, other, {1}, {now_}, now_)), Outcome::applied);
+  EXPECT_EQ(ok(store->tasks().release(kOld, other, {1}, {now_}, now_)), Outcome::applied);
   run(*outsider_, "COMMIT");
 }
 
@@ -161,7 +164,7 @@ TEST_F(PostgresTest, SeveralStoresCreateOneTaskForAnIdempotencyKey) {
       threads.emplace_back([&, i] {
         for (std::size_t mine = i; mine < submissions.size(); mine += 4) {
           Store& store = i % 2 == 0 ? *one : *other;
-          if (ok(store.submit(submissions[mine], kNoLimit)).created) ++created;
+          if (ok(store.tasks().submit(submissions[mine], kNoLimit)).created) ++created;
         }
       });
     }
@@ -172,25 +175,25 @@ TEST_F(PostgresTest, SeveralStoresCreateOneTaskForAnIdempotencyKey) {
 TEST_F(PostgresTest, SeveralStoresClaimEachTaskOnce) {
   const auto one = open(), other = open();
   ok(one->take_leadership(kOld));
-  ok(one->publish_circuit(kOld, circuit()));
-  for (int i = 0; i < 100; ++i) ok(one->submit(submission(), kNoLimit));
+  ok(one->circuits().publish_circuit(kOld, circuit()));
+  for (int i = 0; i < 100; ++i) ok(one->tasks().submit(submission(), kNoLimit));
   std::array<std::size_t, 2> taken{};
   {
     std::vector<std::jthread> threads;
     for (std::size_t i = 0; i < 2; ++i) {
       threads.emplace_back([&, i] {
         Store& store = i == 0 ? *one : *other;
-        while (ok(store.counts()).pending > 0) {
+        while (ok(store.tasks().counts()).pending > 0) {
           for (const auto& task : ok(claim_first(store, kOld, 7, now_, {std::to_string(i)}))) {
             ++taken[i];
-            ok(store.cancel(task.id, now_));
+            ok(store.tasks().cancel(task.id, now_));
           }
         }
       });
     }
   }
   EXPECT_EQ(taken[0] + taken[1], 100U);
-  const Counts counts = ok(other->counts());
+  const Counts counts = ok(other->tasks().counts());
   EXPECT_EQ(counts.pending, 0U);
   EXPECT_EQ(counts.assigned, 0U);
   EXPECT_EQ(counts.cancelled, 100U);
@@ -199,7 +202,7 @@ TEST_F(PostgresTest, SeveralStoresClaimEachTaskOnce) {
 
 // While a transaction reads an old snapshot, PostgreSQL keeps all outdated rows of task_counts.
 TEST_F(PostgresTest, AnOldSnapshotDoesNotSlowDownCounts) {
-  // The blocks that one submission reads. Subtracts the earlier value of the connection's counter.
+  // Returns the number of blocks that one submission reads.
   const auto blocks_read = [&] {
     const auto so_far = [&] {
       return number(*outsider_,
@@ -234,12 +237,13 @@ TEST_F(PostgresTest, TransitionsDoNotWaitForTheRemovalOfOldTasks) {
   const auto store = open();
   ok(store->take_leadership(kOld));
   const Submission old = submission();
-  ok(store->submit(old, kNoLimit));
-  ok(store->cancel(old.id, now_));
+  ok(store->tasks().submit(old, kNoLimit));
+  ok(store->tasks().cancel(old.id, now_));
   run(*outsider_, "BEGIN; LOCK TABLE attempts IN EXCLUSIVE MODE");
-  std::jthread removing([&] { EXPECT_EQ(ok(store->remove_finished(kOld, now_ + 1s, 10)), 1U); });
+  std::jthread removing(
+      [&] { EXPECT_EQ(ok(store->tasks().remove_finished(kOld, now_ + 1s, 10)), 1U); });
   EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
-  ok(store->submit(submission(), kNoLimit));
+  ok(store->tasks().submit(submission(), kNoLimit));
   EXPECT_TRUE(somebody_waits());
   run(*outsider_, "COMMIT");
 }
@@ -247,26 +251,27 @@ TEST_F(PostgresTest, TransitionsDoNotWaitForTheRemovalOfOldTasks) {
 TEST_F(PostgresTest, ASubmissionDuringFailCircuitMakesTheCircuitWantedAgain) {
   const auto store = open();
   ok(store->take_leadership(kOld));
-  ok(store->submit(submission("test/2"), kNoLimit));
+  ok(store->tasks().submit(submission("test/2"), kNoLimit));
   const auto leader = connect();
   run(*leader, "BEGIN; SELECT fail_circuit(7, 'test/2', 'internal', 'why', now())");
   const Submission late = submission("test/2");
-  std::jthread submitting([&] { ok(store->submit(late, kNoLimit)); });
+  std::jthread submitting([&] { ok(store->tasks().submit(late, kNoLimit)); });
   EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
   run(*leader, "COMMIT");
   submitting.join();
-  EXPECT_EQ(ok(store->find(late.id)).status, Status::pending);
-  EXPECT_EQ(ok(store->wanted_circuits()).size(), 1U);
+  EXPECT_EQ(ok(store->tasks().find(late.id)).status, Status::pending);
+  EXPECT_EQ(ok(store->circuits().wanted_circuits()).size(), 1U);
 }
 
 TEST_F(PostgresTest, FailCircuitWaitsForSubmissionsAndFailsTheirTasks) {
   const auto store = open();
   ok(store->take_leadership(kOld));
-  ok(store->submit(submission("test/2"), kNoLimit));
+  ok(store->tasks().submit(submission("test/2"), kNoLimit));
   const auto gateway = connect();
   run(*gateway, "BEGIN; " + submit_sql(100));
-  std::jthread giving_up(
-      [&] { EXPECT_EQ(ok(store->fail_circuit(kOld, {"test/2"}, {}, now_)).size(), 2U); });
+  std::jthread giving_up([&] {
+    EXPECT_EQ(ok(store->circuits().fail_circuit(kOld, {"test/2"}, {}, now_)).size(), 2U);
+  });
   EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
   run(*gateway, "COMMIT");
 }
@@ -307,55 +312,74 @@ class LostAnswerTest : public PostgresTest {
 
 TEST_F(PostgresTest, ATaskThatRelease2HasClaimedWithoutAWorkerCanBeReleased) {
   const auto store = open();
-  const TaskId id = ok(store->submit(submission(), kNoLimit)).task.id;
-  ok(store->publish_circuit(kOld, circuit()));
+  const TaskId id = ok(store->tasks().submit(submission(), kNoLimit)).task.id;
+  ok(store->circuits().publish_circuit(kOld, circuit()));
   run(*outsider_, "SELECT claim_tasks(7, 10, 'infinity')");
-  EXPECT_THAT(ok(store->queue_heads(1, now_)), IsEmpty());
-  EXPECT_EQ(ok(store->release(kOld, id, {1}, {now_}, now_)), Outcome::applied);
+  EXPECT_THAT(ok(store->tasks().queue_heads(1, now_)), IsEmpty());
+  EXPECT_EQ(ok(store->tasks().release(kOld, id, {1}, {now_}, now_)), Outcome::applied);
   EXPECT_EQ(ok(claim_first(*store, kOld, 10, now_)).at(0).attempt.value, 2U);
-  EXPECT_EQ(ok(store->attempts_of(id)).size(), 2U);
+  EXPECT_EQ(ok(store->tasks().attempts_of(id)).size(), 2U);
 }
 
 TEST_F(PostgresTest, ALeaderOfRelease2GetsTasksOfGroth16Only) {
   const auto store = open();
-  ok(store->publish_circuit(kOld, circuit()));
+  ok(store->circuits().publish_circuit(kOld, circuit()));
   Circuit plonk = circuit();
   plonk.proof_system = "plonk";
-  Submission of_plonk = submission();
-  of_plonk.statement.circuit =
-      ok(store->register_circuit({of_plonk.project, "vote"}, plonk, {})).id;
-  ok(store->submit(of_plonk, kNoLimit));
-  const TaskId running = ok(store->submit(submission(), kNoLimit)).task.id;
+  Submission plonk_task = submission();
+  plonk_task.statement.circuit =
+      ok(store->circuits().register_circuit({plonk_task.project, "vote"}, plonk, {})).id;
+  ok(store->tasks().submit(plonk_task, kNoLimit));
+  const TaskId running = ok(store->tasks().submit(submission(), kNoLimit)).task.id;
   ASSERT_EQ(ok(claim_first(*store, kOld, 10, now_)).size(), 2U);
-  const TaskId waiting = ok(store->submit(submission(), kNoLimit)).task.id;
+  const TaskId waiting = ok(store->tasks().submit(submission(), kNoLimit)).task.id;
 
   run(*outsider_, "SELECT take_leadership(100)");
   EXPECT_EQ(number("SELECT count(*) FROM claim_tasks(100, 10, 'infinity')"), 1);
-  EXPECT_EQ(ok(store->find(running)).status, task::Status::assigned);
-  EXPECT_EQ(ok(store->find(waiting)).status, task::Status::assigned);
-  EXPECT_EQ(ok(store->find(of_plonk.id)).status, task::Status::pending);
-  EXPECT_EQ(ok(store->find(of_plonk.id)).failures, 0);
+  EXPECT_EQ(ok(store->tasks().find(running)).status, task::Status::assigned);
+  EXPECT_EQ(ok(store->tasks().find(waiting)).status, task::Status::assigned);
+  EXPECT_EQ(ok(store->tasks().find(plonk_task.id)).status, task::Status::pending);
+  EXPECT_EQ(ok(store->tasks().find(plonk_task.id)).failures, 0);
+}
+
+TEST_F(PostgresTest, OlderReleasesRegisterVersionsAndLogThemThemselves) {
+  const auto register_key = [&](const char* key, const char* more) {
+    const std::string sql = fmt::format(
+        "SELECT register_circuit('default', 'vote', '', '{}', 'sha256:p', '{{}}', 'contributed', "
+        "1, 2, now(), '[]'{})",
+        key, more);
+    return query(*outsider_, sql).text(0, 0);
+  };
+  EXPECT_EQ(register_key("sha256:a", ""), "default:vote@1");
+  EXPECT_EQ(register_key("sha256:b", ", 'plonk'"), "default:vote@2");
+  EXPECT_EQ(register_key("sha256:b", ""), "default:vote@2");
+  const auto store = open();
+  const Circuit current =
+      ok(store->circuits().current_circuit({statement::kDefaultProject, "vote"}));
+  EXPECT_EQ(current.key_digest, "sha256:a");
+  EXPECT_EQ(ok(store->circuits().find_circuit("default:vote@2")).proof_system, "plonk");
+  EXPECT_THAT(ok(store->accounts().audit_log({})), IsEmpty());
 }
 
 TEST_F(LostAnswerTest, ARepeatedClaimReturnsTheInputs) {
   const auto store = open();
   ok(store->take_leadership(kOld));
   const Submission wanted = submission();
-  ok(store->submit(wanted, kNoLimit));
-  ok(store->publish_circuit(kOld, circuit()));
-  lose_answer([&] { return store->claim(kOld, wanted.id, {1}, {"worker-1"}, now_); });
-  EXPECT_EQ(ok(store->claim(kOld, wanted.id, {1}, {"worker-2"}, now_)), std::nullopt);
-  EXPECT_EQ(ok(store->claim(kOld, wanted.id, {1}, {"worker-1"}, now_)), wanted.sealed_inputs);
+  ok(store->tasks().submit(wanted, kNoLimit));
+  ok(store->circuits().publish_circuit(kOld, circuit()));
+  lose_answer([&] { return claim_one(*store, kOld, wanted.id, {1}, {"worker-1"}, now_); });
+  EXPECT_EQ(ok(claim_one(*store, kOld, wanted.id, {1}, {"worker-2"}, now_)), std::nullopt);
+  EXPECT_EQ(ok(claim_one(*store, kOld, wanted.id, {1}, {"worker-1"}, now_)), wanted.sealed_inputs);
 }
 
 TEST_F(LostAnswerTest, ARepeatedSubmissionReturnsTheFirstTask) {
   const auto store = open();
   Submission wanted = submission();
   wanted.idempotency_key = "key";
-  lose_answer([&] { return store->submit(wanted, kNoLimit); });
+  lose_answer([&] { return store->tasks().submit(wanted, kNoLimit); });
   Submission again = submission();
   again.idempotency_key = "key";
-  const Submitted submitted = ok(store->submit(again, kNoLimit));
+  const Submitted submitted = ok(store->tasks().submit(again, kNoLimit));
   EXPECT_FALSE(submitted.created);
   EXPECT_EQ(submitted.task.id, wanted.id);
 }
@@ -363,17 +387,17 @@ TEST_F(LostAnswerTest, ARepeatedSubmissionReturnsTheFirstTask) {
 TEST_F(PostgresTest, AnyUpdateThatEndsATaskDeletesItsInputs) {
   const auto store = open();
   const Submission wanted = submission();
-  ok(store->submit(wanted, kNoLimit));
+  ok(store->tasks().submit(wanted, kNoLimit));
   EXPECT_EQ(number("SELECT count(*) FROM task_inputs WHERE sealed = 'sealed'"), 1);
   run(*outsider_, "UPDATE tasks SET status = 'cancelled', finished_at = now()");
   EXPECT_EQ(number("SELECT count(*) FROM task_inputs"), 0);
-  EXPECT_EQ(code_of(store->sealed_inputs(wanted.id)), ErrorCode::not_found);
-  EXPECT_EQ(ok(store->counts()).cancelled, 1U) << "the trigger counts all updates";
+  EXPECT_EQ(code_of(store->tasks().sealed_inputs(wanted.id)), ErrorCode::not_found);
+  EXPECT_EQ(ok(store->tasks().counts()).cancelled, 1U) << "the trigger counts all updates";
 }
 
 TEST_F(PostgresTest, TheTasksTableHasThePublicColumns) {
   const Submission wanted = submission();
-  ok(open()->submit(wanted, kNoLimit));
+  ok(open()->tasks().submit(wanted, kNoLimit));
   const std::string id = wanted.id.to_string();
   const Rows rows = query(
       *outsider_, fmt::format("SELECT id::text, status, circuit_type, to_char(created_at AT TIME "
@@ -390,20 +414,21 @@ TEST_F(PostgresTest, InvalidTextsAreRejected) {
   Submission nul = submission(), broken = submission();
   nul.idempotency_key = std::string("a\0b", 3);
   broken.project = {"\xff"};
-  EXPECT_EQ(code_of(store->submit(nul, kNoLimit)), ErrorCode::invalid_argument);
-  EXPECT_EQ(code_of(store->submit(broken, kNoLimit)), ErrorCode::invalid_argument);
-  EXPECT_EQ(ok(store->counts()).pending, 0U);
+  EXPECT_EQ(code_of(store->tasks().submit(nul, kNoLimit)), ErrorCode::invalid_argument);
+  EXPECT_EQ(code_of(store->tasks().submit(broken, kNoLimit)), ErrorCode::invalid_argument);
+  EXPECT_EQ(ok(store->tasks().counts()).pending, 0U);
 }
 
 TEST_F(PostgresTest, ExtremeTimesAndNumbersAreClamped) {
   const auto store = open();
   ok(store->take_leadership(kOld));
   const TaskId id = assigned_task(*store, kOld);
-  const Store::Release release{base::Time::max(), std::nullopt, ~std::uint64_t{0}};
-  EXPECT_EQ(ok(store->release(kOld, id, {1}, release, base::Time::min())), Outcome::applied);
-  EXPECT_GT(ok(store->find(id)).not_before, now_ + 24h * 365 * 1000);
-  EXPECT_THAT(ok(store->queue_heads(~std::size_t{0}, base::Time::min())), IsEmpty());
-  EXPECT_EQ(ok(store->find(id)).memory_floor_bytes, ~std::uint64_t{0} >> 1U);
+  const task::Release release{base::Time::max(), std::nullopt, ~std::uint64_t{0}};
+  EXPECT_EQ(ok(store->tasks().release(kOld, id, {1}, release, base::Time::min())),
+            Outcome::applied);
+  EXPECT_GT(ok(store->tasks().find(id)).not_before, now_ + 24h * 365 * 1000);
+  EXPECT_THAT(ok(store->tasks().queue_heads(~std::size_t{0}, base::Time::min())), IsEmpty());
+  EXPECT_EQ(ok(store->tasks().find(id)).memory_floor_bytes, ~std::uint64_t{0} >> 1U);
 }
 
 TEST_F(PostgresTest, ConcurrentStartsMigrateOnce) {
@@ -457,7 +482,8 @@ TEST_F(PostgresTest, FailedMigrationsAreRolledBack) {
   options_ = server().options(server().make_empty_database());
   outsider_ = connect();
   watcher_ = connect();
-  run(*outsider_, "CREATE TABLE artifacts (x bigint)");  // makes a later migration fail
+  // This table makes a later migration fail.
+  run(*outsider_, "CREATE TABLE artifacts (x bigint)");
   EXPECT_FALSE(open_postgres_store(options_).ok());
   EXPECT_EQ(number("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), 1);
   EXPECT_EQ(number("SELECT count(*) FROM pg_proc WHERE proname = 'fence'"), 0);
@@ -470,12 +496,12 @@ TEST_F(PostgresTest, AReopenedStoreHasTheSameContent) {
   {
     const auto store = open();
     ok(store->take_leadership(kOld));
-    ok(store->submit(waiting, kNoLimit));
+    ok(store->tasks().submit(waiting, kNoLimit));
   }
   const auto store = open();
   EXPECT_EQ(ok(store->last_term()), kOld);
-  EXPECT_EQ(ok(store->find(waiting.id)).status, Status::pending);
-  EXPECT_EQ(ok(store->sealed_inputs(waiting.id)), waiting.sealed_inputs);
+  EXPECT_EQ(ok(store->tasks().find(waiting.id)).status, Status::pending);
+  EXPECT_EQ(ok(store->tasks().sealed_inputs(waiting.id)), waiting.sealed_inputs);
 }
 
 class PostgresArtifactsTest : public PostgresTest {

@@ -1,15 +1,9 @@
 #include "network/store/postgres/postgres_uploads.h"
 
-#include "network/store/postgres/rows.h"
-#include "network/store/postgres/transitions.h"
-#include "network/store/postgres/turns.h"
-
 namespace zkp::network::store::postgres {
 namespace {
 
-#define UPLOAD_COLUMNS \
-  "project, visitor, kind, circuit_id, size_bytes, part_bytes, fingerprint, expires_at"
-// A subquery for each upload, so that no plan reads all tasks.
+// This is a subquery for each upload, so that no plan reads all tasks.
 #define STATUS_OF_TASK "(SELECT t.status FROM tasks t WHERE t.id = u.id)"
 
 constexpr Query kBeginUpload{
@@ -17,10 +11,10 @@ constexpr Query kBeginUpload{
     "SELECT outcome, upload_id::text, open, of_visitor, bytes FROM begin_upload(ROW ($1::uuid, "
     "$2::text, $3::text, $4::text, $5::text, $6::bigint, $7::bigint, $8::text, $9::timestamptz"
     ")::new_upload, $10, $11, $12)"};
-constexpr Query kFindUpload{"find_upload", "SELECT id::text, " UPLOAD_COLUMNS
+constexpr Query kFindUpload{"find_upload", "SELECT id::text, " ZKP_UPLOAD_COLUMNS
                                            ", expected_signals FROM uploads WHERE id = $1"};
 constexpr Query kOpenUploads{
-    "open_uploads", "SELECT id::text, " UPLOAD_COLUMNS
+    "open_uploads", "SELECT id::text, " ZKP_UPLOAD_COLUMNS
                     ", '' FROM uploads u WHERE project = $1 AND kind <> 'used' AND " STATUS_OF_TASK
                     " IS NULL ORDER BY u.id"};
 constexpr Query kUploadIds{"upload_ids", "SELECT id::text FROM uploads WHERE kind <> 'used'"};
@@ -29,14 +23,14 @@ constexpr Query kExtendUpload{"extend_upload",
 constexpr Query kMarkUsed{"mark_upload_used",
                           "UPDATE uploads SET kind = 'used', circuit_id = $2, size_bytes = 0, "
                           "fingerprint = '' WHERE id = $1"};
-constexpr Query kExpectOfUpload{"expect_of_upload",
-                                "UPDATE uploads SET expected_signals = $2 "
-                                "WHERE id = $1 AND expected_signals IN ('', $2) RETURNING 1"};
+constexpr Query kSetExpected{"expect_of_upload",
+                             "UPDATE uploads SET expected_signals = $2 "
+                             "WHERE id = $1 AND expected_signals IN ('', $2) RETURNING 1"};
 constexpr Query kRemoveOpenUpload{
     "remove_open_upload",
     "DELETE FROM uploads u WHERE id = $1 AND kind <> 'used' AND " STATUS_OF_TASK
     " IS NULL RETURNING 1"};
-// See input_bytes_of() in 0011_uploads.sql.
+// The task takes over the size of its upload; see input_bytes_of() in 0011_uploads.sql.
 constexpr Query kRemoveEndedUploads{
     "remove_ended_uploads",
     "WITH ended AS (DELETE FROM uploads u WHERE coalesce(" STATUS_OF_TASK
@@ -45,26 +39,10 @@ constexpr Query kRemoveEndedUploads{
     "AND t.id = ANY (ARRAY(SELECT id FROM ended))) SELECT id::text FROM ended"};
 
 #undef STATUS_OF_TASK
-#undef UPLOAD_COLUMNS
-
-base::Result<Upload> read_upload(const Rows& rows, int row) {
-  Upload upload{.project = {rows.text(row, 1)},
-                .visitor = rows.text(row, 2),
-                .kind = rows.text(row, 3),
-                .parts = {rows.unsigned_number(row, 5), rows.unsigned_number(row, 6)},
-                .fingerprint = rows.text(row, 7),
-                .expires_at = rows.time(row, 8),
-                .expected = {rows.text(row, 9)}};
-  ZKP_TRY(upload.id, read_id(rows, row, 0));
-  if (const std::string circuit = rows.text(row, 4); !circuit.empty()) {
-    ZKP_TRY(upload.circuit, statement::CircuitId::parse(circuit));
-  }
-  return upload;
-}
 
 class PostgresUploads final : public UploadStore {
  public:
-  PostgresUploads(Pool& pool, Pool& lockers) : pool_(pool), lockers_(lockers) {}
+  explicit PostgresUploads(Database& database) : database_(database) {}
 
   base::Result<TaskId> add(const Upload& upload, const UploadLimits& limits) override {
     Params params;
@@ -79,25 +57,18 @@ class PostgresUploads final : public UploadStore {
       const auto count = [&](int column) { return rows.unsigned_number(0, column); };
       ZKP_CHECK(limits.check(upload, {count(2), count(3), count(4)}));
     }
-    return read_id(rows, 0, 1);
+    return TaskId::parse(rows.text(0, 1));
   }
   base::Result<Upload> find(const TaskId& id) override {
-    ZKP_TRY(const Rows rows, read(kFindUpload, Params().id(id)));
+    ZKP_TRY(const Rows rows, database_.pool.read(kFindUpload, Params().id(id)));
     if (rows.empty()) return no_upload(id);
-    return read_upload(rows, 0);
+    return read_upload(rows[0]);
   }
   base::Result<std::vector<Upload>> open_of(const ProjectId& project) override {
-    ZKP_TRY(const Rows rows, read(kOpenUploads, Params().text(project.value)));
-    std::vector<Upload> uploads;
-    for (int row = 0; row < rows.count(); ++row) {
-      ZKP_TRY(Upload upload, read_upload(rows, row));
-      uploads.push_back(std::move(upload));
-    }
-    return uploads;
+    return database_.all<Upload>(read_upload, kOpenUploads, Params().text(project.value));
   }
   base::Result<std::set<TaskId>> ids() override {
-    ZKP_TRY(const Rows rows, read(kUploadIds, {}));
-    ZKP_TRY(const std::vector<TaskId> all, read_ids(rows));
+    ZKP_TRY(const auto all, database_.all<TaskId>(read_id, kUploadIds));
     return std::set<TaskId>(all.begin(), all.end());
   }
 
@@ -112,45 +83,40 @@ class PostgresUploads final : public UploadStore {
   }
   base::Result<bool> set_expected(const TaskId& id,
                                   const statement::ExpectedSignals& expected) override {
-    ZKP_TRY(const Rows rows, write(kExpectOfUpload, Params().id(id).text(expected.json)));
+    ZKP_TRY(const Rows rows,
+            database_.pool.write(kSetExpected, Params().id(id).text(expected.json)));
     return !rows.empty();
   }
 
   base::Status mark_used(const TaskId& id, const CircuitId& circuit) override {
-    ZKP_CHECK(write(kMarkUsed, Params().id(id).text(circuit.to_string())));
+    ZKP_CHECK(database_.pool.write(kMarkUsed, Params().id(id).text(circuit.to_string())));
     return {};
   }
   base::Result<bool> remove_open(const TaskId& id) override {
-    ZKP_TRY(const Rows rows, write(kRemoveOpenUpload, Params().id(id)));
+    ZKP_TRY(const Rows rows, database_.pool.write(kRemoveOpenUpload, Params().id(id)));
     return !rows.empty();
   }
   base::Result<std::vector<TaskId>> remove_ended(base::Time now) override {
-    ZKP_TRY(const Rows rows, write(kRemoveEndedUploads, Params().time(now)));
-    return read_ids(rows);
+    ZKP_TRY(const Rows rows, database_.pool.write(kRemoveEndedUploads, Params().time(now)));
+    return rows.all<TaskId>(read_id);
   }
 
  private:
-  base::Result<Rows> read(const Query& query, const Params& params) {
-    return pool_.use([&](Connection& c) { return c.query(query, params); });
-  }
-  base::Result<Rows> write(const Query& query, const Params& params) {
-    return pool_.write([&](Connection& c) { return c.query(query, params); });
-  }
   base::Result<Rows> write_in_turn(const ProjectId& project, const Query& query,
                                    const Params& params) {
     const Turns::Turn turn(turns_, project.value);
-    return lockers_.write([&](Connection& c) { return c.query(query, params); });
+    return database_.lock_pool.write(query, params);
   }
 
-  Pool& pool_;
-  Pool& lockers_;
+  Database& database_;
+  // Uploads take another lock than batches, so they have their own turns.
   Turns turns_;
 };
 
 }  // namespace
 
-std::unique_ptr<UploadStore> make_uploads(Pool& pool, Pool& lockers) {
-  return std::make_unique<PostgresUploads>(pool, lockers);
+std::unique_ptr<UploadStore> make_uploads(Database& database) {
+  return std::make_unique<PostgresUploads>(database);
 }
 
 }  // namespace zkp::network::store::postgres

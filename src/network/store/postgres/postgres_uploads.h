@@ -1,13 +1,11 @@
 #pragma once
 
-#include <memory>
+#include "network/store/postgres/database.h"
 
-#include "network/store/postgres/pool.h"
-#include "network/store/upload_store.h"
-
+// PostgreSQL's implementation of UploadStore.
 namespace zkp::network::store::postgres {
 
-// `lockers` serves the calls that can wait for a project's lock. REQUIRES: the pools outlive the result.
-std::unique_ptr<UploadStore> make_uploads(Pool& pool, Pool& lockers);
+// REQUIRES: the database outlives the result.
+std::unique_ptr<UploadStore> make_uploads(Database& database);
 
 }  // namespace zkp::network::store::postgres

@@ -9,16 +9,18 @@
 namespace zkp::network::store::postgres {
 namespace {
 
-constexpr std::chrono::milliseconds kAskEvery{500};
-constexpr int kQuestionsOfAConnection = 60;  // then the server's name is resolved again
+constexpr std::chrono::milliseconds kPollInterval{500};
+// After this many polls, the watcher reconnects, so that the server's name is resolved again.
+constexpr int kPollsPerConnection = 60;
 
-// A commit counts as hanging shortly before its caller gives up, and would send the next one.
+// A commit counts as hanging shortly before its caller gives up and sends the next one.
 constexpr Query kRole{"role",
                       "SELECT pg_is_in_recovery(), "
                       "current_setting('transaction_read_only')::boolean OR " ZKP_MADE_READ_ONLY
                       ", EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
                       "AND query_start < now() - interval '3 s')"};
-// Some managed services lack these functions. They have one address, which they keep at the primary.
+// Some managed services lack these functions. They have one address, which they keep at the
+// primary.
 constexpr Query kTimeline{
     "timeline", "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint"};
 
@@ -46,7 +48,7 @@ base::Result<std::unique_ptr<Connection>> Primary::connect() {
   if (!addresses_.ok()) return addresses_.error();
   std::unique_lock lock(mutex_);
   changed_.wait(lock, [&] {
-    return servers_.size() == 1 || std::ranges::all_of(servers_, &Server::was_asked);
+    return servers_.size() == 1 || std::ranges::all_of(servers_, &Server::was_polled);
   });
   while (true) {
     const std::size_t index = chosen_;
@@ -62,7 +64,7 @@ base::Result<std::unique_ptr<Connection>> Primary::connect() {
           .for_clients = "the database is read-only",
           .reason = base::Reason::database_failed};
     }
-    use((*connection)->session().server_started_at);
+    note_start_time((*connection)->session().server_started_at);
     (*connection)->break_on(in_use_.get_token());
     return connection;
   }
@@ -85,7 +87,7 @@ void Primary::watch(std::size_t index, const std::stop_token& stop) {
   PostgresSettings settings = addresses_->each[index];
   settings["fallback_application_name"] = "zkp watch";
   std::unique_ptr<Connection> connection;
-  for (int asked = 1; !stop.stop_requested(); ++asked) {
+  for (int polls = 1; !stop.stop_requested(); ++polls) {
     const bool is_new = connection == nullptr;
     if (is_new) {
       auto opened = Connection::open(quick, settings);
@@ -94,15 +96,15 @@ void Primary::watch(std::size_t index, const std::stop_token& stop) {
         connection->break_on(stop);
       }
     }
-    if (!ask(index, connection.get(), is_new) || asked % kQuestionsOfAConnection == 0) {
+    if (!poll(index, connection.get(), is_new) || polls % kPollsPerConnection == 0) {
       connection.reset();
     }
     std::unique_lock lock(mutex_);
-    changed_.wait_for(lock, stop, kAskEvery, [] { return false; });
+    changed_.wait_for(lock, stop, kPollInterval, [] { return false; });
   }
 }
 
-bool Primary::ask(std::size_t index, Connection* connection, bool is_new) {
+bool Primary::poll(std::size_t index, Connection* connection, bool is_new) {
   const base::Error unknown{base::ErrorCode::unavailable, ""};
   const base::Result<Rows> role = connection != nullptr ? connection->query(kRole) : unknown;
   const bool takes_writes = role.ok() && !role->flag(0, 1);
@@ -111,7 +113,7 @@ bool Primary::ask(std::size_t index, Connection* connection, bool is_new) {
 
   const std::lock_guard lock(mutex_);
   Server& server = servers_[index];
-  server.was_asked = true;
+  server.was_polled = true;
   server.takes_writes = takes_writes;
   server.commits_hang = takes_writes && role->flag(0, 2);
   if (timeline.ok()) server.timeline = timeline->number(0, 0);
@@ -121,9 +123,10 @@ bool Primary::ask(std::size_t index, Connection* connection, bool is_new) {
   if (!role.ok()) return false;
   if (index != chosen_) return takes_writes || role->flag(0, 0);
   const base::Time started_at = connection->session().server_started_at;
-  if (takes_writes && is_new) use(started_at);
+  if (takes_writes && is_new) note_start_time(started_at);
   if (!takes_writes && started_at == started_at_) break_connections();
-  // Otherwise the address may lead to another server by now.
+  // If any of these fails, the address may lead to another server by now, so the watcher
+  // reconnects.
   return takes_writes && !server.commits_hang && started_at == started_at_;
 }
 
@@ -141,7 +144,7 @@ void Primary::choose() {
   break_connections();
 }
 
-void Primary::use(base::Time started_at) {
+void Primary::note_start_time(base::Time started_at) {
   if (std::exchange(started_at_, started_at) != started_at) break_connections();
 }
 

@@ -11,40 +11,43 @@
 
 namespace zkp::network::store::postgres {
 
-// Knows which server of a connection string is the primary, and opens connections to it. When that
-// changes, they all break at once, also those that wait for a frozen server.
+// Tracks which server of a connection string is the primary, and opens connections to it. When the
+// primary changes, all these connections break at once, including those that wait for a frozen
+// server.
 //
-// A thread for each server asks it twice a second. A former primary can go on believing that it is one.
-// But each promotion begins a new timeline, so the primary is the server with the latest timeline.
-// Thread-safe.
+// A thread for each server polls it twice a second. A former primary can go on believing that it is
+// the primary. But each promotion begins a new timeline, so the primary is the server with the
+// latest timeline. This class is thread-safe.
 class Primary {
  public:
-  // The users of one database in a process share one object.
+  // Returns the one object that all users of this database in the process have in common.
   static std::shared_ptr<Primary> of(const PostgresOptions& options);
   explicit Primary(PostgresOptions options);
 
-  // unavailable if no server takes writes. Other errors will not go away: see servers_of() and
-  // Connection::open().
+  // Fails with `unavailable` if no server takes writes. Other errors are permanent; see
+  // servers_of() and Connection::open().
   base::Result<std::unique_ptr<Connection>> connect();
 
-  // unavailable while commits hang, because the synchronous standby is gone. Each further write would
-  // occupy a process of the server until it is back.
+  // Fails with `unavailable` while commits hang because the synchronous standby is gone. Each
+  // further write would occupy a process of the server until the standby is back.
   base::Status check_commits();
 
  private:
   struct Server {
-    bool was_asked = false;
+    bool was_polled = false;
     bool takes_writes = false;
     bool commits_hang = false;
-    std::int64_t timeline = 0;  // while it took writes; stays while it does not answer
+    // The server's timeline, or 0 if it takes no writes. The value is kept while the server does
+    // not answer.
+    std::int64_t timeline = 0;
   };
 
   void watch(std::size_t index, const std::stop_token& stop);
-  // Returns whether the connection is worth asking again.
-  bool ask(std::size_t index, Connection* connection, bool is_new);
-  // These require mutex_.
+  // Polls a server once. Returns whether to keep the connection for the next poll.
+  bool poll(std::size_t index, Connection* connection, bool is_new);
+  // REQUIRES: the callers of these three hold mutex_.
   void choose();
-  void use(base::Time started_at);
+  void note_start_time(base::Time started_at);
   void break_connections();
 
   const PostgresOptions options_;
@@ -53,10 +56,10 @@ class Primary {
   std::condition_variable_any changed_;
   std::vector<Server> servers_;
   std::size_t chosen_ = 0;
-  // Of the chosen server. Tells servers apart that take turns at one address.
+  // The start time of the chosen server. It distinguishes servers that take turns at one address.
   base::Time started_at_{};
   std::stop_source in_use_;
-  std::vector<std::jthread> threads_;  // last: use everything above
+  std::vector<std::jthread> threads_;  // They come last because they use the other members.
 };
 
 }  // namespace zkp::network::store::postgres

@@ -39,7 +39,7 @@ base::Error malformed(std::string_view what) {
                   what)};
 }
 
-// Takes ownership. Empty values are left out.
+// Converts and frees the list. Empty values are left out.
 PostgresSettings settings_in(PQconninfoOption* list) {
   const std::unique_ptr<PQconninfoOption, FreeWith<PQconninfoFree>> owner(list);
   PostgresSettings settings;
@@ -49,16 +49,19 @@ PostgresSettings settings_in(PQconninfoOption* list) {
   return settings;
 }
 
-// What the text itself sets. libpq's own errors would quote it.
+// Returns the settings that the string itself contains. libpq's errors are not passed on, because
+// they would quote the string.
 base::Result<PostgresSettings> written_in(const std::string& connection) {
-  if (connection.find_first_of("=:@") == std::string::npos) return PostgresSettings();  // a name
+  // A string without these characters is only the name of a database.
+  if (connection.find_first_of("=:@") == std::string::npos) return PostgresSettings();
   PQconninfoOption* const parsed = PQconninfoParse(connection.c_str(), nullptr);
   if (parsed == nullptr) {
     return malformed("the connection string is malformed, or has an unknown keyword");
   }
   PostgresSettings written = settings_in(parsed);
   if (connection.starts_with("postgres")) {
-    // An @ or / in the password ends it early, and libpq takes the rest for the host or the database.
+    // An @ or / in the password ends it early, and libpq takes the rest for the host or the
+    // database.
     const std::size_t end = connection.find_first_of("@/", connection.find("//") + 2);
     if (end != std::string::npos && connection.find('@', end + 1) < connection.find('?', end)) {
       return malformed("the URL has an @ after the password");
@@ -67,7 +70,7 @@ base::Result<PostgresSettings> written_in(const std::string& connection) {
   return written;
 }
 
-// With the variables, the service file and the defaults.
+// Returns the settings after libpq has added the environment, the service file and the defaults.
 base::Result<PostgresSettings> effective_in(const std::string& connection) {
   // The second setting is invalid. So libpq checks the others, and then fails before it connects.
   const std::array<const char*, 3> keywords{"dbname", "target_session_attrs", nullptr};
@@ -76,7 +79,8 @@ base::Result<PostgresSettings> effective_in(const std::string& connection) {
       PQconnectStartParams(keywords.data(), values.data(), 1));
   const std::string_view problem = PQerrorMessage(reader.get());
   if (problem.find("target_session_attrs") == std::string_view::npos) {
-    return malformed(problem.substr(0, problem.find_first_of(":\"\n")));  // without the value
+    // The message is cut off before the value.
+    return malformed(problem.substr(0, problem.find_first_of(":\"\n")));
   }
   return settings_in(PQconninfo(reader.get()));
 }
@@ -101,10 +105,10 @@ base::Result<PostgresServers> servers_of(const std::string& connection) {
     return malformed("the port is no number");
   }
   PostgresServers servers{.hosts = {}, .ssl_mode = all["sslmode"], .each = {}};
-  PostgresSettings common;
+  PostgresSettings overrides;
   if (all["sslrootcert"] == "system") {
-    ZKP_TRY(common, for_system_cas(written, servers.ssl_mode));
-    servers.ssl_mode = common["sslmode"];
+    ZKP_TRY(overrides, for_system_cas(written, servers.ssl_mode));
+    servers.ssl_mode = overrides["sslmode"];
   }
   auto hosts = elements_of(all["host"]), addresses = elements_of(all["hostaddr"]);
   auto ports = elements_of(all["port"]);
@@ -112,7 +116,8 @@ base::Result<PostgresServers> servers_of(const std::string& connection) {
     return list.size() > 1 && std::ranges::count(list, "") > 0;
   };
   const std::size_t count = std::max(hosts.size(), addresses.size());
-  // An empty value replaces nothing, so such a list stays whole, and libpq chooses.
+  // An empty value overrides nothing, so a list with one is not split, and libpq chooses the
+  // server.
   const bool splits = count > 1 && !has_gap(hosts) && !has_gap(addresses);
   hosts.resize(count);
   addresses.resize(count);
@@ -122,12 +127,12 @@ base::Result<PostgresServers> servers_of(const std::string& connection) {
     const bool is_socket = host.empty() || host[0] == '/' || host[0] == '@';
     if (!is_socket) servers.hosts.push_back(host);
     if (!splits) continue;
-    servers.each.emplace_back(common).insert({{"host", hosts[i]},
-                                              {"hostaddr", addresses[i]},
-                                              {"port", ports[i].empty() ? "5432" : ports[i]},
-                                              {"target_session_attrs", "any"}});
+    servers.each.emplace_back(overrides).insert({{"host", hosts[i]},
+                                                 {"hostaddr", addresses[i]},
+                                                 {"port", ports[i].empty() ? "5432" : ports[i]},
+                                                 {"target_session_attrs", "any"}});
   }
-  if (!splits) servers.each.push_back(common);
+  if (!splits) servers.each.push_back(overrides);
   return servers;
 }
 

@@ -52,7 +52,7 @@ void StorageWatch::wake() {
 void StorageWatch::check_credentials() {
   if (!contents_->has_bucket() || !contents_->bucket().value()->renews_credentials()) return;
   const std::lock_guard lock(mutex_);
-  is_woken_ = doubts_credentials_ = true;
+  is_woken_ = should_probe_credentials_ = true;
   woken_.notify_one();
 }
 
@@ -62,7 +62,7 @@ void StorageWatch::run(const std::stop_token& stop) {
   bool works = false;
   while (!stop.stop_requested()) {
     if (Clock::now() >= next_probe) {
-      works = contents_->has_bucket() && note("", contents_->ownership().look()).ok();
+      works = contents_->has_bucket() && note("", contents_->ownership().refresh()).ok();
       if (is_coordinator_) report_bucket();
       next_probe = Clock::now() + contents_->upkeep_interval();
     }
@@ -70,7 +70,7 @@ void StorageWatch::run(const std::stop_token& stop) {
     std::unique_lock lock(mutex_);
     woken_.wait_until(lock, stop, next_probe, [&] { return is_woken_; });
     is_woken_ = false;
-    if (!std::exchange(doubts_credentials_, false)) continue;
+    if (!std::exchange(should_probe_credentials_, false)) continue;
     lock.unlock();
     (void)contents_->bucket().value()->probe();
   }

@@ -13,31 +13,32 @@
 
 namespace zkp::network::store::postgres {
 
-// Keeps the table of problems with object storage. In a program that has a bucket, its thread probes
-// that and deletes objects, so that no caller waits for either. A coordinator's thread also tells the
-// database which bucket it has. Thread-safe.
+// Maintains the table of problems with object storage. In a program that has a bucket, a background
+// thread probes the bucket and deletes objects, so that no caller waits for either. In a
+// coordinator, the thread also records in the database which bucket it uses. This class is
+// thread-safe.
 class StorageWatch {
  public:
   StorageWatch(std::shared_ptr<Contents> contents, std::string program, bool is_coordinator);
   StorageWatch(const StorageWatch&) = delete;
   StorageWatch& operator=(const StorageWatch&) = delete;
-  ~StorageWatch();  // stops the bucket
+  ~StorageWatch();  // It also stops the bucket's requests.
 
-  // Says that contents were deleted.
+  // Tells the thread that contents were deleted.
   void wake();
-  // Says that a link has failed for a worker. If the session that signed it has ended early, a probe
-  // in the background soon renews the credentials. Links that are made before that fail too.
+  // Tells the thread that a link has failed for a worker. If the session that signed the link has
+  // ended early, a probe soon renews the credentials. Links that are made before that fail too.
   void check_credentials();
 
-  // Says how this program's use of object storage went, and returns the result. Errors of the database
-  // are no such problems. `subject`: the name of a file, or what the program did.
+  // Records whether a use of object storage has failed, and passes on its result. Errors of the
+  // database are not recorded. `subject` is the name of a file, or says what the program was doing.
   template <class T>
   base::Result<T> note(const std::string& subject, base::Result<T> result) {
     note_error(subject, result.ok() ? nullptr : &result.error());
     return result;
   }
 
-  // As in ArtifactStore.
+  // These implement the functions of ArtifactStore with the same names.
   base::Status report(const ArtifactStore::Problem& problem);
   base::Result<std::vector<ArtifactStore::Problem>> problems();
 
@@ -51,12 +52,13 @@ class StorageWatch {
   const bool is_coordinator_;
   std::mutex mutex_;
   std::condition_variable_any woken_;
-  bool is_woken_ = false, doubts_credentials_ = false;
-  std::set<std::string> failing_;  // subjects
+  bool is_woken_ = false, should_probe_credentials_ = false;
+  // The subjects whose last use has failed.
+  std::set<std::string> failing_;
   std::jthread thread_;
 };
 
-// Whether a coordinator of release 2 leads, which cannot read objects.
+// Returns whether the leader is a coordinator of release 2, which cannot read objects.
 base::Result<bool> does_release_2_lead(Contents& contents);
 
 }  // namespace zkp::network::store::postgres

@@ -20,7 +20,7 @@ constexpr postgres::Query kNextNames{
     "SELECT name FROM (SELECT digest AS name FROM artifacts UNION ALL "
     "SELECT format('part:%s:%s', part_of, number) FROM artifact_parts) AS names "
     "WHERE name > $1 ORDER BY name LIMIT 1000"};
-// These are the coordinators that run, or that ran last.
+// Lists the coordinators that are running, or that ran last.
 constexpr postgres::Query kCoordinators{
     "coordinator_buckets",
     "SELECT coordinator, place FROM coordinator_buckets WHERE seen_at > "
@@ -43,14 +43,15 @@ StorageWork::StorageWork(const PostgresOptions& options, std::shared_ptr<s3::Buc
 base::Status StorageWork::take_bucket() {
   postgres::Ownership& ownership = contents_->ownership();
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
-  base::Status owned = ownership.look();
+  base::Status owned = ownership.refresh();
   if (ownership.is_claiming()) base::log_info("{}", owned.error().message);
   while (!owned.ok() && ownership.is_claiming()) {
     if (!base::pause(std::chrono::milliseconds(500), stop_)) {
       return base::Error{base::ErrorCode::cancelled, "interrupted"};
     }
-    owned = ownership.look();
-    if (std::chrono::steady_clock::now() > deadline) break;  // the storage or the database fails
+    owned = ownership.refresh();
+    // After the deadline, the cause is a failure of the storage or of the database.
+    if (std::chrono::steady_clock::now() > deadline) break;
   }
   return owned;
 }
@@ -100,12 +101,12 @@ base::Result<StorageWork::Moved> StorageWork::move(Place to, const OnMoved& on_m
       on_moved(stored.name, stored.size_bytes);
     } else if (!has_changed(stored)) {
       if (!is_unreadable || stop_.stop_requested()) return replaced;
-      ZKP_CHECK(bucket_->probe());  // else all files would seem damaged
+      ZKP_CHECK(bucket_->probe());  // During an outage, all files would seem damaged.
       moved.left.push_back({stored.name, stored.key, replaced.error().message});
     }
     return {};
   }));
-  ZKP_CHECK(contents_->drop_retired());  // also those of a move that was killed
+  ZKP_CHECK(contents_->drop_retired());  // This also cleans up after a move that was killed.
   ZKP_CHECK(contents_->delete_objects());
   return moved;
 }
@@ -149,7 +150,7 @@ base::Status StorageWork::for_each_file(const std::function<base::Status(const S
   }
 }
 
-// data_loss if a file does not have its digest.
+// Fails with data_loss if a file does not match its digest.
 base::Status StorageWork::read_all(const Stored& stored, const s3::Sink& sink) {
   base::Sha256Stream digest;
   for (std::uint64_t offset = 0; offset < stored.size_bytes; offset += kWorkPieceBytes) {
@@ -174,7 +175,7 @@ base::Status StorageWork::replace(const Stored& old, const Source& source, Place
   return contents_->replace(old, copy);
 }
 
-// Whether somebody else has moved or deleted it.
+// Returns whether another process has moved or deleted the file.
 bool StorageWork::has_changed(const Stored& stored) {
   const auto now = contents_->find(stored.name);
   return now.ok() ? now->content != stored.content : now.error().code == base::ErrorCode::not_found;
@@ -207,7 +208,8 @@ base::Status StorageWork::check_file(const Stored& stored, bool reads, Checked& 
   return note(checked.damaged, read.error().message);
 }
 
-// An object is deleted before its row. So one that exists after its row was not found is unknown.
+// An object is deleted before its row. So an object is unknown if it still exists after its row was
+// not found.
 base::Status StorageWork::find_unknown(Checked& checked) {
   const auto row_of = [&](const std::string& key) {
     return contents_->query(kIsBeingWritten, postgres::Params().text(key));

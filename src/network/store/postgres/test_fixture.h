@@ -19,7 +19,7 @@ class PostgresTest : public testing::Test {
  protected:
   static constexpr std::size_t kNoLimit = 1'000'000;
 
-  // Waits until the condition is true. False after 20 s.
+  // Waits until the condition is true. Returns false after base::kTestTimeout.
   template <class Condition>
   static bool eventually(Condition condition) {
     const auto end = std::chrono::steady_clock::now() + base::kTestTimeout;
@@ -55,7 +55,7 @@ class PostgresTest : public testing::Test {
     ok(connection.script(sql.c_str(), base::kTestTimeout));
   }
   static Rows query(Connection& connection, const std::string& sql) {
-    static std::deque<std::string> kept;  // a statement's texts outlive its connection
+    static std::deque<std::string> kept;  // The texts of a query must outlive its connection.
     const std::string& name = kept.emplace_back(fmt::format("query_{}", kept.size()));
     return ok(connection.query({name.c_str(), kept.emplace_back(sql).c_str()}));
   }
@@ -71,7 +71,7 @@ class PostgresTest : public testing::Test {
         "current_database() AND application_name <> 'test' AND " +
         condition);
   }
-  // Whether a connection to this database waits for a lock.
+  // Returns whether a connection to this database is waiting for a lock.
   [[nodiscard]] bool somebody_waits() const {
     return number(
                "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND "
@@ -97,9 +97,9 @@ class PostgresTest : public testing::Test {
   // Submits a task, claims it and assigns it to a worker.
   TaskId assigned_task(Store& store, Term term) {
     const Submission wanted = submission();
-    ok(store.submit(wanted, kNoLimit));
-    ok(store.publish_circuit(term, circuit()));
-    EXPECT_TRUE(ok(store.claim(term, wanted.id, {1}, {"worker-1"}, now_)).has_value());
+    ok(store.tasks().submit(wanted, kNoLimit));
+    ok(store.circuits().publish_circuit(term, circuit()));
+    EXPECT_TRUE(ok(claim_one(store, term, wanted.id, {1}, {"worker-1"}, now_)).has_value());
     return wanted.id;
   }
 

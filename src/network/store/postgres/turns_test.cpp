@@ -11,7 +11,7 @@ namespace {
 
 TEST(Turns, AProjectHasOneAtATimeAndDelaysNoOther) {
   Turns turns;
-  const Turns::Turn of_other(turns, "other");
+  const Turns::Turn other_turn(turns, "other");
   std::atomic<int> running = 0;
   std::vector<std::jthread> threads(4);
   for (std::jthread& thread : threads) {

@@ -19,15 +19,6 @@ constexpr postgres::Query kResume{
     "input_bytes = octet_length($4::bytea) WHERE id = $1 AND not_before = $2 RETURNING id) "
     "UPDATE task_inputs SET sealed = $4, expected_signals = $5 FROM resumed WHERE task_id = id"};
 
-template <class Id>
-base::Result<std::vector<Id>> read_ids(const postgres::Rows& rows) {
-  std::vector<Id> ids;
-  for (int row = 0; row < rows.count(); ++row) {
-    ZKP_TRY(ids.emplace_back(), Id::parse(rows.text(row, 0)));
-  }
-  return ids;
-}
-
 class PostgresUnconverted final : public Unconverted {
  public:
   explicit PostgresUnconverted(std::unique_ptr<postgres::Connection> connection)
@@ -35,12 +26,12 @@ class PostgresUnconverted final : public Unconverted {
 
   base::Result<std::vector<CircuitId>> circuits() override {
     ZKP_TRY(const auto rows, connection_->query(kWithoutInputs));
-    return read_ids<CircuitId>(rows);
+    return rows.all<CircuitId>([](const Row& row) { return CircuitId::parse(row.text(0)); });
   }
 
   base::Result<std::vector<TaskId>> tasks() override {
     ZKP_TRY(const auto rows, connection_->query(kListHeld, postgres::Params().time(kHeldUntil)));
-    return read_ids<TaskId>(rows);
+    return rows.all<TaskId>(read_id);
   }
 
   base::Result<std::optional<base::Bytes>> sealed_inputs(const TaskId& id) override {

@@ -17,7 +17,7 @@ constexpr std::int64_t kMicroseconds = 1000;
 constexpr std::int64_t kMaxMs = 9'000'000'000'000'000;
 constexpr std::int64_t kMinMs = -200'000'000'000'000;
 
-// Big-endian, as in PostgreSQL's binary format.
+// Encodes a number as big-endian, as PostgreSQL's binary format does.
 std::string encode(std::uint64_t number) {
   std::string bytes(8, '\0');
   for (auto byte = bytes.rbegin(); byte != bytes.rend(); ++byte, number >>= 8U) {
@@ -104,8 +104,8 @@ Params& Params::reals(const std::vector<double>& numbers) {
   return add(array_of(numbers, [](double number) { return fmt::format("{}", number); }), false);
 }
 
-// The binary format of an array: its dimensions, a flag for NULLs, its type, its length and its first
-// index, and then each value after its length, which is -1 for NULL.
+// In the binary format, an array has its number of dimensions, a flag for NULLs, its type, its
+// length and its first index. Then each value follows after its length, which is -1 for NULL.
 Params& Params::columns(const std::vector<Params>& rows, const std::vector<Type>& types) {
   const auto word = [](std::uint64_t number) { return encode(number).substr(4); };
   for (std::size_t column = 0; column < types.size(); ++column) {
@@ -156,11 +156,6 @@ bool Rows::flag(int row, int column) const { return decode(view(row, column)) !=
 
 base::Time Rows::time(int row, int column) const {
   return base::from_unix_ms(number(row, column) / kMicroseconds + kEpochMs);
-}
-
-std::optional<base::Time> Rows::optional_time(int row, int column) const {
-  if (is_null(row, column)) return std::nullopt;
-  return time(row, column);
 }
 
 }  // namespace zkp::network::store::postgres

@@ -12,27 +12,29 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::size_t kMaxWaiting = 4096;
-constexpr std::size_t kMaxInBatch = 256;  // see enter_queue in api/sql/postgres
+constexpr std::size_t kMaxInBatch = 256;  // enter_queue in api/sql/postgres relies on this limit.
 constexpr std::size_t kMaxBytesInBatch = 8 << 20;
 constexpr int kMaxTries = 3;
 constexpr std::chrono::milliseconds kFirstReconnect{50}, kLongestReconnect{1000};
 
-// Each transaction ends with these two.
+// Each transaction ends with the next two queries. The first makes the commit fail if the operator
+// has made the database read-only.
 constexpr Query kObeyReadOnly{
     "obey_read_only",
     "SELECT set_config('transaction_read_only', 'on', true) WHERE " ZKP_MADE_READ_ONLY};
-// A repeated call writes nothing, but acknowledges the first one, which the standby may still lack. A lock is
-// written to the log, so the commit waits until the standby has everything before it.
+// A repeated call writes nothing, but it acknowledges the first call, which the standby may still
+// lack. A row lock is written to the log, so the commit then waits until the standby has everything
+// before it.
 constexpr Query kAwaitStandby{
     "await_standby",
     "SELECT FROM leadership WHERE pg_current_xact_id_if_assigned() IS NULL FOR KEY SHARE"};
 
 }  // namespace
 
-base::Result<Rows> run_apart(Pool& pool, const Call& call) {
+base::Result<Rows> run_separately(Pool& pool, const Query& query, const Params& params) {
   const Params none;
   const std::array<Connection::Step, 3> steps = {
-      {{call.query, &call.params}, {&kObeyReadOnly, &none}, {&kAwaitStandby, &none}}};
+      {{&query, &params}, {&kObeyReadOnly, &none}, {&kAwaitStandby, &none}}};
   return pool.write_once([&](Connection& connection) -> base::Result<Rows> {
     const auto deadline = std::chrono::steady_clock::now() + pool.call_timeout();
     for (int tries = 1;; ++tries) {

@@ -16,7 +16,7 @@
 
 namespace zkp::network::store::postgres {
 
-// A statement that writes.
+// A query that writes, with its parameters.
 struct Call {
   // All processes take locks in the same order, which prevents deadlocks. A transaction runs its
   // calls in the order of these values:
@@ -29,16 +29,23 @@ struct Call {
   const Query* query;
   Params params;
   Turn turn = Turn::many_tasks;
-  std::string lock_order;  // the order of calls with the same turn
+  // The sort key among calls with the same turn.
+  std::string lock_order;
 };
 
-// Runs a call that can take long in a transaction of its own, on a connection of the pool, so that the calls
-// of a Writer do not wait for it. It has the errors of Writer::run().
-base::Result<Rows> run_apart(Pool& pool, const Call& call);
+// Returns a call that gets its own transaction.
+inline Call alone(const Query& query, Params params) {
+  return {&query, std::move(params), Call::Turn::alone, {}};
+}
+
+// Runs a write that can take long on a connection of the pool, so that the calls of a Writer do not
+// wait for it. It has the same errors as Writer::run().
+base::Result<Rows> run_separately(Pool& pool, const Query& query, const Params& params);
 
 // Runs short writes, on its own thread and connection. It combines the waiting calls into one
-// transaction, which takes one round trip and one write to the server's disk. If the server rejects
-// a call, that call fails and the others are sent again. Reconnects automatically.
+// transaction, which takes one round trip and one write to the server's disk (group commit). If the
+// server rejects a call, that call fails and the others are sent again. It reconnects
+// automatically.
 class Writer {
  public:
   explicit Writer(PostgresOptions options);
@@ -46,19 +53,20 @@ class Writer {
   Writer(const Writer&) = delete;
   Writer& operator=(const Writer&) = delete;
 
-  // Runs the call in the next transaction, and waits for the commit. Thread-safe.
-  // unavailable if there is no connection, or after a timeout. The call may have been committed.
+  // Runs the call in the next transaction, and waits for the commit. Fails with `unavailable` if
+  // there is no connection or after a timeout; the call may then have been committed. It is
+  // thread-safe.
   base::Result<Rows> run(Call call);
 
   [[nodiscard]] std::uint64_t commits() const { return commits_; }
-  // The number of calls in the queue.
+  // Returns the number of calls in the queue.
   [[nodiscard]] std::size_t waiting();
 
  private:
   using Clock = std::chrono::steady_clock;
   struct Job {
     Call call;
-    Clock::time_point give_up_at;  // if it is not sent by then
+    Clock::time_point give_up_at;  // The call fails if it has not been sent by then.
     std::promise<base::Result<Rows>> done;
     int tries = 0;
   };
@@ -72,14 +80,15 @@ class Writer {
 
   const PostgresOptions options_;
   const std::shared_ptr<Primary> primary_ = Primary::of(options_);
-  std::unique_ptr<Connection> connection_;  // only for the writer's thread, like the next two
+  // Only the writer's thread uses these three.
+  std::unique_ptr<Connection> connection_;
   std::chrono::milliseconds pause_{0};
   Clock::time_point connect_at_{};
   std::atomic<std::uint64_t> commits_ = 0;
   std::mutex mutex_;
   std::condition_variable_any changed_;
   std::deque<Job> queue_;
-  std::jthread thread_;  // last: uses everything above
+  std::jthread thread_;  // It comes last because it uses the other members.
 };
 
 }  // namespace zkp::network::store::postgres

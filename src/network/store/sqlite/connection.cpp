@@ -29,10 +29,11 @@ ErrorCode code_of(int sqlite_code) {
   }
 }
 
-// synchronous = FULL: a commit returns when it is on disk.
-// secure_delete: deleted content is overwritten with zeros.
-// journal_size_limit = 0: when the log restarts, old pages after its new end are cut off.
-// temp_store: a container may have no writable folder for temporary files.
+// The settings have these reasons:
+//   synchronous = FULL      A commit returns when it is on disk.
+//   secure_delete           Deleted content is overwritten with zeros.
+//   journal_size_limit = 0  When the log restarts, old pages after its new end are cut off.
+//   temp_store              A container may have no writable folder for temporary files.
 constexpr const char* kWriterSettings =
     "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;"
     "PRAGMA secure_delete = ON; PRAGMA journal_size_limit = 0; PRAGMA trusted_schema = OFF;"
@@ -61,10 +62,10 @@ base::Result<std::unique_ptr<Connection>> Connection::open(const std::filesystem
 }
 
 base::Status Connection::transact(const std::function<base::Status()>& change) {
-  ZKP_CHECK(execute("BEGIN IMMEDIATE"));
+  ZKP_CHECK(run("BEGIN IMMEDIATE"));
   base::Status status = change();
-  if (status) status = execute("COMMIT");
-  if (!status && in_transaction()) (void)execute("ROLLBACK");
+  if (status) status = run("COMMIT");
+  if (!status && in_transaction()) (void)run("ROLLBACK");
   return status;
 }
 
@@ -91,11 +92,11 @@ Error Connection::last_error() const {
           .reason = code == SQLITE_FULL ? base::Reason::database_failed : base::Reason::none};
 }
 
-Query::Query(Connection& connection, std::string_view sql) : connection_(connection) {
-  auto& prepared = connection.statements_[sql];
+void Query::prepare(std::string_view sql) {
+  auto& prepared = connection_.statements_[sql];
   if (!prepared) {
     sqlite3_stmt* statement = nullptr;
-    check(sqlite3_prepare_v3(connection.handle(), sql.data(), static_cast<int>(sql.size()),
+    check(sqlite3_prepare_v3(connection_.handle(), sql.data(), static_cast<int>(sql.size()),
                              SQLITE_PREPARE_PERSISTENT, &statement, nullptr));
     prepared.reset(statement);
   }
@@ -111,29 +112,18 @@ void Query::check(int code) {
   if (code != SQLITE_OK && !error_) error_ = connection_.last_error();
 }
 
-Query& Query::bind(std::string_view text) {
+void Query::bind(std::string_view text) {
   // SQLite would store NULL for a null pointer.
   const char* data = text.data() == nullptr ? "" : text.data();
   check(sqlite3_bind_text64(statement_, ++bound_, data, text.size(), SQLITE_STATIC, SQLITE_UTF8));
-  return *this;
 }
-Query& Query::bind(base::ByteView bytes) {
+void Query::bind(base::ByteView bytes) {
   const void* data = bytes.empty() ? static_cast<const void*>("") : bytes.data();
   check(sqlite3_bind_blob64(statement_, ++bound_, data, bytes.size(), SQLITE_STATIC));
-  return *this;
 }
-Query& Query::bind(std::int64_t number) {
-  check(sqlite3_bind_int64(statement_, ++bound_, number));
-  return *this;
-}
-Query& Query::bind(double number) {
-  check(sqlite3_bind_double(statement_, ++bound_, number));
-  return *this;
-}
-Query& Query::bind_null() {
-  check(sqlite3_bind_null(statement_, ++bound_));
-  return *this;
-}
+void Query::bind(std::int64_t number) { check(sqlite3_bind_int64(statement_, ++bound_, number)); }
+void Query::bind(double number) { check(sqlite3_bind_double(statement_, ++bound_, number)); }
+void Query::bind(std::nullopt_t) { check(sqlite3_bind_null(statement_, ++bound_)); }
 
 base::Result<bool> Query::next() {
   if (!error_) {
@@ -143,13 +133,6 @@ base::Result<bool> Query::next() {
     error_ = connection_.last_error();
   }
   return *error_;
-}
-
-base::Status Query::run() {
-  while (true) {
-    ZKP_TRY(const bool row, next());
-    if (!row) return {};
-  }
 }
 
 bool Query::is_null(int column) const {
@@ -166,12 +149,7 @@ base::Bytes Query::bytes(int column) const {
   return {data, data + sqlite3_column_bytes(statement_, column)};
 }
 std::int64_t Query::number(int column) const { return sqlite3_column_int64(statement_, column); }
-std::uint64_t Query::count(int column) const { return static_cast<std::uint64_t>(number(column)); }
 double Query::real(int column) const { return sqlite3_column_double(statement_, column); }
 base::Time Query::time(int column) const { return base::from_unix_ms(number(column)); }
-std::optional<base::Time> Query::optional_time(int column) const {
-  if (is_null(column)) return std::nullopt;
-  return time(column);
-}
 
 }  // namespace zkp::network::store::sqlite

@@ -14,24 +14,16 @@ using base::ErrorCode;
 // The numbers of migrations in releases 1 and 2. Release 1 had other texts, and stored no digest.
 constexpr std::size_t kFormat1Version = 2, kFormat2Version = 3;
 
-base::Result<std::size_t> version_of(Connection& connection) {
-  Query query(connection, "PRAGMA user_version");
-  ZKP_CHECK(query.next());
-  return static_cast<std::size_t>(query.count(0));
+base::Result<std::uint64_t> version_of(Connection& connection) {
+  return connection.number("PRAGMA user_version");
 }
 
-// The first 31 bits of the digest of the first `count` migrations.
-std::int64_t id_of_first(std::size_t count) {
+// Returns the first 31 bits of the digest of the first `count` migrations.
+std::uint64_t id_of_first(std::size_t count) {
   const base::Sha256Digest digest = digest_of_migrations(migrations().first(count));
-  std::int64_t id = digest[0] & 0x7f;
+  std::uint64_t id = digest[0] & 0x7fU;
   for (std::size_t i = 1; i < 4; ++i) id = id << 8 | digest[i];
   return id;
-}
-
-base::Result<std::int64_t> id_of(Connection& connection) {
-  Query query(connection, "PRAGMA application_id");
-  ZKP_CHECK(query.next());
-  return query.number(0);
 }
 
 base::Status run_all(Connection& connection, std::span<const char* const> scripts) {
@@ -41,7 +33,7 @@ base::Status run_all(Connection& connection, std::span<const char* const> script
 
 base::Status run_missing(Connection& connection) {
   ZKP_TRY(std::size_t version, version_of(connection));
-  ZKP_TRY(const std::int64_t id, id_of(connection));
+  ZKP_TRY(const std::uint64_t id, connection.number("PRAGMA application_id"));
   if (version > migrations().size()) {
     return Error{ErrorCode::failed_precondition,
                  fmt::format("database: the schema has version {}, expected at most {}; use a "

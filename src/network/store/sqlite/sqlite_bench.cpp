@@ -40,7 +40,7 @@ BENCHMARK_DEFINE_F(SubmitBenchmark, Submit)(benchmark::State& state) {
   for (auto _ : state) {
     submission.now = clock.now();
     submission.id = TaskId::make(submission.now, random);
-    if (!store_->submit(submission, 10'000'000).ok()) state.SkipWithError("refused");
+    if (!store_->tasks().submit(submission, 10'000'000).ok()) state.SkipWithError("refused");
   }
   state.SetItemsProcessed(state.iterations());
 }
@@ -51,7 +51,7 @@ void backlog(benchmark::State& state) {
   compare_backlogs(state, [&](int waiting) {
     const auto place = folder.path() / std::to_string(waiting);
     auto store = open_sqlite_store(place).value();
-    ZKP_ASSERT(store->publish_circuit({}, {.id = {"test/1"}}).ok());
+    ZKP_ASSERT(store->circuits().publish_circuit({}, {.id = {"test/1"}}).ok());
     const BacklogSql sql{"printf('%08x-%04x-7000-8000-000000000000', ms >> 16, ms & 65535)", "ms"};
     const std::string script =
         insert_backlog(sql, 11 * waiting, waiting, true) + insert_backlog(sql, waiting, 0, false);

@@ -45,7 +45,7 @@ class SqliteTest : public testing::Test {
     submission.now = now_;
     return submission;
   }
-  // A separate connection to the database file, like that of SQLite's command-line tool.
+  // Opens a separate connection to the database file, as SQLite's command-line tool would.
   [[nodiscard]] std::unique_ptr<Connection> outsider() const {
     return Connection::open(file(), Connection::Mode::write).value();
   }
@@ -62,9 +62,9 @@ TEST_F(SqliteTest, ACommandCanAddAnApiKeyBesideARunningNetwork) {
   issue_api_key(key, random_);
   const auto command = open_used_sqlite_store(folder_);
   ASSERT_TRUE(command.ok()) << command.error().message;
-  EXPECT_TRUE((*command)->add_api_key(key, {"operator ann"}).ok());
-  EXPECT_THAT(store->api_keys(std::nullopt).value(), testing::ElementsAre(key));
-  EXPECT_TRUE(store->submit(submission(), 1).ok());
+  EXPECT_TRUE((*command)->accounts().add_api_key(key, {"operator ann"}).ok());
+  EXPECT_THAT(store->accounts().api_keys(std::nullopt).value(), testing::ElementsAre(key));
+  EXPECT_TRUE(store->tasks().submit(submission(), 1).ok());
 }
 
 TEST_F(SqliteTest, AReopenedStoreHasTheSameContent) {
@@ -72,24 +72,24 @@ TEST_F(SqliteTest, AReopenedStoreHasTheSameContent) {
   {
     const auto store = open();
     ASSERT_TRUE(store->take_leadership({5}).ok());
-    ASSERT_TRUE(store->submit(wanted, 10).ok());
+    ASSERT_TRUE(store->tasks().submit(wanted, 10).ok());
     Circuit circuit;
     circuit.id = wanted.statement.circuit;
     circuit.key_digest = "sha256:a";
-    ASSERT_TRUE(store->publish_circuit({5}, circuit).ok());
-    ASSERT_TRUE(store->claim({5}, wanted.id, {1}, {"w"}, now_)->has_value());
-    ASSERT_EQ(*store->complete({5}, wanted.id, {1}, {"{}", "[]"}, now_), Outcome::applied);
-    ASSERT_TRUE(store->submit(waiting, 10).ok());
+    ASSERT_TRUE(store->circuits().publish_circuit({5}, circuit).ok());
+    ASSERT_TRUE(claim_one(*store, {5}, wanted.id, {1}, {"w"}, now_)->has_value());
+    ASSERT_EQ(*complete_one(*store, {5}, wanted.id, {1}, {"{}", "[]"}, now_), Outcome::applied);
+    ASSERT_TRUE(store->tasks().submit(waiting, 10).ok());
   }
   const auto store = open();
   EXPECT_EQ(store->last_term()->value, 5U);
-  EXPECT_EQ(store->find(wanted.id)->status, task::Status::completed);
-  EXPECT_EQ(store->find(wanted.id)->proof->proof_json, "{}");
-  EXPECT_EQ(store->attempts_of(wanted.id)->at(0).outcome, "completed");
-  EXPECT_EQ(store->find_circuit_by_key(statement::kDefaultProject, "sha256:a")->id,
+  EXPECT_EQ(store->tasks().find(wanted.id)->status, task::Status::completed);
+  EXPECT_EQ(store->tasks().find(wanted.id)->proof->proof_json, "{}");
+  EXPECT_EQ(store->tasks().attempts_of(wanted.id)->at(0).outcome, "completed");
+  EXPECT_EQ(store->circuits().find_circuit_by_key(statement::kDefaultProject, "sha256:a")->id,
             CircuitId("test/1"));
-  EXPECT_EQ(store->queue_heads(1, now_)->at(0).task.id, waiting.id);
-  EXPECT_EQ(store->counts()->completed, 1U);
+  EXPECT_EQ(store->tasks().queue_heads(1, now_)->at(0).task.id, waiting.id);
+  EXPECT_EQ(store->tasks().counts()->completed, 1U);
 }
 
 TEST_F(SqliteTest, AcknowledgedWritesSurviveTheProcess) {
@@ -101,10 +101,10 @@ TEST_F(SqliteTest, AcknowledgedWritesSurviveTheProcess) {
     for (int i = 0; i < 20; ++i) {
       const Submission next = submission();
       const std::string id = next.id.to_string();
-      if (!store->submit(next, 100).ok()) ::_exit(1);
+      if (!store->tasks().submit(next, 100).ok()) ::_exit(1);
       if (::write(pipe[1], id.data(), id.size()) != 36) ::_exit(1);
     }
-    ::_exit(0);  // skips the destructors
+    ::_exit(0);  // This skips the destructors.
   }
   int state = 0;
   ASSERT_EQ(::waitpid(child, &state, 0), child);
@@ -113,9 +113,9 @@ TEST_F(SqliteTest, AcknowledgedWritesSurviveTheProcess) {
   std::string id(36, ' ');
   for (int i = 0; i < 20; ++i) {
     ASSERT_EQ(::read(pipe[0], id.data(), id.size()), 36);
-    EXPECT_TRUE(store->find(TaskId::parse(id).value()).ok());
+    EXPECT_TRUE(store->tasks().find(TaskId::parse(id).value()).ok());
   }
-  EXPECT_EQ(store->counts()->pending, 20U);
+  EXPECT_EQ(store->tasks().counts()->pending, 20U);
   ::close(pipe[0]);
   ::close(pipe[1]);
 }
@@ -156,7 +156,8 @@ TEST_F(SqliteTest, CheckReportsAnotherSchema) {
 }
 
 TEST_F(SqliteTest, FailedMigrationsAreRolledBack) {
-  ASSERT_TRUE(outsider()->execute("CREATE TABLE attempts (x)").ok());  // makes the migration fail
+  // This table makes the migration fail.
+  ASSERT_TRUE(outsider()->execute("CREATE TABLE attempts (x)").ok());
   EXPECT_FALSE(open_sqlite_store(folder_).ok());
   const auto connection = outsider();
   Query query(*connection, "SELECT count(*) FROM sqlite_schema");
@@ -171,7 +172,7 @@ TEST_F(SqliteTest, DamagedBytesAreDataLoss) {
 
 TEST_F(SqliteTest, DamagedPagesAreDataLoss) {
   const Submission wanted = submission();
-  EXPECT_TRUE(open()->submit(wanted, 10).ok());
+  EXPECT_TRUE(open()->tasks().submit(wanted, 10).ok());
   std::vector<std::int64_t> pages;
   {
     const auto connection = outsider();
@@ -180,14 +181,14 @@ TEST_F(SqliteTest, DamagedPagesAreDataLoss) {
   }
   std::fstream out(file(), std::ios::binary | std::ios::in | std::ios::out);
   for (const std::int64_t page : pages) {
-    if (page == 0) continue;  // triggers have no pages
+    if (page == 0) continue;  // Triggers have no pages.
     out.seekp((page - 1) * 4096);
     out << std::string(4096, '\xff');
   }
   out.close();
   const auto store = open();
-  EXPECT_EQ(store->find(wanted.id).error().code, base::ErrorCode::data_loss);
-  EXPECT_EQ(store->submit(submission(), 10).error().code, base::ErrorCode::data_loss);
+  EXPECT_EQ(store->tasks().find(wanted.id).error().code, base::ErrorCode::data_loss);
+  EXPECT_EQ(store->tasks().submit(submission(), 10).error().code, base::ErrorCode::data_loss);
 }
 
 TEST_F(SqliteTest, FailsIfItCannotCreateTheFolder) {
@@ -207,7 +208,7 @@ TEST_F(SqliteTest, ContinuesAfterAFullDisk) {
   ASSERT_EQ(::getrlimit(RLIMIT_FSIZE, &old), 0);
   const ::rlimit little{.rlim_cur = 600'000, .rlim_max = old.rlim_max};
   ASSERT_EQ(::setrlimit(RLIMIT_FSIZE, &little), 0);
-  const auto refused = store->submit(large, 10);
+  const auto refused = store->tasks().submit(large, 10);
   const auto artifacts = open_file_artifacts(folder_ / "artifacts").value();
   const auto upload = artifacts->begin().value();
   const auto appended = upload->append(large.sealed_inputs);
@@ -216,23 +217,24 @@ TEST_F(SqliteTest, ContinuesAfterAFullDisk) {
 
   EXPECT_FALSE(refused.ok());
   EXPECT_FALSE(appended.ok());
-  EXPECT_EQ(store->find(large.id).error().code, base::ErrorCode::not_found);
-  EXPECT_TRUE(store->submit(large, 10).ok());
-  EXPECT_EQ(store->sealed_inputs(large.id)->size(), large.sealed_inputs.size());
+  EXPECT_EQ(store->tasks().find(large.id).error().code, base::ErrorCode::not_found);
+  EXPECT_TRUE(store->tasks().submit(large, 10).ok());
+  EXPECT_EQ(store->tasks().sealed_inputs(large.id)->size(), large.sealed_inputs.size());
 }
 
 TEST_F(SqliteTest, DeletedInputsAreNotInTheFiles) {
   const auto store = open();
-  for (const std::size_t repeats : {1U, 5000U}) {  // inside one page, and over several pages
+  // The inputs first fit into one page, and then span several.
+  for (const std::size_t repeats : {1U, 5000U}) {
     Submission secret = submission();
     for (std::size_t i = 0; i < repeats; ++i) {
       const auto marker = base::as_bytes("planted-marker");
       secret.sealed_inputs.insert(secret.sealed_inputs.end(), marker.begin(), marker.end());
     }
-    ASSERT_TRUE(store->submit(secret, 10).ok());
+    ASSERT_TRUE(store->tasks().submit(secret, 10).ok());
     ASSERT_TRUE(outsider()->empty_log().ok());
     EXPECT_NE(base::read_file(file())->find("planted-marker"), std::string::npos);
-    ASSERT_TRUE(store->cancel(secret.id, now_).ok());
+    ASSERT_TRUE(store->tasks().cancel(secret.id, now_).ok());
     ASSERT_TRUE(outsider()->empty_log().ok());
     for (const auto& entry : std::filesystem::directory_iterator(folder_)) {
       EXPECT_EQ(base::read_file(entry.path())->find("planted-marker"), std::string::npos)
@@ -244,11 +246,12 @@ TEST_F(SqliteTest, DeletedInputsAreNotInTheFiles) {
 TEST_F(SqliteTest, TheTasksTableHasThePublicColumns) {
   const Submission wanted = submission();
   const auto store = open();
-  ASSERT_TRUE(store->submit(wanted, 10).ok());
+  ASSERT_TRUE(store->tasks().submit(wanted, 10).ok());
   const auto connection = outsider();
   const std::string id = wanted.id.to_string();
-  Query query(*connection, "SELECT id, status, circuit_type, created_at FROM tasks WHERE id = ?");
-  ASSERT_TRUE(query.bind(id).next().value());
+  Query query(*connection, "SELECT id, status, circuit_type, created_at FROM tasks WHERE id = ?",
+              id);
+  ASSERT_TRUE(query.next().value());
   EXPECT_EQ(query.text(0), id);
   EXPECT_EQ(query.text(1), "pending");
   EXPECT_EQ(query.text(2), "test");

@@ -2,55 +2,19 @@
 
 #include <algorithm>
 
-#include "network/store/sqlite/accounts.h"
+#include "network/store/sqlite/sqlite_circuits.h"
 
 namespace zkp::network::store::sqlite {
 namespace {
 
-#define UPLOAD_COLUMNS \
-  "id, project, visitor, kind, circuit_id, size_bytes, part_bytes, fingerprint, expires_at"
 #define STATUS_OF_TASK "(SELECT status FROM tasks WHERE tasks.id = uploads.id)"
 
-base::Result<TaskId> read_upload_id(const Query& row) { return TaskId::parse(row.text(0)); }
-
-base::Result<Upload> read_upload(const Query& row) {
-  Upload upload{.project = {row.text(1)},
-                .visitor = row.text(2),
-                .kind = row.text(3),
-                .parts = {row.count(5), row.count(6)},
-                .fingerprint = row.text(7),
-                .expires_at = row.time(8),
-                .expected = {row.text(9)}};
-  ZKP_TRY(upload.id, read_upload_id(row));
-  if (const std::string circuit = row.text(4); !circuit.empty()) {
-    ZKP_TRY(upload.circuit, CircuitId::parse(circuit));
-  }
-  return upload;
-}
-
-base::Result<std::uint64_t> read_sum(const Query& row) { return row.count(0); }
-
-template <class Row, class... Values>
-base::Result<std::vector<Row>> rows_of(Connection& connection,
-                                       base::Result<Row> (*read)(const Query&), const char* sql,
-                                       const Values&... values) {
-  Query query(connection, sql);
-  (query.bind(values), ...);
-  std::vector<Row> all;
-  while (true) {
-    ZKP_TRY(const bool there, query.next());
-    if (!there) return all;
-    ZKP_TRY(Row row, read(query));
-    all.push_back(std::move(row));
-  }
-}
-
 base::Result<std::vector<Upload>> open_uploads(Connection& connection, const ProjectId& project) {
-  return rows_of(connection, read_upload,
-                 "SELECT " UPLOAD_COLUMNS
-                 ", '' FROM uploads WHERE project = ? AND kind <> 'used' "
-                 "AND " STATUS_OF_TASK " IS NULL ORDER BY id",
-                 project.value);
+  return connection.all<Upload>(read_upload,
+                                "SELECT id, " ZKP_UPLOAD_COLUMNS
+                                ", '' FROM uploads WHERE project = ? AND kind <> 'used' "
+                                "AND " STATUS_OF_TASK " IS NULL ORDER BY id",
+                                project.value);
 }
 
 base::Result<TaskId> add_upload(Connection& connection, const Upload& upload,
@@ -65,12 +29,13 @@ base::Result<TaskId> add_upload(Connection& connection, const Upload& upload,
     ZKP_CHECK(
         limits.check(upload, {open.size(), static_cast<std::uint64_t>(of_visitor), held_bytes}));
   }
-  ZKP_CHECK(rows_of(connection, read_upload_id,
-                    "INSERT INTO uploads (" UPLOAD_COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) "
-                    "ON CONFLICT DO UPDATE SET expires_at = max(expires_at, excluded.expires_at)",
-                    id.to_string(), upload.project.value, upload.visitor, upload.kind,
-                    upload.circuit ? upload.circuit->to_string() : "", upload.parts.size_bytes,
-                    upload.parts.part_bytes, upload.fingerprint, upload.expires_at));
+  ZKP_CHECK(
+      connection.run("INSERT INTO uploads (id, " ZKP_UPLOAD_COLUMNS
+                     ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) "
+                     "ON CONFLICT DO UPDATE SET expires_at = max(expires_at, excluded.expires_at)",
+                     id.to_string(), upload.project.value, upload.visitor, upload.kind,
+                     upload.circuit ? upload.circuit->to_string() : "", upload.parts.size_bytes,
+                     upload.parts.part_bytes, upload.fingerprint, upload.expires_at));
   return id;
 }
 
@@ -83,35 +48,35 @@ base::Status extend_upload(Connection& connection, const Upload& upload, std::ui
     ZKP_CHECK(check_input_bytes(std::max(held_bytes, old_bytes) - old_bytes,
                                 upload.parts.size_bytes, max_bytes));
   }
-  ZKP_CHECK(rows_of(connection, read_upload_id,
-                    "UPDATE uploads SET size_bytes = max(size_bytes, ?), "
-                    "expires_at = max(expires_at, ?) WHERE id = ?",
-                    upload.parts.size_bytes, upload.expires_at, upload.id.to_string()));
+  ZKP_CHECK(
+      connection.run("UPDATE uploads SET size_bytes = max(size_bytes, ?), "
+                     "expires_at = max(expires_at, ?) WHERE id = ?",
+                     upload.parts.size_bytes, upload.expires_at, upload.id.to_string()));
   return {};
 }
 
-// Queries, too, use the writer's connection: they are short and rare.
+// Even the queries run as writes, which is simple and cheap because they are short and rare.
 class SqliteUploads final : public UploadStore {
  public:
-  explicit SqliteUploads(Writer& writer) : writer_(writer) {}
+  explicit SqliteUploads(Database& database) : database_(database) {}
 
   base::Result<TaskId> add(const Upload& upload, const UploadLimits& limits) override {
-    return writer_.write(
+    return database_.write(
         [&](Connection& c, Notifications&) { return add_upload(c, upload, limits); });
   }
   base::Result<Upload> find(const TaskId& id) override {
-    return writer_.write([&](Connection& c, Notifications&) { return find_upload(c, id); });
+    return database_.write([&](Connection& c, Notifications&) { return find_upload(c, id); });
   }
   base::Result<std::vector<Upload>> open_of(const ProjectId& project) override {
-    return writer_.write([&](Connection& c, Notifications&) { return open_uploads(c, project); });
+    return database_.write([&](Connection& c, Notifications&) { return open_uploads(c, project); });
   }
   base::Result<std::set<TaskId>> ids() override {
-    ZKP_TRY(const auto all, rows(read_upload_id, "SELECT id FROM uploads WHERE kind <> 'used'"));
+    ZKP_TRY(const auto all, query_ids("SELECT id FROM uploads WHERE kind <> 'used'"));
     return std::set<TaskId>(all.begin(), all.end());
   }
 
   base::Status extend(const Upload& upload, std::uint64_t max_bytes) override {
-    return writer_.write(
+    return database_.write(
         [&](Connection& c, Notifications&) { return extend_upload(c, upload, max_bytes); });
   }
   base::Result<bool> set_expected(const TaskId& id,
@@ -135,56 +100,50 @@ class SqliteUploads final : public UploadStore {
                   id.to_string());
   }
   base::Result<std::vector<TaskId>> remove_ended(base::Time now) override {
-    return rows(read_upload_id,
-                "DELETE FROM uploads WHERE coalesce(" STATUS_OF_TASK
-                " IN ('completed', 'failed', 'cancelled'), expires_at < ?) RETURNING id",
-                now);
+    return query_ids("DELETE FROM uploads WHERE coalesce(" STATUS_OF_TASK
+                     " IN ('completed', 'failed', 'cancelled'), expires_at < ?) RETURNING id",
+                     now);
   }
 
  private:
-  template <class Row, class... Values>
-  base::Result<std::vector<Row>> rows(base::Result<Row> (*read)(const Query&), const char* sql,
-                                      const Values&... values) {
-    return writer_.write(
-        [&](Connection& c, Notifications&) { return rows_of(c, read, sql, values...); });
+  template <class... Values>
+  base::Result<std::vector<TaskId>> query_ids(const char* sql, const Values&... values) {
+    return database_.write(
+        [&](Connection& c, Notifications&) { return c.all<TaskId>(read_id, sql, values...); });
   }
-  // Whether the statement returns an id.
+  // Returns whether the statement has returned an id.
   template <class... Values>
   base::Result<bool> change(const char* sql, const Values&... values) {
-    ZKP_TRY(const auto changed, rows(read_upload_id, sql, values...));
+    ZKP_TRY(const auto changed, query_ids(sql, values...));
     return !changed.empty();
   }
 
-  Writer& writer_;
+  Database& database_;
 };
 
 }  // namespace
 
 base::Result<Upload> find_upload(Connection& connection, const TaskId& id) {
-  ZKP_TRY(auto found,
-          rows_of(connection, read_upload,
-                  "SELECT " UPLOAD_COLUMNS ", expected_signals FROM uploads WHERE id = ?",
-                  id.to_string()));
+  constexpr const char* kSql =
+      "SELECT id, " ZKP_UPLOAD_COLUMNS ", expected_signals FROM uploads WHERE id = ?";
+  ZKP_TRY(auto found, connection.all<Upload>(read_upload, kSql, id.to_string()));
   if (found.empty()) return no_upload(id);
   return found.front();
 }
 
 base::Result<std::uint64_t> held_input_bytes(Connection& connection, const ProjectId& project) {
-  ZKP_TRY(const auto sums,
-          rows_of(connection, read_sum,
-                  "SELECT sum(size_bytes) FROM uploads WHERE project = ?1 AND "
-                  "(SELECT finished_at FROM tasks WHERE tasks.id = uploads.id) IS NULL UNION ALL "
-                  "SELECT sum(input_bytes) FROM tasks WHERE project = ?1 AND input_bytes > ?2 "
-                  "AND status IN ('pending', 'assigned', 'running')",
-                  project.value, std::uint64_t{kMaxSmallInputBytes}));
-  return sums.at(0) + sums.at(1);
+  return connection.number(
+      "SELECT (SELECT ifnull(sum(size_bytes), 0) FROM uploads WHERE project = ?1 AND "
+      "(SELECT finished_at FROM tasks WHERE tasks.id = uploads.id) IS NULL) + "
+      "(SELECT ifnull(sum(input_bytes), 0) FROM tasks WHERE project = ?1 AND input_bytes > ?2 "
+      "AND status IN ('pending', 'assigned', 'running'))",
+      project, kMaxSmallInputBytes);
 }
 
 #undef STATUS_OF_TASK
-#undef UPLOAD_COLUMNS
 
-std::unique_ptr<UploadStore> make_uploads(Writer& writer) {
-  return std::make_unique<SqliteUploads>(writer);
+std::unique_ptr<UploadStore> make_uploads(Database& database) {
+  return std::make_unique<SqliteUploads>(database);
 }
 
 }  // namespace zkp::network::store::sqlite

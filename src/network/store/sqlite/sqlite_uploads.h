@@ -1,18 +1,16 @@
 #pragma once
 
-#include <memory>
+#include "network/store/sqlite/database.h"
 
-#include "network/store/sqlite/writer.h"
-#include "network/store/upload_store.h"
-
+// SQLite's implementation of UploadStore, and the queries that other writes make in its table.
 namespace zkp::network::store::sqlite {
 
-// REQUIRES: the writer outlives all calls.
-std::unique_ptr<UploadStore> make_uploads(Writer& writer);
+// REQUIRES: the database outlives the result.
+std::unique_ptr<UploadStore> make_uploads(Database& database);
 
-// For submissions, which use these in their own transaction. See UploadStore::find() and
-// UploadCounts::held_bytes.
+// Fails with not_found if the upload does not exist.
 base::Result<Upload> find_upload(Connection& connection, const TaskId& id);
+// Returns the project's UploadCounts::held_bytes.
 base::Result<std::uint64_t> held_input_bytes(Connection& connection, const ProjectId& project);
 
 }  // namespace zkp::network::store::sqlite

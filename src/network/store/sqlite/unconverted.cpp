@@ -6,57 +6,40 @@
 namespace zkp::network::store {
 namespace {
 
-template <class Id>
-base::Result<std::vector<Id>> read_ids(sqlite::Query& query) {
-  std::vector<Id> ids;
-  while (true) {
-    ZKP_TRY(const bool found, query.next());
-    if (!found) return ids;
-    ZKP_TRY(ids.emplace_back(), Id::parse(query.text(0)));
-  }
-}
-
 class SqliteUnconverted final : public Unconverted {
  public:
   explicit SqliteUnconverted(std::unique_ptr<sqlite::Connection> connection)
       : connection_(std::move(connection)) {}
 
   base::Result<std::vector<CircuitId>> circuits() override {
-    sqlite::Query query(*connection_,
-                        "SELECT id FROM circuits WHERE project = 'default' AND inputs_json = '[]'");
-    return read_ids<CircuitId>(query);
+    return connection_->all<CircuitId>(
+        [](const Row& row) { return CircuitId::parse(row.text(0)); },
+        "SELECT id FROM circuits WHERE project = 'default' AND inputs_json = '[]'");
   }
 
   base::Result<std::vector<TaskId>> tasks() override {
-    sqlite::Query query(
-        *connection_,
-        "SELECT id FROM tasks WHERE status = 'pending' AND not_before = ? ORDER BY id");
-    query.bind(kHeldUntil);
-    return read_ids<TaskId>(query);
+    return connection_->all<TaskId>(
+        read_id, "SELECT id FROM tasks WHERE status = 'pending' AND not_before = ? ORDER BY id",
+        kHeldUntil);
   }
 
   base::Result<std::optional<base::Bytes>> sealed_inputs(const TaskId& id) override {
-    const std::string task = id.to_string();
-    sqlite::Query query(*connection_,
-                        "SELECT sealed FROM task_inputs JOIN tasks ON id = task_id "
-                        "WHERE id = ? AND not_before = ?");
-    ZKP_TRY(const bool found, query.bind(task).bind(kHeldUntil).next());
-    return found ? std::optional(query.bytes(0)) : std::nullopt;
+    return connection_->first<base::Bytes>(
+        [](const Row& row) { return row.bytes(0); },
+        "SELECT sealed FROM task_inputs JOIN tasks ON id = task_id WHERE id = ? AND not_before = ?",
+        id.to_string(), kHeldUntil);
   }
 
   base::Status resume(const TaskId& id, const Inputs& inputs) override {
-    const std::string task = id.to_string();
     return connection_->transact([&]() -> base::Status {
-      sqlite::Query resume(*connection_,
-                           "UPDATE tasks SET not_before = created_at, input_kind = ?, "
-                           "input_bytes = ? WHERE id = ? AND not_before = ?");
-      resume.bind(name_of(inputs.kind)).bind(inputs.sealed.size()).bind(task).bind(kHeldUntil);
-      ZKP_CHECK(resume.run());
+      ZKP_CHECK(
+          connection_->run("UPDATE tasks SET not_before = created_at, input_kind = ?, "
+                           "input_bytes = ? WHERE id = ? AND not_before = ?",
+                           name_of(inputs.kind), inputs.sealed.size(), id.to_string(), kHeldUntil));
       if (!connection_->changed()) return {};
-      sqlite::Query replace(
-          *connection_,
-          "UPDATE task_inputs SET sealed = ?, expected_signals = ? WHERE task_id = ?");
-      return replace.bind(inputs.sealed).bind(inputs.expected.json).bind(task).run();
+      return connection_->run(
+          "UPDATE task_inputs SET sealed = ?, expected_signals = ? WHERE task_id = ?",
+          inputs.sealed, inputs.expected.json, id.to_string());
     });
   }
 

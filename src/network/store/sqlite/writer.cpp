@@ -46,8 +46,8 @@ void Writer::serve(const std::stop_token& stop) {
   }
 }
 
-// Waits for jobs, and removes up to kMaxInBatch from the queue. Empty if the writer stops. Empties
-// the log when there has been no job for `idle_`.
+// Waits for jobs, and removes up to kMaxInBatch from the queue. Returns none if the writer is
+// stopping. Empties the log when there has been no job for `idle_`.
 std::deque<Writer::Job> Writer::next_batch(const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
   const auto has_work = [this] { return !queue_.empty(); };
@@ -81,23 +81,23 @@ void Writer::commit(std::deque<Job>& batch) {
 }
 
 base::Status Writer::run_batch(std::deque<Job>& batch, Notifications& notifications) {
-  ZKP_CHECK(Query(*connection_, "BEGIN IMMEDIATE").run());
+  ZKP_CHECK(connection_->run("BEGIN IMMEDIATE"));
   for (Job& job : batch) ZKP_CHECK(run_one(job, notifications));
-  return Query(*connection_, "COMMIT").run();
+  return connection_->run("COMMIT");
 }
 
 // Runs an operation, and undoes it if it fails. Returns an error if the whole transaction has
 // failed.
 base::Status Writer::run_one(Job& job, Notifications& notifications) {
   const auto kept = static_cast<std::ptrdiff_t>(notifications.size());
-  ZKP_CHECK(Query(*connection_, "SAVEPOINT operation").run());
+  ZKP_CHECK(connection_->run("SAVEPOINT operation"));
   job.status = job.operation(*connection_, notifications);
   if (!job.status) {
     notifications.erase(notifications.begin() + kept, notifications.end());
     if (!connection_->in_transaction()) return job.status;
-    ZKP_CHECK(Query(*connection_, "ROLLBACK TO operation").run());
+    ZKP_CHECK(connection_->run("ROLLBACK TO operation"));
   }
-  return Query(*connection_, "RELEASE operation").run();
+  return connection_->run("RELEASE operation");
 }
 
 }  // namespace zkp::network::store::sqlite

@@ -8,7 +8,6 @@
 #include <future>
 #include <memory>
 #include <mutex>
-#include <optional>
 #include <stop_token>
 #include <thread>
 #include <vector>
@@ -18,15 +17,12 @@
 
 namespace zkp::network::store::sqlite {
 
-// To be sent after the commit.
-using Notifications = std::vector<Notification>;
-
 // Runs all writes, on its own thread and connection. It combines the waiting operations into one
-// transaction, which takes one write to the disk. If an operation fails, only that one is undone.
-// If the commit fails, all operations fail.
+// transaction, which takes one write to the disk (group commit). If an operation fails, only that
+// operation is undone. If the commit fails, all operations fail.
 class Writer {
  public:
-  // Called on the writer's thread after each commit.
+  // The callback that runs on the writer's thread after each commit.
   using OnCommit = std::function<void(const Notifications&)>;
   // The write-ahead log can contain deleted inputs, so it is emptied when there was nothing to
   // write for this time.
@@ -37,35 +33,24 @@ class Writer {
   Writer(const Writer&) = delete;
   Writer& operator=(const Writer&) = delete;
 
-  // Runs `operation`, a function Result<T>(Connection&, Notifications&), in the next transaction,
-  // and waits for the commit. resource_exhausted if too many operations are waiting. Thread-safe.
-  // REQUIRES: not called by an operation.
-  template <class Operation>
-  auto write(Operation operation) -> std::invoke_result_t<Operation, Connection&, Notifications&> {
-    std::optional<std::invoke_result_t<Operation, Connection&, Notifications&>> result;
-    const base::Status committed =
-        run([&](Connection& connection, Notifications& notifications) -> base::Status {
-          result.emplace(operation(connection, notifications));
-          if (!result->ok()) return result->error();
-          return {};
-        });
-    if (!committed) return committed.error();
-    return *std::move(result);
-  }
+  // Runs the operation in the next transaction, and waits for the commit. Fails with
+  // resource_exhausted if too many operations are waiting. It is thread-safe.
+  // REQUIRES: the caller is not itself an operation.
+  using Operation = std::function<base::Status(Connection&, Notifications&)>;
+  base::Status run(Operation operation);
 
   [[nodiscard]] std::uint64_t commits() const { return commits_; }
-  // The number of operations in the queue.
+  // Returns the number of operations in the queue.
   [[nodiscard]] std::size_t waiting();
 
  private:
-  using Operation = std::function<base::Status(Connection&, Notifications&)>;
   struct Job {
     Operation operation;
     std::promise<base::Status> done;
-    base::Status status;  // of the operation, without the commit
+    // The result of the operation itself, regardless of the commit.
+    base::Status status;
   };
 
-  base::Status run(Operation operation);
   void serve(const std::stop_token& stop);
   std::deque<Job> next_batch(const std::stop_token& stop);
   void commit(std::deque<Job>& batch);
@@ -75,12 +60,12 @@ class Writer {
   std::unique_ptr<Connection> connection_;
   OnCommit on_commit_;
   const std::chrono::milliseconds idle_;
-  bool log_is_empty_ = true;  // only for the writer's thread
+  bool log_is_empty_ = true;  // Only the writer's thread uses it.
   std::atomic<std::uint64_t> commits_ = 0;
   std::mutex mutex_;
   std::condition_variable_any changed_;
   std::deque<Job> queue_;
-  std::jthread thread_;  // last: uses everything above
+  std::jthread thread_;  // It comes last because it uses the other members.
 };
 
 }  // namespace zkp::network::store::sqlite

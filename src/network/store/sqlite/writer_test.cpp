@@ -28,9 +28,9 @@ class WriterTest : public testing::Test {
 
   [[nodiscard]] std::filesystem::path file() const { return folder_.path() / "numbers.db"; }
   Status insert(int number) {
-    return writer_->write([number](Connection& connection, Notifications& notifications) {
+    return writer_->run([number](Connection& connection, Notifications& notifications) {
       notifications.push_back({});
-      return Query(connection, "INSERT INTO numbers VALUES (?)").bind(number).run();
+      return connection.run("INSERT INTO numbers VALUES (?)", number);
     });
   }
   std::int64_t count() {
@@ -50,14 +50,14 @@ TEST_F(WriterTest, CombinesWaitingOperationsIntoOneCommit) {
   std::binary_semaphore entered{0}, leave{0};
   std::jthread first([&] {
     EXPECT_TRUE(writer_
-                    ->write([&](Connection&, Notifications&) -> Status {
+                    ->run([&](Connection&, Notifications&) -> Status {
                       entered.release();
                       leave.acquire();
                       return {};
                     })
                     .ok());
   });
-  entered.acquire();  // the writer is busy, so the other operations have to wait
+  entered.acquire();  // The writer is now busy, so the other operations have to wait.
   {
     std::latch started(kCallers);
     std::vector<std::jthread> callers;
@@ -79,9 +79,9 @@ TEST_F(WriterTest, CombinesWaitingOperationsIntoOneCommit) {
 TEST_F(WriterTest, UndoesOnlyTheFailedOperation) {
   EXPECT_TRUE(insert(1).ok());
   const auto failed =
-      writer_->write([](Connection& connection, Notifications& notifications) -> Status {
+      writer_->run([](Connection& connection, Notifications& notifications) -> Status {
         notifications.push_back({});
-        EXPECT_TRUE(Query(connection, "INSERT INTO numbers VALUES (2)").run().ok());
+        EXPECT_TRUE(connection.run("INSERT INTO numbers VALUES (2)").ok());
         return Error{ErrorCode::conflict, "no"};
       });
   EXPECT_EQ(failed.error().code, ErrorCode::conflict);
@@ -94,9 +94,9 @@ TEST_F(WriterTest, UndoesOnlyTheFailedOperation) {
 
 TEST_F(WriterTest, AFailedTransactionFailsAllOperations) {
   const auto lost =
-      writer_->write([](Connection& connection, Notifications& notifications) -> Status {
+      writer_->run([](Connection& connection, Notifications& notifications) -> Status {
         notifications.push_back({});
-        EXPECT_TRUE(Query(connection, "INSERT INTO numbers VALUES (1)").run().ok());
+        EXPECT_TRUE(connection.run("INSERT INTO numbers VALUES (1)").ok());
         EXPECT_TRUE(connection.execute("ROLLBACK").ok());
         return Error{ErrorCode::unavailable, "the disk is full"};
       });

@@ -81,14 +81,14 @@ base::Result<std::vector<ApiKey>> ApiKeyHandler::keys_to_change(const Caller& ca
                  "keys for a gateway that needs them, use `zkp keys`. Pages of other websites need "
                  "a token from POST /api/v1/tokens"};
   }
-  ZKP_TRY(auto keys, store_.api_keys(caller.project));
+  ZKP_TRY(auto keys, store_.accounts().api_keys(caller.project));
   const auto own = std::ranges::find(keys, caller.key_id, &ApiKey::id);
   if (own != keys.end() && !own->revoked_at) return keys;
   return Error{ErrorCode::permission_denied, "the API key was revoked"};
 }
 
 ApiKeyHandler::Reply ApiKeyHandler::list(const Request& request) const {
-  ZKP_TRY(const auto keys, store_.api_keys(project_of(request)));
+  ZKP_TRY(const auto keys, store_.accounts().api_keys(project_of(request)));
   ordered_json body{{"keys", ordered_json::array()}};
   for (const ApiKey& key : keys) body["keys"].push_back(api_key_json(key));
   return json_reply(200, body);
@@ -108,7 +108,7 @@ ApiKeyHandler::Reply ApiKeyHandler::create(const Request& request) const {
   }
   ZKP_TRY(key.created_at, store_.now());
   const std::string text = issue_api_key(key, random_);
-  ZKP_CHECK(store_.add_api_key(key, caller.author()));
+  ZKP_CHECK(store_.accounts().add_api_key(key, caller.author()));
   ordered_json body = api_key_json(key);
   body["key"] = text;
   http::Response reply = json_reply(201, body);
@@ -128,7 +128,7 @@ ApiKeyHandler::Reply ApiKeyHandler::revoke(const Request& request) const {
                  "another admin key, and revoke this one with it"};
   }
   ZKP_TRY(const base::Time now, store_.now());
-  ZKP_CHECK(store_.revoke_api_key(id, caller.author(), now));
+  ZKP_CHECK(store_.accounts().revoke_api_key(id, caller.author(), now));
   if (!key->revoked_at) key->revoked_at = now;
   return json_reply(200, api_key_json(*key));
 }

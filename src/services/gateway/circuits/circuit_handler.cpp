@@ -56,10 +56,10 @@ ordered_json family_json(const prover::Family& family) {
 base::Status add_failed_task(const Circuit& circuit, network::store::Store& store,
                              ordered_json& json) {
   const statement::CircuitName name = circuit.id.name();
-  ZKP_TRY(const auto failed, store.list({.project = name.project,
-                                         .status = network::task::Status::failed,
-                                         .circuit_type = name.name,
-                                         .before = std::nullopt}));
+  ZKP_TRY(const auto failed, store.tasks().list({.project = name.project,
+                                                 .status = network::task::Status::failed,
+                                                 .circuit_type = name.name,
+                                                 .before = std::nullopt}));
   const auto task = std::ranges::find_if(failed, [&](const network::task::Task& failed_task) {
     return failed_task.statement.circuit == circuit.id;
   });
@@ -70,8 +70,8 @@ base::Status add_failed_task(const Circuit& circuit, network::store::Store& stor
 }  // namespace
 
 base::Result<std::vector<Circuit>> CircuitHandler::circuits_of(const statement::CircuitName& name) {
-  return store_.circuits_of(name,
-                            compatibility_ == Compatibility::release_1 ? kUnlimited : kMaxVersions);
+  return store_.circuits().circuits_of(
+      name, compatibility_ == Compatibility::release_1 ? kUnlimited : kMaxVersions);
 }
 
 base::Result<ordered_json> CircuitHandler::family_with_circuits(const prover::Family& family) {
@@ -102,7 +102,8 @@ CircuitHandler::Reply CircuitHandler::list(const Request& request) {
     limit = kUnlimited;
   }
   const std::string last = cursor_of(request);
-  ZKP_TRY(auto circuits, store_.registered_circuits({project_of(request), last}, limit + 1));
+  ZKP_TRY(auto circuits,
+          store_.circuits().registered_circuits({project_of(request), last}, limit + 1));
   ordered_json body{{"circuits", ordered_json::array()}};
   if (network::store::end_page(circuits, limit))
     body["next_cursor"] = circuits.back().id.name().name;
@@ -126,7 +127,7 @@ CircuitHandler::Reply CircuitHandler::get(const Request& request) {
     return json_reply(200, json);
   }
   ZKP_TRY(const auto shape, directory_.find_shape(name));
-  ZKP_TRY(const auto circuit, store_.find_circuit(shape));
+  ZKP_TRY(const auto circuit, store_.circuits().find_circuit(shape));
   return json_reply(200, circuit_json(circuit, compatibility_));
 }
 
@@ -159,9 +160,9 @@ CircuitHandler::Reply CircuitHandler::solidity_verifier(const Request& request) 
 // Also finds deleted circuits, because finished tasks still link to their keys.
 base::Result<Circuit> CircuitHandler::find_by_digest(const Request& request) {
   const std::string& digest = request.parameter("digest");
-  auto live = store_.find_circuit_by_key(project_of(request), digest);
+  auto live = store_.circuits().find_circuit_by_key(project_of(request), digest);
   if (live.ok() || live.error().code != base::ErrorCode::not_found) return live;
-  auto deleted = store_.deleted_circuit(project_of(request), digest);
+  auto deleted = store_.circuits().deleted_circuit(project_of(request), digest);
   const bool is_found = deleted.ok() && deleted->key_digest == digest;
   return is_found || (!deleted.ok() && deleted.error().code != base::ErrorCode::not_found) ? deleted
                                                                                            : live;

@@ -93,7 +93,7 @@ base::Result<http::Response> change_current_version(const http::Request& request
   }
   ZKP_TRY(const base::Time now, store.now());
   ZKP_TRY(const auto outcome,
-          store.set_current(
+          store.circuits().set_current(
               from.name,
               {.from = from.version, .to = to, .author = caller_of(request).author(), .at = now}));
   if (outcome == network::store::Outcome::superseded) {

@@ -36,8 +36,10 @@ base::Result<network::http::Response> DeletionHandler::remove(
 
 base::Result<DeletionHandler::Circuits> DeletionHandler::find(
     const statement::CircuitReference& wanted) const {
-  if (!wanted.version) return ports_.store.circuits_of(wanted.name, network::store::kNoLimit);
-  auto one = ports_.store.find_circuit(statement::RegisteredCircuit{wanted.name, *wanted.version});
+  if (!wanted.version)
+    return ports_.store.circuits().circuits_of(wanted.name, network::store::kNoLimit);
+  auto one = ports_.store.circuits().find_circuit(
+      statement::RegisteredCircuit{wanted.name, *wanted.version});
   if (one.ok()) return Circuits{*std::move(one)};
   if (one.error().code == base::ErrorCode::not_found) return Circuits();
   return one.error();
@@ -56,14 +58,14 @@ base::Result<network::http::Response> DeletionHandler::remove(const Caller& call
     reply["deleted"].push_back(circuit.id.id_in_project());
   }
   const std::set<std::string> files(uses.begin(), uses.end());
-  ZKP_TRY(const auto inventory, ports_.store.inventory(caller.project, files));
+  ZKP_TRY(const auto inventory, ports_.store.circuits().inventory(caller.project, files));
   std::set<std::string> freed;
   for (const auto& [digest, file] : inventory.files) {
     if (file.uses <= uses.count(digest)) freed.insert(digest);
   }
   ZKP_TRY(reply["freed_bytes"], ports_.sizes.sum_of(freed));
 
-  ZKP_CHECK(ports_.store.delete_circuits(deletion));
+  ZKP_CHECK(ports_.store.circuits().delete_circuits(deletion));
   base::log_info("Project {}: {}", caller.project.value, deletion.audit_entry().change);
   if (const base::Status removed = remove_if_unused(caller.project, files); !removed.ok()) {
     base::log_warning("The leader will remove the files of {} later: {}", deletion.name.name,
@@ -93,7 +95,7 @@ base::Status DeletionHandler::remove_if_unused(const statement::ProjectId& proje
   ZKP_TRY(const base::Time now, ports_.store.now());
   std::set<std::string> free = digests;
   std::erase_if(free, [&](const std::string& digest) { return ports_.pins.has(digest); });
-  ZKP_TRY(const auto inventory, ports_.store.inventory(project, free));
+  ZKP_TRY(const auto inventory, ports_.store.circuits().inventory(project, free));
   for (const auto& [digest, file] : inventory.files) {
     if (!file.is_used) ZKP_CHECK(ports_.artifacts.remove(digest, now));
   }

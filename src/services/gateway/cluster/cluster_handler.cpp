@@ -123,8 +123,8 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   state.now = now();
   state.clocks.push_back({"the database", clock_offset(database, before, state.now)});
 
-  ZKP_TRY(state.tasks, ports_.store.counts());
-  ZKP_TRY(const auto heads, ports_.store.queue_heads(1, database));
+  ZKP_TRY(state.tasks, ports_.store.tasks().counts());
+  ZKP_TRY(const auto heads, ports_.store.tasks().queue_heads(1, database));
   for (const auto& head : heads) {
     std::uint64_t& wanted = state.wanted_memory_bytes[head.proof_system];
     wanted = std::max(
@@ -135,8 +135,8 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   if (restored_at.ok()) state.restored_at = *restored_at;
   if (!restored_at.ok()) state.store_problem = restored_at.error().for_clients;
   // Only one version of each name is checked, because a replaced version is not a problem.
-  ZKP_TRY(state.failed_circuits,
-          ports_.store.registered_circuits({.project = project, .name = ""}, kMaxCircuits));
+  ZKP_TRY(state.failed_circuits, ports_.store.circuits().registered_circuits(
+                                     {.project = project, .name = ""}, kMaxCircuits));
   std::erase_if(state.failed_circuits,
                 [](const Circuit& circuit) { return circuit.failure.empty(); });
   return state;

@@ -82,7 +82,7 @@ class BatchCircuits {
         if (statement::CircuitReference::parse(caller_.project, name).ok())
           names.push_back(std::move(name));
       }
-      ZKP_TRY(existing_, ports_.store.existing_names(caller_.project, names));
+      ZKP_TRY(existing_, ports_.store.circuits().existing_names(caller_.project, names));
     }
     return existing_->contains(wanted);
   }
@@ -179,7 +179,7 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
 
   const Caller& caller = caller_of(request);
   const std::vector<std::string> keys = keys_of_tasks(key, tasks.size());
-  ZKP_TRY(const auto standing, ports_.store.standing(caller.project, keys));
+  ZKP_TRY(const auto standing, ports_.store.tasks().standing(caller.project, keys));
   BatchLimiter limiter(caller, standing.pending, ports_.submissions.limits_of(caller), max_time_);
   BatchCircuits found(ports_, caller, tasks, memory);
   const KnownCircuits circuits{ports_.proofs, std::bind_front(&BatchCircuits::find, &found),

@@ -21,8 +21,8 @@ void log_submitted(const network::store::Submitted& submitted) {
 
 base::Result<network::store::Standing> Submissions::standing_of(const Request& request) {
   ZKP_TRY(const std::string key, idempotency_key(request));
-  return ports_.store.standing(project_of(request),
-                               key.empty() ? std::vector<std::string>() : std::vector{key});
+  return ports_.store.tasks().standing(project_of(request),
+                                       key.empty() ? std::vector<std::string>() : std::vector{key});
 }
 
 base::Result<std::optional<Submissions::Earlier>> Submissions::find_earlier(
@@ -74,11 +74,11 @@ base::Result<network::task::Task> Submissions::submit(const Caller& caller,
 base::Result<network::store::Submitted> Submissions::store_one(
     const Caller& caller, network::store::Submission submission) {
   if (submission.sealed_inputs.size() <= network::store::kMaxSmallInputBytes) {
-    return ports_.store.submit(submission, options_.max_pending);
+    return ports_.store.tasks().submit(submission, options_.max_pending);
   }
   network::store::Batch batch{.max_input_bytes = caller.usable_quota(options_.max_project_bytes)};
   batch.submissions.push_back(std::move(submission));
-  ZKP_TRY(auto results, ports_.store.submit_all(batch, options_.max_pending));
+  ZKP_TRY(auto results, ports_.store.tasks().submit_all(batch, options_.max_pending));
   return std::move(results.front());
 }
 
@@ -101,7 +101,8 @@ base::Result<std::vector<base::Result<network::store::Submitted>>> Submissions::
   for (const Item& item : items) {
     ZKP_TRY(batch.submissions.emplace_back(), seal(caller, trace, item.request, item.idempotency));
   }
-  ZKP_TRY(auto results, record_result(ports_.store.submit_all(batch, options_.max_pending)));
+  ZKP_TRY(auto results,
+          record_result(ports_.store.tasks().submit_all(batch, options_.max_pending)));
   std::set<statement::CircuitId> named;
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (!results[i].ok()) continue;
@@ -145,7 +146,7 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
 void Submissions::store_input_names(const ProofRequest& request) {
   if (request.named_inputs.empty()) return;
   const base::Status named =
-      ports_.store.set_inputs(request.statement.circuit, request.named_inputs);
+      ports_.store.circuits().set_inputs(request.statement.circuit, request.named_inputs);
   if (named.ok()) return;
   base::log_warning("Cannot store the names of the inputs of {}: {}",
                     request.statement.circuit.to_string(), named.error().message);

@@ -52,7 +52,7 @@ class Submissions {
   struct Idempotency {
     std::string key, request_digest;
   };
-  // Submits a task with the trace of the client's request. Fails as Store::submit() and charge().
+  // Submits a task with the trace of the client's request. Fails as TaskStore::submit() and charge().
   base::Result<network::task::Task> submit(const Caller& caller, const base::Trace& trace,
                                            const ProofRequest& request, Idempotency idempotency);
   // Works like submit(), with the sender and the Idempotency-Key of the request.
@@ -63,7 +63,7 @@ class Submissions {
     ProofRequest request;
     Idempotency idempotency;
   };
-  // Submits many tasks with one commit (Store::submit_all).
+  // Submits many tasks with one commit (TaskStore::submit_all).
   // REQUIRES: there is at least one item, and charge() has accepted each.
   base::Result<std::vector<base::Result<network::store::Submitted>>> submit_all(
       const Caller& caller, const base::Trace& trace, const std::vector<Item>& items);

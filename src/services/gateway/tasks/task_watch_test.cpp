@@ -22,10 +22,12 @@ class TaskWatchTest : public testing::Test {
     const auto now = base::from_unix_ms(1);
     network::store::Submission submission{
         .id = TaskId::make(now, random_), .statement = {"test/1"}, .now = now};
-    EXPECT_TRUE(store_->submit(submission, 100).ok());
+    EXPECT_TRUE(store_->tasks().submit(submission, 100).ok());
     return submission.id;
   }
-  void cancel(const TaskId& id) { EXPECT_TRUE(store_->cancel(id, base::from_unix_ms(2)).ok()); }
+  void cancel(const TaskId& id) {
+    EXPECT_TRUE(store_->tasks().cancel(id, base::from_unix_ms(2)).ok());
+  }
 
   // Creates a watcher for `id`, calls `meanwhile`, and returns how long the wait then takes.
   template <class Function>
@@ -61,7 +63,7 @@ TEST_F(TaskWatchTest, AWatcherOfTheEndIgnoresOtherChanges) {
   constexpr network::task::Term kTerm{1};
   ASSERT_TRUE(store_->take_leadership(kTerm).ok());
   const auto claim = [&](const TaskId& id) {
-    EXPECT_TRUE(store_->claim(kTerm, id, {1}, {"worker-1"}, base::from_unix_ms(2)).value());
+    EXPECT_TRUE(claim_one(*store_, kTerm, id, {1}, {"worker-1"}, base::from_unix_ms(2)).value());
   };
   const TaskId followed = submit(), awaited = submit();
   EXPECT_LT(waited(followed, kNever, [&] { claim(followed); }), base::kTestTimeout);

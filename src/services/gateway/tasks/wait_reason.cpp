@@ -13,7 +13,7 @@ std::shared_ptr<const WaitReasons::Network> WaitReasons::current() {
       network_ && std::chrono::abs(clock_.now() - network_->read_at) < std::chrono::seconds(1);
   if (is_recent || std::exchange(is_reading_, true)) return network_;
   lock.unlock();
-  auto allowances = store_.allowances();
+  auto allowances = store_.accounts().allowances();
   std::shared_ptr<const Network> read;
   if (allowances.ok()) {
     read = std::make_shared<Network>(
@@ -28,7 +28,7 @@ std::optional<WaitReason> WaitReasons::find(
     const network::task::Task& task, const std::vector<network::task::AttemptRecord>& history) {
   if (task.status != network::task::Status::pending) return std::nullopt;
   const auto known = current();
-  const auto circuit = store_.find_circuit(task.statement.circuit);
+  const auto circuit = store_.circuits().find_circuit(task.statement.circuit);
   if (known == nullptr || !circuit.ok()) return std::nullopt;
 
   if (known->cluster.leader_id.empty() || !known->cluster.leader_problem.empty()) {

@@ -170,7 +170,7 @@ base::Status Uploads::store_part(Upload& upload, const InputOwner::Part& place, 
 
   network::store::Circuit circuit{.id = *upload.circuit};
   if (circuit.id.registered() != nullptr) {
-    auto found = ports_.store.find_circuit(circuit.id);
+    auto found = ports_.store.circuits().find_circuit(circuit.id);
     if (!found.ok() && found.error().code == ErrorCode::not_found) {
       return network::store::no_upload(upload.id);  // The upload was deleted with its circuit.
     }
@@ -268,7 +268,7 @@ std::optional<statement::CircuitId> Uploads::find_circuit_that_used(const Caller
 base::Status Uploads::remove(const Upload& upload) {
   ZKP_TRY(const bool was_open, ports_.store.uploads().remove_open(upload.id));
   if (was_open) return ports_.artifacts.remove_parts(upload.id);
-  const auto task = ports_.store.find(upload.id);
+  const auto task = ports_.store.tasks().find(upload.id);
   if (!task.ok() && task.error().code == ErrorCode::not_found)
     return network::store::no_upload(upload.id);
   if (!task.ok()) return task.error();

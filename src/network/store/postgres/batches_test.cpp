@@ -8,19 +8,21 @@
 
 #include "network/store/postgres/test_fixture.h"
 
-// The statements for many tasks, beside the SQL functions for one task, in a second database.
-namespace zkp::network::store::postgres::steps_test {
+// Compares the transitions of many tasks at once with those of one task at a time in a second
+// database, the twin. The twin starts and completes tasks with the SQL functions that release 2
+// calls.
+namespace zkp::network::store::postgres::batches_test {
 namespace {
 
 constexpr Term kTerm{7};
 constexpr const char* kOddText = R"(a "b", {c} \ NULL é)";
 
-class PostgresSteps : public PostgresTest {
+class PostgresBatchTest : public PostgresTest {
  protected:
   void SetUp() override {
     for (Store* store : both()) {
       ok(store->take_leadership(kTerm));
-      ok(store->publish_circuit(kTerm, circuit()));
+      ok(store->circuits().publish_circuit(kTerm, circuit()));
     }
   }
   std::array<Store*, 2> both() { return {store_.get(), twin_.get()}; }
@@ -32,57 +34,61 @@ class PostgresSteps : public PostgresTest {
       if (draw(8) == 0) next.options.deadline = std::chrono::milliseconds(30);
       next.sealed_inputs = base::to_bytes(next.id.to_string());
       next.expected.json = "[" + next.id.to_string() + "]";
-      for (Store* store : both()) ok(store->submit(next, kNoLimit));
+      for (Store* store : both()) ok(store->tasks().submit(next, kNoLimit));
       ids_.push_back(next.id);
     }
   }
   std::uint64_t draw(std::uint64_t count) { return random_.next_u64() % count; }
-  // Against the order of the ids, with attempts that are often wrong.
-  std::vector<Store::Starting> draw_tasks(std::uint64_t one_in) {
-    std::vector<Store::Starting> drawn;
+  // Picks some tasks, in descending order of their ids and with attempts that are often wrong.
+  std::vector<TaskStore::Start> draw_tasks(std::uint64_t one_in) {
+    std::vector<TaskStore::Start> drawn;
     for (auto id = ids_.rbegin(); id != ids_.rend(); ++id) {
       if (draw(one_in) == 0) drawn.push_back({*id, {1 + draw(2)}});
     }
     return drawn;
   }
 
-  // Calls the function for one task in the second database, and keeps the task if it returns true.
-  void expect(const char* function, const Store::Starting& step, const std::string& texts) {
+  // Calls an SQL function for one task in the twin. If it returns true, adds the task to
+  // `expected_`.
+  void expect(const char* function, const TaskStore::Start& step, const std::string& texts) {
     const std::string sql =
         fmt::format("SELECT {}({}, '{}', {}, {} '{}')", function, kTerm.value, step.id.to_string(),
                     step.attempt.value, texts, base::to_rfc3339(now_));
-    if (query(*of_twin_, sql).flag(0, 0)) expected_.insert(step.id);
+    if (query(*twin_connection_, sql).flag(0, 0)) expected_.insert(step.id);
   }
   void claim_some() {
-    std::vector<Store::Claiming> claims;
-    for (const Store::Starting& step : draw_tasks(2)) {
+    std::vector<TaskStore::Claim> claims;
+    for (const TaskStore::Start& step : draw_tasks(2)) {
       claims.push_back({step.id, step.attempt, {draw(2) == 0 ? "worker" : kOddText}});
-      expect("claim_task", step, "'" + claims.back().worker.value + "',");
+      const auto inputs =
+          claim_one(*twin_, kTerm, step.id, step.attempt, claims.back().worker, now_);
+      if (ok(inputs)) expected_.insert(step.id);
     }
     std::map<TaskId, base::Bytes> inputs;
     for (const TaskId& id : std::exchange(expected_, {}))
       inputs[id] = base::to_bytes(id.to_string());
-    EXPECT_EQ(ok(store_->claim_all(kTerm, claims, now_)), inputs);
+    EXPECT_EQ(ok(store_->tasks().claim_all(kTerm, claims, now_)), inputs);
   }
   void start_some() {
     const auto starts = draw_tasks(2);
-    for (const Store::Starting& step : starts) expect("start_task", step, "");
-    EXPECT_EQ(ok(store_->start_all(kTerm, starts, now_)), std::exchange(expected_, {}));
+    for (const TaskStore::Start& step : starts) expect("start_task", step, "");
+    EXPECT_EQ(ok(store_->tasks().start_all(kTerm, starts, now_)), std::exchange(expected_, {}));
   }
   void complete_some() {
-    std::vector<Store::Completing> completions;
-    for (const Store::Starting& step : draw_tasks(5)) {
+    std::vector<TaskStore::Completion> completions;
+    for (const TaskStore::Start& step : draw_tasks(5)) {
       const task::Proof proof{step.id.to_string(), kOddText, std::string(draw(2) * 3000, 'r')};
       completions.push_back({step.id, step.attempt, proof});
       expect("complete_task", step,
              fmt::format("'{}', '{}', '{}',", proof.proof_json, kOddText, proof.receipt));
     }
-    EXPECT_EQ(ok(store_->complete_all(kTerm, completions, now_)), std::exchange(expected_, {}));
+    EXPECT_EQ(ok(store_->tasks().complete_all(kTerm, completions, now_)),
+              std::exchange(expected_, {}));
   }
   void release_some() {
     for (const auto& [id, attempt] : draw_tasks(4)) {
       for (Store* store : both())
-        ok(store->release(kTerm, id, attempt, {.not_before = now_}, now_));
+        ok(store->tasks().release(kTerm, id, attempt, {.not_before = now_}, now_));
     }
   }
 
@@ -90,7 +96,7 @@ class PostgresSteps : public PostgresTest {
     for (const char* table : {"tasks", "attempts", "task_inputs"}) {
       const auto sql =
           fmt::format("SELECT string_agg(t::text, E'\\n' ORDER BY t) FROM {} t", table);
-      EXPECT_EQ(query(*watcher_, sql).text(0, 0), query(*of_twin_, sql).text(0, 0));
+      EXPECT_EQ(query(*watcher_, sql).text(0, 0), query(*twin_connection_, sql).text(0, 0));
     }
     EXPECT_EQ(
         number(R"(SELECT count(*) FROM unnest('{pending,assigned,running,completed}'::text[]) s
@@ -105,12 +111,12 @@ class PostgresSteps : public PostgresTest {
 
   const PostgresOptions twin_options_ = new_database();
   const std::unique_ptr<Store> store_ = open(), twin_ = ok(open_postgres_store(twin_options_));
-  const std::unique_ptr<Connection> of_twin_ = ok(Connection::open(twin_options_));
+  const std::unique_ptr<Connection> twin_connection_ = ok(Connection::open(twin_options_));
   std::vector<TaskId> ids_;
   std::set<TaskId> expected_;
 };
 
-TEST_F(PostgresSteps, DoWhatTheFunctionsForOneTaskDo) {
+TEST_F(PostgresBatchTest, ABatchDoesWhatCallsForOneTaskDo) {
   for (int round = 0; round < 6; ++round) {
     add_tasks(8);
     claim_some();
@@ -122,9 +128,9 @@ TEST_F(PostgresSteps, DoWhatTheFunctionsForOneTaskDo) {
   }
   EXPECT_GT(number("SELECT count(*) FROM attempts WHERE outcome = 'superseded'"), 0);
 
-  const auto unfinished = ok(store_->find_unfinished(ids_));
+  const auto unfinished = ok(store_->tasks().find_unfinished(ids_));
   for (const TaskId& id : ids_) {
-    const task::Task task = ok(store_->find(id));
+    const task::Task task = ok(store_->tasks().find(id));
     ASSERT_EQ(unfinished.contains(id), !task::is_terminal(task.status));
     if (!unfinished.contains(id)) continue;
     EXPECT_EQ(unfinished.at(id).task, task);
@@ -132,16 +138,18 @@ TEST_F(PostgresSteps, DoWhatTheFunctionsForOneTaskDo) {
   }
 }
 
-TEST_F(PostgresSteps, OfAnOlderTermChangeNothing) {
+TEST_F(PostgresBatchTest, BatchesOfAnOlderTermChangeNothing) {
   add_tasks(2);
   ok(store_->take_leadership({kTerm.value + 1}));
   const TaskId a = ids_[0], b = ids_[1];
   constexpr auto kFenced = base::ErrorCode::failed_precondition;
-  EXPECT_EQ(code_of(store_->claim_all(kTerm, {{a, {1}, {"w"}}, {b, {1}, {"w"}}}, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->start_all(kTerm, {{a, {1}}, {b, {1}}}, now_)), kFenced);
-  EXPECT_EQ(code_of(store_->complete_all(kTerm, {{a, {1}, {}}, {b, {1}, {}}}, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->tasks().claim_all(kTerm, {{a, {1}, {"w"}}, {b, {1}, {"w"}}}, now_)),
+            kFenced);
+  EXPECT_EQ(code_of(store_->tasks().start_all(kTerm, {{a, {1}}, {b, {1}}}, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->tasks().complete_all(kTerm, {{a, {1}, {}}, {b, {1}, {}}}, now_)),
+            kFenced);
   expect_equal_tables();
 }
 
 }  // namespace
-}  // namespace zkp::network::store::postgres::steps_test
+}  // namespace zkp::network::store::postgres::batches_test

@@ -1,0 +1,313 @@
+#include "network/store/postgres/postgres_tasks.h"
+
+#include "network/store/postgres/activity.h"
+#include "network/store/postgres/submissions.h"
+
+namespace zkp::network::store::postgres {
+namespace {
+
+using base::Time;
+using task::Status;
+using task::Task;
+
+constexpr Query kCancel{"cancel",
+                        "SELECT " ZKP_TASK_COLUMNS
+                        ", c.applied FROM cancel_task($1, $2) c, LATERAL (SELECT (c.task).*) t"};
+constexpr Query kAttempts{
+    "attempts", "SELECT " ZKP_ATTEMPT_COLUMNS " FROM attempts WHERE task_id = $1 ORDER BY attempt"};
+constexpr Query kInputsOf{"inputs_of", "SELECT task_id::text, sealed FROM inputs_of($1)"};
+constexpr Query kUnfinishedOf{
+    "unfinished_of",
+    "SELECT " ZKP_TASK_COLUMNS
+    ", u.expected_signals FROM unfinished_of($1) u, LATERAL (SELECT (u.task).*) t"};
+
+// Each combination of filters has its own statement. With `column = value`, the planner could read
+// all tasks in the order of their ids, hoping to find enough. Only one index has the order of this
+// form.
+#define LIST(column, value, conditions)                                         \
+  "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE (" column ", t.id) < (" value \
+  ", $2) AND " column " >= " value conditions " ORDER BY " column " DESC, t.id DESC LIMIT $3"
+constexpr Query kList{"list", LIST("t.project", "$1", "")};
+constexpr Query kListStatus{"list_status", LIST("t.status", "$4", " AND t.project = $1")};
+constexpr Query kListType{"list_type", LIST("t.circuit_type", "$4", " AND t.project = $1")};
+constexpr Query kListStatusAndType{
+    "list_status_and_type", LIST("t.status", "$4", " AND t.project = $1 AND t.circuit_type = $5")};
+#undef LIST
+
+// This is greater than every id, because ids are UUIDs of version 7.
+constexpr const char* kAfterAll = "ffffffff-ffff-ffff-ffff-ffffffffffff";
+
+constexpr Query kInFlight{"in_flight", "SELECT " ZKP_TASK_COLUMNS
+                                       " FROM tasks t WHERE t.status IN ('assigned', 'running') "
+                                       "ORDER BY t.id"};
+constexpr Query kQueueHeads{
+    "runnable_heads",
+    "SELECT " ZKP_TASK_COLUMNS
+    ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots, h.proof_system, "
+    "h.is_partial FROM runnable_heads($1, $2, $3, $4) h, "
+    "LATERAL (SELECT (h.task).*) t ORDER BY t.queue_rank, t.id"};
+constexpr Query kNextDue{
+    "next_due",
+    "SELECT least((SELECT min(deadline_at) FROM tasks WHERE finished_at IS NULL AND deadline_at IS "
+    "NOT NULL), (SELECT min(not_before) FROM tasks WHERE status = 'pending' AND not_before > $1))"};
+constexpr Query kCount{
+    "count",
+    "SELECT total_count('pending'), total_count('assigned'), total_count('running'), "
+    "total_count('completed'), total_count('failed'), total_count('cancelled')"};
+// The order of the ids is the order of submission.
+constexpr Query kOldestPending{
+    "oldest_pending",
+    "SELECT created_at FROM tasks WHERE id = (SELECT id FROM queued_tasks ORDER BY id LIMIT 1)"};
+constexpr Query kUnfinished{
+    "unfinished",
+    "SELECT n.tasks, n.memory_floor_bytes, c.memory_bytes, c.constraint_count, u.proofs, "
+    "u.worker_ms, c.proof_system FROM (SELECT circuit_id, memory_floor_bytes, count(*) AS tasks "
+    "FROM (SELECT circuit_id, memory_floor_bytes FROM queued_tasks UNION ALL "
+    "SELECT circuit_id COLLATE \"C\", memory_floor_bytes FROM tasks "
+    "WHERE status IN ('assigned', 'running')) t GROUP BY 1, 2) n "
+    "JOIN circuits c ON c.id = n.circuit_id COLLATE \"default\", "
+    "LATERAL (SELECT sum(proofs)::bigint AS proofs, sum(worker_ms)::bigint AS worker_ms "
+    "FROM usage_totals WHERE circuit_id = n.circuit_id) u"};
+
+constexpr Query kClaimAll{"claim_all", "SELECT id::text FROM claim_all($1, $2, $3, $4, $5) id"};
+constexpr Query kStartAll{"start_all", "SELECT id::text FROM start_all($1, $2, $3, $4) id"};
+constexpr Query kProgress{"progress",
+                          "SELECT task_id::text, task_status FROM note_progress($1, $2, $3, $4)"};
+constexpr Query kCompleteAll{"complete_all",
+                             "SELECT id::text FROM complete_all($1, $2, $3, $4, $5, $6, $7) id"};
+constexpr Query kRelease{"release", "SELECT release_task($1, $2, $3, $4, $5, $6, $7, $8)"};
+constexpr Query kLose{"lose", "SELECT lose_task($1, $2, $3, $4, $5, $6, $7, $8)"};
+constexpr Query kFail{"fail", "SELECT fail_task($1, $2, $3, $4, $5, $6)"};
+constexpr Query kFailOverdue{"fail_overdue",
+                             "SELECT id::text FROM fail_overdue($1, $2, $3, $4, $5) id"};
+constexpr Query kRemoveFinished{"remove_finished", "SELECT remove_finished($1, $2, $3)"};
+
+// Begins the call of a transition with the term, the ids and the attempts of these requests.
+//
+// A statement for several tasks locks them in order, but two such statements in one transaction
+// would not. Such a statement therefore gets its own transaction.
+template <class Request>
+Call call_for_all(const Query& query, Term term, const std::vector<Request>& requests) {
+  std::vector<TaskId> ids;
+  std::vector<std::uint64_t> attempts;
+  for (const Request& request : requests) {
+    ids.push_back(request.id);
+    attempts.push_back(request.attempt.value);
+  }
+  Call call{&query, {}, Call::Turn::alone, {}};
+  if (ids.size() == 1) call = {&query, {}, Call::Turn::one_task, ids.front().to_string()};
+  call.params.count(term.value).ids(ids).counts(attempts);
+  return call;
+}
+
+Call call_for_one(const Query& query, Term term, const TaskId& id, Attempt attempt) {
+  Call call{&query, {}, Call::Turn::one_task, id.to_string()};
+  call.params.count(term.value).id(id).count(attempt.value);
+  return call;
+}
+
+base::Result<Notification> read_changed_task(const Row& row) {
+  ZKP_TRY(const TaskId id, read_id(row));
+  ZKP_TRY(const Status status, task::parse_status(row.text(1)));
+  return Notification{Notification::Kind::task_changed, id, status};
+}
+
+class PostgresTasks final : public TaskStore {
+ public:
+  explicit PostgresTasks(Database& database) : database_(database) {}
+
+  base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) override {
+    return postgres::submit(database_, submission, max_pending);
+  }
+  base::Result<std::vector<base::Result<Submitted>>> submit_all(const Batch& batch,
+                                                                std::size_t max_pending) override {
+    return postgres::submit_all(database_, batch, max_pending);
+  }
+  base::Result<Standing> standing(const ProjectId& project,
+                                  const std::vector<std::string>& keys) override {
+    return postgres::standing(database_, project, keys);
+  }
+  base::Result<Task> cancel(const TaskId& id, Time now) override {
+    const Call call{&kCancel, Params().id(id).time(now), Call::Turn::one_task, id.to_string()};
+    ZKP_TRY(const Rows rows, database_.writer.run(call));
+    if (rows.empty()) return no_task(id);
+    ZKP_TRY(Task task, read_task(rows[0]));
+    if (!rows.flag(0, kTaskColumns)) return task_has_ended(task);
+    database_.announce({{Notification::Kind::task_changed, id, Status::cancelled}});
+    return task;
+  }
+
+  base::Result<Task> find(const TaskId& id) override { return find_task(database_, id); }
+  base::Result<std::vector<task::AttemptRecord>> attempts_of(const TaskId& id) override {
+    return database_.all<task::AttemptRecord>(read_attempt, kAttempts, Params().id(id));
+  }
+  base::Result<base::Bytes> sealed_inputs(const TaskId& id) override {
+    ZKP_TRY(auto inputs, inputs_of({id}));
+    if (inputs.empty()) return no_inputs(id);
+    return std::move(inputs.at(id));
+  }
+  base::Result<std::map<TaskId, Unfinished>> find_unfinished(
+      const std::vector<TaskId>& ids) override {
+    ZKP_TRY(const Rows rows, database_.pool.read(kUnfinishedOf, Params().ids(ids)));
+    std::map<TaskId, Unfinished> found;
+    for (int row = 0; row < rows.count(); ++row) {
+      ZKP_TRY(Task task, read_task(rows[row]));
+      const TaskId id = task.id;
+      found[id] = {std::move(task), {rows.text(row, kTaskColumns)}};
+    }
+    return found;
+  }
+  base::Result<std::vector<Task>> list(const TaskFilter& filter) override {
+    const bool by_type = !filter.circuit_type.empty();
+    const TaskId before = filter.before ? *filter.before : TaskId::parse(kAfterAll).value();
+    Params params;
+    params.text(filter.project.value).id(before).count(filter.limit);
+    if (filter.status) params.text(name_of(*filter.status));
+    if (by_type) params.text(filter.circuit_type);
+    const Query& query = filter.status ? (by_type ? kListStatusAndType : kListStatus)
+                                       : (by_type ? kListType : kList);
+    return database_.all<Task>(read_task, query, params);
+  }
+  base::Result<std::vector<Task>> in_flight() override {
+    return database_.all<Task>(read_task, kInFlight);
+  }
+  base::Result<std::vector<task::QueuedTask>> queue_heads(
+      std::size_t limit, Time now, const std::optional<task::Abilities>& abilities) override {
+    Params params;
+    params.count(limit).time(now);
+    if (abilities) {
+      std::vector<Params> largest;
+      for (const auto& [system, bytes] : *abilities)
+        largest.emplace_back().text(system).count(bytes);
+      params.columns(largest, {Params::Type::text, Params::Type::bigint});
+    } else {
+      params.null().null();
+    }
+    return database_.all<task::QueuedTask>(read_queued_task, kQueueHeads, params);
+  }
+  base::Result<std::optional<Time>> next_due(Time now) override {
+    ZKP_TRY(const Rows rows, database_.pool.read(kNextDue, Params().time(now)));
+    return rows[0].optional_time(0);
+  }
+
+  base::Result<Counts> counts() override {
+    ZKP_TRY(const Rows rows, database_.pool.read(kCount));
+    return read_counts(rows[0]);
+  }
+  base::Result<std::optional<Time>> oldest_pending() override {
+    ZKP_TRY(const Rows rows, database_.pool.read(kOldestPending));
+    return rows.empty() ? std::nullopt : rows[0].optional_time(0);
+  }
+  base::Result<Activity> activity(const ProjectId& project, const Interval& interval) override {
+    return database_.pool.use(
+        [&](Connection& c) { return postgres::activity(c, project, interval); });
+  }
+  base::Result<std::vector<Backlog>> backlog() override {
+    database_.usage_counter.catch_up();
+    ZKP_TRY(const auto all, database_.all<UnfinishedTasks>(read_unfinished_tasks, kUnfinished));
+    return backlog_of(all);
+  }
+
+  base::Result<std::map<TaskId, base::Bytes>> claim_all(Term term, const std::vector<Claim>& claims,
+                                                        Time now) override {
+    if (claims.empty()) return std::map<TaskId, base::Bytes>();
+    std::vector<Params> workers;
+    for (const Claim& claim : claims) workers.emplace_back().text(claim.worker.value);
+    Call call = call_for_all(kClaimAll, term, claims);
+    call.params.columns(workers, {Params::Type::text}).time(now);
+    ZKP_TRY(const auto claimed, database_.change_tasks(std::move(call), Status::assigned));
+    // The inputs are read after the commit, because they are large and other writes would wait.
+    return inputs_of(claimed);
+  }
+  base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts,
+                                           Time now) override {
+    if (starts.empty()) return std::set<TaskId>();
+    Call call = call_for_all(kStartAll, term, starts);
+    call.params.time(now);
+    ZKP_TRY(const auto started, database_.change_tasks(std::move(call), Status::running));
+    return std::set(started.begin(), started.end());
+  }
+  base::Status report_progress(Term term, const std::vector<Progress>& progress) override {
+    std::vector<double> fractions;
+    fractions.reserve(progress.size());
+    for (const Progress& report : progress)
+      fractions.push_back(task::clamp_progress(report.fraction));
+    Call call = call_for_all(kProgress, term, progress);
+    call.turn = Call::Turn::many_tasks;  // This statement skips locked rows.
+    call.params.reals(fractions);
+    ZKP_TRY(const Rows rows, database_.writer.run(std::move(call)));
+    ZKP_TRY(const Notifications notifications, rows.all<Notification>(read_changed_task));
+    database_.announce(notifications);
+    return {};
+  }
+  base::Result<std::set<TaskId>> complete_all(Term term, const std::vector<Completion>& completions,
+                                              Time now) override {
+    if (completions.empty()) return std::set<TaskId>();
+    std::vector<Params> proofs;
+    for (const auto& [id, attempt, proof] : completions) {
+      proofs.emplace_back()
+          .text(proof.proof_json)
+          .text(proof.public_signals_json)
+          .text(proof.receipt);
+    }
+    Call call = call_for_all(kCompleteAll, term, completions);
+    call.params.columns(proofs, std::vector(3, Params::Type::text)).time(now);
+    ZKP_TRY(const auto completed, database_.change_tasks(std::move(call), Status::completed));
+    return std::set(completed.begin(), completed.end());
+  }
+  base::Result<Outcome> release(Term term, const TaskId& id, Attempt attempt,
+                                const task::Release& release, Time now) override {
+    Call call = call_for_one(release.is_loss ? kLose : kRelease, term, id, attempt);
+    call.params.time(release.not_before).number(release.counts() ? 1 : 0);
+    call.params.count(release.memory_floor_bytes).text(release.outcome()).time(now);
+    return change_one(std::move(call), id, Status::pending);
+  }
+  base::Result<Outcome> fail(Term term, const TaskId& id, Attempt attempt,
+                             const task::Failure& failure, Time now) override {
+    Call call = call_for_one(kFail, term, id, attempt);
+    call.params.text(name_of(failure.code)).text(failure.message).time(now);
+    return change_one(std::move(call), id, Status::failed);
+  }
+  base::Result<std::vector<TaskId>> fail_overdue(Term term, std::size_t limit, Time now) override {
+    const task::Failure failure = deadline_failure();
+    Call call{&kFailOverdue, {}, Call::Turn::many_tasks, {}};
+    call.params.count(term.value).count(limit);
+    call.params.text(name_of(failure.code)).text(failure.message).time(now);
+    return database_.change_tasks(std::move(call), Status::failed);
+  }
+  base::Result<std::size_t> remove_finished(Term term, Time before, std::size_t limit) override {
+    // This does not use the writer, because transitions would wait for this long statement.
+    const Params params = Params().count(term.value).time(before).count(limit);
+    ZKP_TRY(const Rows rows, database_.pool.write(kRemoveFinished, params));
+    return static_cast<std::size_t>(rows.unsigned_number(0, 0));
+  }
+
+ private:
+  // Leaves out the tasks that have ended.
+  base::Result<std::map<TaskId, base::Bytes>> inputs_of(const std::vector<TaskId>& ids) {
+    ZKP_TRY(const Rows rows, database_.pool.read(kInputsOf, Params().ids(ids)));
+    std::map<TaskId, base::Bytes> inputs;
+    for (int row = 0; row < rows.count(); ++row) {
+      ZKP_TRY(const TaskId id, read_id(rows[row]));
+      inputs[id] = rows.bytes(row, 1);
+    }
+    return inputs;
+  }
+  // Runs a call that returns whether the task now has this status, and announces that.
+  base::Result<Outcome> change_one(Call call, const TaskId& id, Status status) {
+    ZKP_TRY(const Rows rows, database_.writer.run(std::move(call)));
+    if (!rows.flag(0, 0)) return Outcome::superseded;
+    database_.announce({{Notification::Kind::task_changed, id, status}});
+    return Outcome::applied;
+  }
+
+  Database& database_;
+};
+
+}  // namespace
+
+std::unique_ptr<TaskStore> make_tasks(Database& database) {
+  return std::make_unique<PostgresTasks>(database);
+}
+
+}  // namespace zkp::network::store::postgres

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "network/store/postgres/database.h"
+
+// The submission of tasks in PostgreSQL. TaskStore describes the functions.
+namespace zkp::network::store::postgres {
+
+// A single submission shares its commit with the writes of other projects, so it must never wait
+// for a project's lock. A batch takes that lock, and has its own transaction.
+base::Result<Submitted> submit(Database& database, const Submission& submission,
+                               std::size_t max_pending);
+base::Result<std::vector<base::Result<Submitted>>> submit_all(Database& database,
+                                                              const Batch& batch,
+                                                              std::size_t max_pending);
+base::Result<Standing> standing(Database& database, const ProjectId& project,
+                                const std::vector<std::string>& idempotency_keys);
+
+// Returns a task, or fails with not_found.
+base::Result<task::Task> find_task(Database& database, const TaskId& id);
+
+}  // namespace zkp::network::store::postgres

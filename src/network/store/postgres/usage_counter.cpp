@@ -1,0 +1,43 @@
+#include "network/store/postgres/usage_counter.h"
+
+#include "base/pause.h"
+
+namespace zkp::network::store::postgres {
+namespace {
+
+constexpr std::uint64_t kTasksPerCount = 5000;
+// While there is more to count, the short pause leaves the database time for tasks.
+constexpr std::chrono::milliseconds kCountInterval{3000}, kPauseWhileBehind{200};
+
+// The commit waits neither for the disk nor for the standby. If it is lost, its tasks are counted
+// again.
+constexpr Query kCountUsage{
+    "count_usage", "SELECT count_usage($1), set_config('synchronous_commit', 'off', true)"};
+
+}  // namespace
+
+void UsageCounter::keep_counting() {
+  std::call_once(started_, [this] {
+    thread_ = std::jthread([this](const std::stop_token& stop) { count_until(stop); });
+  });
+}
+
+base::Result<bool> UsageCounter::count_some() {
+  ZKP_TRY(const Rows rows, pool_.write(kCountUsage, Params().count(kTasksPerCount)));
+  return rows.flag(0, 0);
+}
+
+bool UsageCounter::catch_up() {
+  const auto done = count_some();
+  return done.ok() && *done;
+}
+
+void UsageCounter::count_until(const std::stop_token& stop) {
+  std::chrono::milliseconds pause = kCountInterval;
+  while (base::pause(pause, stop)) {
+    const auto done = count_some();
+    pause = done.ok() && !*done ? kPauseWhileBehind : kCountInterval;
+  }
+}
+
+}  // namespace zkp::network::store::postgres

@@ -1,0 +1,32 @@
+#pragma once
+
+#include <mutex>
+#include <thread>
+
+#include "network/store/postgres/pool.h"
+
+namespace zkp::network::store::postgres {
+
+// Adds finished tasks to the usage tables. A transition only notes that its task has ended, so that
+// transitions never wait for each other. It is thread-safe.
+class UsageCounter {
+ public:
+  // REQUIRES: the pool outlives this object.
+  explicit UsageCounter(Pool& pool) : pool_(pool) {}
+
+  // Counts some tasks before the usage is read, and returns whether all are counted now. An error
+  // only makes it return false, because a database that takes no writes can still be read.
+  bool catch_up();
+  // Starts a thread that counts every few seconds, so that catch_up() finds little to do.
+  void keep_counting();
+
+ private:
+  base::Result<bool> count_some();
+  void count_until(const std::stop_token& stop);
+
+  Pool& pool_;
+  std::once_flag started_;
+  std::jthread thread_;  // It comes last because it uses the other members.
+};
+
+}  // namespace zkp::network::store::postgres

@@ -1,0 +1,21 @@
+#pragma once
+
+#include <filesystem>
+
+#include "network/store/sqlite/database.h"
+
+// SQLite's implementation of CircuitStore, and the steps that other writes take in its tables.
+namespace zkp::network::store::sqlite {
+
+// REQUIRES: the database outlives the result.
+std::unique_ptr<CircuitStore> make_circuits(Database& database);
+
+// Fails with `conflict` if the circuit was deleted.
+base::Status check_not_deleted(Connection& connection, const CircuitId& id);
+// Marks a circuit as proven or as failed, if the task that has just ended shows either.
+base::Status rate_circuit(Connection& connection, const task::Task& task);
+
+// Stores the file sizes that a migration could not know. `artifacts` is the folder of the files.
+base::Status fill_in_file_sizes(Connection& connection, const std::filesystem::path& artifacts);
+
+}  // namespace zkp::network::store::sqlite

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "network/store/sqlite/database.h"
+
+// The submission of tasks in SQLite. TaskStore describes the functions.
+namespace zkp::network::store::sqlite {
+
+base::Result<Submitted> submit(Connection& connection, Notifications& notifications,
+                               const Submission& submission, std::size_t max_pending);
+base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connection,
+                                                              Notifications& notifications,
+                                                              const Batch& batch,
+                                                              std::size_t max_pending);
+base::Result<Standing> standing(Connection& connection, const ProjectId& project,
+                                const std::vector<std::string>& idempotency_keys);
+base::Result<std::uint64_t> count_pending(Connection& connection, const ProjectId& project);
+
+}  // namespace zkp::network::store::sqlite

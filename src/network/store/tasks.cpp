@@ -1,0 +1,73 @@
+#include "network/store/tasks.h"
+
+#include <fmt/format.h>
+
+namespace zkp::network::store {
+
+task::Task accepted_task(const Submission& submission) {
+  task::Task task;
+  task.id = submission.id;
+  task.project = submission.project;
+  task.statement = submission.statement;
+  task.trace = submission.trace;
+  task.is_of_visitor = submission.is_of_visitor;
+  task.has_upload = submission.has_upload;
+  task.priority = submission.options.priority;
+  task.max_attempts = submission.options.max_attempts;
+  task.input_bytes = submission.sealed_inputs.size();
+  task.created_at = task.not_before = submission.now;
+  if (submission.options.deadline) task.deadline_at = submission.now + *submission.options.deadline;
+  return task;
+}
+
+base::Status check_room(const Pending& pending, const PendingLimits& limits) {
+  if (pending.of_all >= limits.max_of_all && 10 * pending.of_project >= limits.max_of_all) {
+    return queue_is_full(pending.of_all);
+  }
+  const std::uint64_t quota = limits.max_of_project;
+  return quota > 0 && pending.of_project >= quota ? quota_is_used_up() : base::Status();
+}
+
+std::uint64_t Batch::large_input_bytes() const {
+  std::uint64_t sum = 0;
+  for (const Submission& submission : submissions) {
+    const std::size_t size_bytes = submission.sealed_inputs.size();
+    if (size_bytes > kMaxSmallInputBytes) sum += size_bytes;
+  }
+  return sum;
+}
+
+base::Error no_task(const TaskId& id) {
+  return {base::ErrorCode::not_found, "there is no task " + id.to_string()};
+}
+
+base::Error no_inputs(const TaskId& id) {
+  return {base::ErrorCode::not_found, "there are no inputs of task " + id.to_string()};
+}
+
+base::Error task_has_ended(const task::Task& task) {
+  return {base::ErrorCode::conflict,
+          fmt::format("task {} is already {}", task.id.to_string(), name_of(task.status))};
+}
+
+base::Error task_id_is_taken() { return {base::ErrorCode::conflict, "another task has this id"}; }
+
+base::Error key_was_used() {
+  return {base::ErrorCode::conflict, "the idempotency key was used for another request"};
+}
+
+base::Error queue_is_full(std::uint64_t pending) {
+  return {base::ErrorCode::resource_exhausted,
+          fmt::format("the queue is full: {} tasks are waiting", pending)};
+}
+
+base::Error quota_is_used_up() {
+  return {base::ErrorCode::resource_exhausted,
+          "the project's quota is used up: too many of its tasks are waiting"};
+}
+
+task::Failure deadline_failure() {
+  return {task::FailureCode::deadline_exceeded, "the deadline passed before the proof was ready"};
+}
+
+}  // namespace zkp::network::store

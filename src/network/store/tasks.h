@@ -1,0 +1,222 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/bytes.h"
+#include "network/store/activity.h"
+#include "network/store/aliases.h"
+#include "network/store/inventory.h"
+#include "network/store/usage.h"
+#include "statement/expected_signals.h"
+
+// The tasks in the store: their submission, their queues, and the transitions that the leader
+// makes. store.h has the rules that hold for all calls.
+namespace zkp::network::store {
+
+// A client's request for one proof, as a gateway hands it to the store.
+struct Submission {
+  TaskId id;
+  ProjectId project;
+  statement::Statement statement;
+  base::Trace trace;
+  // The inputs, encrypted for the workers.
+  base::Bytes sealed_inputs;
+  // The public signals that the proof must have.
+  statement::ExpectedSignals expected;
+  task::Options options;
+  // If a task of the project has the same key, submit() returns that task if the digest is also the
+  // same, and fails with `conflict` if not. A key is kept as long as its task. It may be empty.
+  std::string idempotency_key, request_digest;
+  // The project's quota of pending tasks, or 0 if it has none. Processes that submit at the same
+  // time can exceed it by a few tasks.
+  std::uint64_t max_pending_of_project = 0;
+  base::Time now;
+  // task::Task describes these two flags. A submission with an upload cannot be part of a Batch.
+  bool is_of_visitor = false;
+  bool has_upload = false;
+};
+// Returns the new task in its first state.
+task::Task accepted_task(const Submission& submission);
+
+// The numbers of pending tasks in the whole network and in one project.
+struct Pending {
+  std::uint64_t of_all = 0, of_project = 0;
+};
+// Limits on the numbers of pending tasks. Each project may have a tenth of `max_of_all` even if the
+// queue is full, so that one project cannot keep the others out.
+struct PendingLimits {
+  std::uint64_t max_of_all = 0;
+  std::uint64_t max_of_project = 0;  // 0 means no quota.
+};
+// Fails with resource_exhausted if there is no room for another task.
+base::Status check_room(const Pending& pending, const PendingLimits& limits);
+
+// Inputs up to this size are limited only by the number of tasks.
+inline constexpr std::size_t kMaxSmallInputBytes = 64 << 10;
+
+// Submissions that are stored with one commit.
+// REQUIRES: there is at least one submission. All have the same sender and quota, and no two have
+// the same id or idempotency key.
+struct Batch {
+  std::vector<Submission> submissions;
+  // The limit for check_input_bytes(). If the large inputs do not fit, no task is created.
+  std::uint64_t max_input_bytes = kNoLimit;
+
+  // Returns the total size of the inputs that are larger than kMaxSmallInputBytes.
+  [[nodiscard]] std::uint64_t large_input_bytes() const;
+};
+
+struct Submitted {
+  task::Task task;
+  // False if `task` is from an earlier submission with the same idempotency key.
+  bool created;
+};
+
+// A task that was submitted with an idempotency key, and the digest of its request.
+struct Earlier {
+  task::Task task;
+  std::string request_digest;
+};
+// The facts by which a gateway decides whether to admit a submission, before it spends time on it.
+struct Standing {
+  Pending pending;
+  // The tasks that already have one of the idempotency keys, by key.
+  std::map<std::string, Earlier> earlier;
+};
+
+struct TaskFilter {
+  ProjectId project = statement::kDefaultProject;
+  std::optional<task::Status> status;
+  // The CircuitName::name of the tasks, or empty for all circuits.
+  std::string circuit_type;
+  // The last id of the previous page. Only older tasks are listed.
+  std::optional<TaskId> before;
+  std::size_t limit = 50;
+};
+
+// The number of tasks in each state.
+struct Counts {
+  std::size_t pending = 0, assigned = 0, running = 0, completed = 0, failed = 0, cancelled = 0;
+};
+
+class TaskStore {
+ public:
+  virtual ~TaskStore() = default;
+
+  // Adds a task and, if its circuit has no key, marks the circuit as wanted. Fails if check_room()
+  // does. Fails with `conflict` if the id exists, if the circuit was deleted, or if another request
+  // has used the idempotency key, and with not_found if the task's upload does not exist.
+  virtual base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) = 0;
+  // Submits each task of the batch in turn, and returns the results in the same order. A batch
+  // delays no other project, so concurrent calls can exceed the limits by what they add meanwhile.
+  virtual base::Result<std::vector<base::Result<Submitted>>> submit_all(
+      const Batch& batch, std::size_t max_pending) = 0;
+  virtual base::Result<Standing> standing(const ProjectId& project,
+                                          const std::vector<std::string>& idempotency_keys) = 0;
+  // Cancels a task. Fails with `conflict` if it has ended, and with not_found if it does not exist.
+  virtual base::Result<task::Task> cancel(const TaskId& id, base::Time now) = 0;
+
+  // Fails with not_found if the task does not exist.
+  virtual base::Result<task::Task> find(const TaskId& id) = 0;
+  // Returns a task's attempts, oldest first. The list is empty if the task does not exist.
+  virtual base::Result<std::vector<task::AttemptRecord>> attempts_of(const TaskId& id) = 0;
+  // Returns a task's encrypted inputs. They are deleted when it ends; then this fails with
+  // not_found.
+  virtual base::Result<base::Bytes> sealed_inputs(const TaskId& id) = 0;
+  struct Unfinished {
+    task::Task task;
+    statement::ExpectedSignals expected;
+  };
+  // Leaves out the tasks that have ended or do not exist.
+  virtual base::Result<std::map<TaskId, Unfinished>> find_unfinished(
+      const std::vector<TaskId>& ids) = 0;
+  // Lists tasks, newest first. With both a status and a circuit in the filter, it reads the tasks
+  // that match one of the two until the page is full.
+  virtual base::Result<std::vector<task::Task>> list(const TaskFilter& filter) = 0;
+  // Returns all tasks that are assigned or running. A new leader takes them over.
+  virtual base::Result<std::vector<task::Task>> in_flight() = 0;
+  // Returns the first `limit` claimable tasks of each queue, all sorted by task::place_of(). With
+  // `abilities`, a driver may save time by leaving out the queues that no worker can run. For a
+  // project with very many queues, it may then return only the first tasks that a worker can run
+  // (see QueuedTask::is_partial).
+  virtual base::Result<std::vector<task::QueuedTask>> queue_heads(
+      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities = {}) = 0;
+  // Returns the time of the leader's next timer, if any: the earliest deadline of an unfinished
+  // task, or the earliest not_before of a pending task that is later than `now`.
+  virtual base::Result<std::optional<base::Time>> next_due(base::Time now) = 0;
+
+  virtual base::Result<Counts> counts() = 0;
+  // Returns when the oldest pending task was submitted, if there is one.
+  virtual base::Result<std::optional<base::Time>> oldest_pending() = 0;
+  // Summarizes the project's tasks in this interval. It reads each task, so keep the interval
+  // short.
+  virtual base::Result<Activity> activity(const ProjectId& project, const Interval& interval) = 0;
+  // Returns the unfinished work, sorted by the memory that it needs. It reads each unfinished task.
+  virtual base::Result<std::vector<Backlog>> backlog() = 0;
+
+  // The leader's transitions follow. The functions of the same names in task/transitions.h define
+  // their effects. A transition of a task that does not exist is `superseded`. So is a repeated
+  // transition, except that a repeated claim returns the inputs again.
+  //
+  // After an error of a call for many tasks, any part of that call may have happened.
+  // REQUIRES: no call names a task twice.
+
+  struct Claim {
+    TaskId id;
+    Attempt attempt;
+    WorkerId worker;
+  };
+  // Returns the encrypted inputs of the tasks that were claimed.
+  virtual base::Result<std::map<TaskId, base::Bytes>> claim_all(Term term,
+                                                                const std::vector<Claim>& claims,
+                                                                base::Time now) = 0;
+  struct Start {
+    TaskId id;
+    Attempt attempt;
+  };
+  // Returns the tasks that were started.
+  virtual base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts,
+                                                   base::Time now) = 0;
+  struct Progress {
+    TaskId id;
+    Attempt attempt;
+    double fraction;
+  };
+  virtual base::Status report_progress(Term term, const std::vector<Progress>& progress) = 0;
+  struct Completion {
+    TaskId id;
+    Attempt attempt;
+    task::Proof proof;
+  };
+  // Returns the tasks that were completed. REQUIRES: the proofs have been verified.
+  virtual base::Result<std::set<TaskId>> complete_all(Term term,
+                                                      const std::vector<Completion>& completions,
+                                                      base::Time now) = 0;
+  virtual base::Result<Outcome> release(Term term, const TaskId& id, Attempt attempt,
+                                        const task::Release& release, base::Time now) = 0;
+  virtual base::Result<Outcome> fail(Term term, const TaskId& id, Attempt attempt,
+                                     const task::Failure& failure, base::Time now) = 0;
+  // Fails up to `limit` tasks whose deadline has passed, and returns their ids.
+  virtual base::Result<std::vector<TaskId>> fail_overdue(Term term, std::size_t limit,
+                                                         base::Time now) = 0;
+  // Deletes up to `limit` tasks that ended before `before`, and returns their number.
+  virtual base::Result<std::size_t> remove_finished(Term term, base::Time before,
+                                                    std::size_t limit) = 0;
+};
+
+// The errors that both drivers return.
+base::Error no_task(const TaskId& id);
+base::Error no_inputs(const TaskId& id);
+base::Error task_has_ended(const task::Task& task);
+base::Error task_id_is_taken();
+base::Error key_was_used();
+base::Error queue_is_full(std::uint64_t pending);
+base::Error quota_is_used_up();
+// Returns the failure that fail_overdue() stores.
+task::Failure deadline_failure();
+
+}  // namespace zkp::network::store
