@@ -112,7 +112,7 @@ CREATE OR REPLACE FUNCTION replace_failed_version(of_project text, name text) RE
   SELECT replace_failed_version(of_project, name, now())
 $$;
 
--- This differs from 0004_registered_circuits.sql by the conditions of blames_circuit() in src/network/store/store.h.
+-- This differs from 0004_registered_circuits.sql by the conditions of blames_circuit() in src/network/store/circuits.h.
 CREATE OR REPLACE FUNCTION rate_circuit() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   rated circuits;
@@ -135,7 +135,7 @@ BEGIN
   RETURN NULL;
 END $$;
 
--- This is register_circuit within the project's limits. `files` must be in `artifacts`. The outcomes are:
+-- Registers the next version of a circuit. `files` must be in `artifacts`. A limit or an author may be NULL. The outcomes are:
 --   registered  as registered_id, now or earlier
 --   missing     one of the files is not stored
 --   no_room     the project has these versions and bytes, and more_bytes would be added
@@ -181,7 +181,7 @@ BEGIN
           new_verification_key, new_setup_kind, new_constraint_count, new_memory_bytes, now, new_inputs,
           new_proof_system, new_wire_count);
   INSERT INTO audit_log (at, author, project, change)
-  VALUES (now, author, of_project, 'registered ' || name || '@' || next_version);
+  SELECT now, author, of_project, 'registered ' || name || '@' || next_version WHERE author IS NOT NULL;
   PERFORM replace_failed_version(of_project, name, now);
 END $$;
 

@@ -6,7 +6,7 @@ ALTER TABLE queued_tasks ADD COLUMN proof_system text COLLATE "C" NOT NULL DEFAU
   ADD COLUMN memory_bytes bigint NOT NULL DEFAULT 0;
 DROP INDEX queued_in_order;
 
--- See least_memory_bytes() in src/network/task/queue.h.
+-- See min_memory_bytes() in src/network/task/queue.h.
 CREATE FUNCTION least_memory_bytes(predicted_bytes bigint, floor_bytes bigint) RETURNS bigint LANGUAGE sql IMMUTABLE AS $$
   SELECT greatest(predicted_bytes, floor_bytes + (floor_bytes BETWEEN 1 AND 9223372036854775806)::integer)
 $$;
@@ -100,7 +100,7 @@ BEGIN
   WHERE is_claimable(found.t, now) LIMIT most;
 END $$;
 
--- See Store::queue_heads() in src/network/store/store.h.
+-- See TaskStore::queue_heads() in src/network/store/tasks.h.
 CREATE FUNCTION runnable_heads(most bigint, now timestamptz, systems text[], memories bigint[])
 RETURNS TABLE (task tasks, has_key boolean, key_digest text, memory_bytes bigint, weight bigint, most_slots bigint,
                proof_system text, is_partial boolean)
