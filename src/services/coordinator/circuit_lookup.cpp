@@ -24,7 +24,7 @@ base::Result<CircuitLookup::Found> CircuitLookup::find_all(
 }
 
 base::Result<ReadyCircuit> CircuitLookup::find(const statement::CircuitId& id) {
-  ZKP_TRY(network::store::Circuit circuit, store_.circuits().find_circuit(id));
+  ZKP_TRY(network::store::Circuit circuit, store_.find_circuit(id));
   if (!circuit.ready) {
     return base::Error{base::ErrorCode::not_found,
                        fmt::format("circuit {} has no key", id.to_string())};

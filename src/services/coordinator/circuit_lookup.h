@@ -22,7 +22,7 @@ struct ReadyCircuit {
 class CircuitLookup {
  public:
   // REQUIRES: the arguments outlive this object.
-  CircuitLookup(network::store::Store& store, const prover::Checker& proofs)
+  CircuitLookup(network::store::CircuitStore& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
   // An entry is not_found if the circuit has no key yet, and data_loss if its record is damaged.
@@ -33,7 +33,7 @@ class CircuitLookup {
  private:
   base::Result<ReadyCircuit> find(const statement::CircuitId& id);
 
-  network::store::Store& store_;
+  network::store::CircuitStore& store_;
   const prover::Checker& proofs_;
   std::mutex mutex_;
   // The key of this map is the digest of the proving key.

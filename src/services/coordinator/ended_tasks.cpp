@@ -27,9 +27,9 @@ void EndedTasks::failed(const base::LogFields& task, const network::task::Failur
 }
 
 void EndedTasks::failed(const std::vector<network::task::TaskId>& ids,
-                        network::store::Store& store) {
+                        network::store::TaskStore& store) {
   for (const auto& id : ids) {
-    const auto task = store.tasks().find(id);
+    const auto task = store.find(id);
     if (task.ok() && task->failure) failed(log_fields(*task), *task->failure);
   }
 }

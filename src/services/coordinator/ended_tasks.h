@@ -19,7 +19,7 @@ class EndedTasks {
   void completed(const base::LogFields& task, const network::task::WorkerId& worker);
   void failed(const base::LogFields& task, const network::task::Failure& failure);
   // Records tasks that the store has failed in one call. Reads their failures from the store.
-  void failed(const std::vector<network::task::TaskId>& ids, network::store::Store& store);
+  void failed(const std::vector<network::task::TaskId>& ids, network::store::TaskStore& store);
 
   [[nodiscard]] std::vector<prometheus::MetricFamily> collect() const { return counts_.Collect(); }
 

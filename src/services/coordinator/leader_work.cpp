@@ -128,7 +128,7 @@ Result<Answers> LeaderWork::report_progress(Term term,
 
 Result<std::vector<ProofCheck>> LeaderWork::begin_checks(
     const std::vector<scheduler::Verify>& proofs) {
-  return load_checks(proofs, store_, lookup_);
+  return load_checks(proofs, store_.tasks(), lookup_);
 }
 
 CheckedProof LeaderWork::check(const ProofCheck& proof) {
@@ -256,7 +256,7 @@ struct LeaderWork::EffectVisitor {
 
   Result<Answers> operator()(const scheduler::FailOverdue& e) const {
     ZKP_TRY(auto tasks, store().tasks().fail_overdue(term, e.limit, now()));
-    work.ended_.failed(tasks, store());
+    work.ended_.failed(tasks, store().tasks());
     return answer(scheduler::OverdueFailed{std::move(tasks)});
   }
 
@@ -280,7 +280,7 @@ struct LeaderWork::EffectVisitor {
   Result<Answers> operator()(const scheduler::FailCircuit& e) const {
     ZKP_TRY(const auto failed, store().circuits().fail_circuit(term, e.circuit, e.failure, now()));
     base::log_error("{}; {} tasks that waited for it failed", e.failure.message, failed.size());
-    work.ended_.failed(failed, store());
+    work.ended_.failed(failed, store().tasks());
     return answer(scheduler::CircuitFailed{e.circuit});
   }
 

@@ -34,7 +34,7 @@ class LeaderWork {
         artifacts_(artifacts),
         proofs_(proofs),
         clock_(clock),
-        lookup_(store, proofs) {}
+        lookup_(store.circuits(), proofs) {}
 
   // Records the new term in the store, which then refuses older leaders. Returns the scheduler's
   // first event.

@@ -40,11 +40,11 @@ bool is_share_answer(const statement::Proof& proof) {
 }  // namespace
 
 base::Result<std::vector<ProofCheck>> load_checks(
-    const std::vector<network::scheduler::Verify>& proofs, network::store::Store& store,
+    const std::vector<network::scheduler::Verify>& proofs, network::store::TaskStore& store,
     CircuitLookup& lookup) {
   std::vector<network::task::TaskId> ids;
   for (const auto& sent : proofs) ids.push_back(sent.ref.task);
-  ZKP_TRY(auto unfinished, store.tasks().find_unfinished(ids));
+  ZKP_TRY(auto unfinished, store.find_unfinished(ids));
   std::set<statement::CircuitId> needed;
   for (const auto& [id, requested] : unfinished) needed.insert(requested.task.statement.circuit);
   ZKP_TRY(const CircuitLookup::Found circuits, lookup.find_all(needed));

@@ -40,7 +40,7 @@ struct ProofCheck {
 // Reads the tasks and keys against which the proofs are checked. An error does not mean that a
 // proof is wrong. Blocks, and is thread-safe. REQUIRES: the proofs belong to different tasks.
 base::Result<std::vector<ProofCheck>> load_checks(
-    const std::vector<network::scheduler::Verify>& proofs, network::store::Store& store,
+    const std::vector<network::scheduler::Verify>& proofs, network::store::TaskStore& store,
     CircuitLookup& lookup);
 
 // Verifies the proof with the circuit's key, and compares its public signals with those that the

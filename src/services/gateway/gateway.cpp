@@ -88,14 +88,14 @@ class HttpGateway final : public Gateway {
         lanes_({options.store_threads, RegistrationHandler::kMaxUploads,
                 ports.artifacts.is_object_storage()}),
         probe_pool_(2),
-        access_(options.access, {ports.store, ports.fingerprints, ports.clock}),
+        access_(options.access, {ports.store.accounts(), ports.fingerprints, ports.clock}),
         tokens_(access_.tokens(), ports.clock, ports.random, options.cors_origins),
         keys_(ports.store, ports.random),
         watch_(ports.store),
         wait_reasons_(ports.store, ports.cluster, ports.clock),
         submissions_({options.max_pending, options.max_project_bytes},
                      {ports.store, ports.proofs, ports.seal, ports.clock, ports.random}),
-        directory_(ports.store, ports.proofs),
+        directory_(ports.store.circuits(), ports.proofs),
         uploads_({options.upload_part_bytes, options.max_witness_bytes, options.max_circuit_bytes,
                   options.max_project_bytes},
                  {ports.store, ports.artifacts, ports.proofs, ports.seal, ports.fingerprints,
@@ -103,25 +103,26 @@ class HttpGateway final : public Gateway {
         upload_requests_(
             {uploads_, std::bind_front(&HttpGateway::circuit_of_upload, this), lanes_}),
         witnesses_({options.max_witness_bytes, max_small_witness_bytes(options, ports)},
-                   {ports.store, ports.proofs, directory_, ports.fingerprints, submissions_,
+                   {ports.store.tasks(), ports.proofs, directory_, ports.fingerprints, submissions_,
                     uploads_, lanes_}),
-        registry_({ports.store, ports.artifacts, ports.proofs, ports.clock, submissions_, pins_},
+        registry_({ports.store.circuits(), ports.artifacts, ports.proofs, ports.clock, submissions_,
+                   pins_},
                   {options.max_project_versions, options.max_project_bytes}),
         proofs_(
             {options.max_body_bytes, options.reread, options.heartbeat, options.max_stream_time},
-            {ports.store, ports.proofs, directory_, ports.fingerprints, ports.clock, submissions_,
-             witnesses_, lanes_, watch_, access_, wait_reasons_}),
+            {ports.store.tasks(), ports.proofs, directory_, ports.fingerprints, ports.clock,
+             submissions_, witnesses_, lanes_, watch_, access_, wait_reasons_}),
         batches_({ports.store, ports.proofs, directory_, ports.fingerprints, submissions_},
                  options.max_batch_time),
         circuits_(directory_, ports.store, ports.proofs, options.compatibility),
         file_sizes_(ports.artifacts),
         deletions_({ports.store, ports.artifacts, directory_, file_sizes_, pins_}),
-        usage_({ports.store, file_sizes_, ports.clock}, options.max_project_bytes),
+        usage_({ports.store.accounts(), file_sizes_, ports.clock}, options.max_project_bytes),
         cluster_({options.max_pending, options.version,
                   options.certificate ? options.certificate->certificate : "",
                   !options.pools.empty(), options.is_open},
                  {ports.store, ports.cluster, submissions_, ports.clock}),
-        statistics_(options.reuse_statistics, ports.store, ports.clock),
+        statistics_(options.reuse_statistics, ports.store.tasks(), ports.clock),
         registrations_({options.upload_folder, options.max_body_bytes, options.max_circuit_bytes,
                         options.compatibility},
                        {access_, directory_, registry_, uploads_, lanes_}) {}
@@ -264,8 +265,9 @@ class HttpGateway final : public Gateway {
                  [this](const Request& request) { return keys_.create(request); });
     add_blocking(router, Lane::quick, "DELETE", "/api/v1/api-keys/{key_id}",
                  [this](const Request& request) { return keys_.revoke(request); });
-    add_blocking(router, Lane::heavy, "GET", "/api/v1/audit-log",
-                 [this](const Request& request) { return show_audit_log(request, ports_.store); });
+    add_blocking(router, Lane::heavy, "GET", "/api/v1/audit-log", [this](const Request& request) {
+      return show_audit_log(request, ports_.store.accounts());
+    });
     router.add("GET", "/api/v1/cluster", [this](const Request& request) -> http::Task<Reply> {
       const auto arrived = std::chrono::steady_clock::now();
       co_return co_await lanes_.run(Lane::cluster, request.owner,

@@ -117,7 +117,7 @@ class HistoryTest : public testing::Test {
   using Store = network::store::FaultyStore;
   const std::unique_ptr<network::store::Store> memory_ = network::store::make_memory_store();
   Store store_{*memory_};
-  History history_{store_, {"default"}, 15s};
+  History history_{store_.tasks(), {"default"}, 15s};
   base::Time now_{1'700'000'000s};
 };
 

@@ -81,7 +81,7 @@ class Access {
   };
   // REQUIRES: all of these objects outlive this one. The store is not used after stop().
   struct Ports {
-    network::store::Store& store;
+    network::store::AccountStore& store;
     const Fingerprints& fingerprints;
     const base::Clock& clock;
   };

@@ -7,10 +7,10 @@
 namespace zkp::services::gateway {
 
 base::Result<network::http::Response> show_audit_log(const network::http::Request& request,
-                                                     network::store::Store& store) {
+                                                     network::store::AccountStore& store) {
   ZKP_TRY(const std::size_t limit, limit_of(request));
   ZKP_TRY(const std::int64_t before, network::store::parse_audit_cursor(cursor_of(request)));
-  ZKP_TRY(auto entries, store.accounts().audit_log({project_of(request), before, limit + 1}));
+  ZKP_TRY(auto entries, store.audit_log({project_of(request), before, limit + 1}));
   nlohmann::ordered_json body{{"entries", nlohmann::ordered_json::array()}};
   if (network::store::end_page(entries, limit))
     body["next_cursor"] = std::to_string(entries.back().id);

@@ -13,7 +13,7 @@ constexpr std::chrono::milliseconds kMinPause{20};
 
 }  // namespace
 
-KnownKeys::KnownKeys(network::store::Store& store, const Times& times)
+KnownKeys::KnownKeys(network::store::AccountStore& store, const Times& times)
     : store_(store),
       times_(times),
       thread_([this](const std::stop_token& stop) { reload_periodically(stop); }) {}
@@ -47,7 +47,7 @@ void KnownKeys::reload_periodically(const std::stop_token& stop) {
   while (!stop.stop_requested()) {
     const auto began = Clock::now();
     lock.unlock();
-    auto keys = store_.accounts().api_keys(std::nullopt);
+    auto keys = store_.api_keys(std::nullopt);
     lock.lock();
     const bool was_readable = std::exchange(is_readable, keys.ok());
     if (is_readable) {

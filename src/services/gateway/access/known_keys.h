@@ -30,7 +30,7 @@ class KnownKeys {
     std::chrono::milliseconds interval, max_age;
   };
   // REQUIRES: the store outlives this object.
-  KnownKeys(network::store::Store& store, const Times& times);
+  KnownKeys(network::store::AccountStore& store, const Times& times);
 
   // Returns null if there is no such key. A new key may not be cached yet, so this waits for the
   // next reload before it returns null. Fails with unavailable if the cache is too old.
@@ -42,7 +42,7 @@ class KnownKeys {
   void reload_periodically(const std::stop_token& stop);
   void replace(std::vector<network::store::ApiKey> keys);
 
-  network::store::Store& store_;
+  network::store::AccountStore& store_;
   const Times times_;
   std::mutex mutex_;  // It guards the members below.
   std::condition_variable_any stopped_;

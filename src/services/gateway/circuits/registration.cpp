@@ -88,12 +88,11 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
                   .program_digest = upload.wasm->digest()};
   // Checking a large key takes minutes, so this may be the retry of a client that has timed out.
   if (!upload.sym && !upload.example) {
-    ZKP_TRY(const auto versions,
-            ports_.store.circuits().circuits_of({upload.caller.project, upload.name}, 1));
+    ZKP_TRY(const auto versions, ports_.store.circuits_of({upload.caller.project, upload.name}, 1));
     if (!versions.empty() && have_same_files(versions.back(), circuit) &&
         versions.back().setup_kind != statement::SetupKind::insecure &&
         versions.back().wire_count > 0) {
-      auto known = ports_.store.circuits().find_circuit(versions.back().id);
+      auto known = ports_.store.find_circuit(versions.back().id);
       if (known.ok() || known.error().code != ErrorCode::not_found) return known;
     }
   }
@@ -124,8 +123,7 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
   registration.is_new = registration.circuit.created_at == circuit.created_at;
   // A known version may now get the names of its inputs. It may also just have been deleted.
   if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {
-    const base::Status named =
-        ports_.store.circuits().set_inputs(registration.circuit.id, circuit.inputs);
+    const base::Status named = ports_.store.set_inputs(registration.circuit.id, circuit.inputs);
     if (!named.ok() && named.error().code != ErrorCode::not_found) return named.error();
     registration.circuit.inputs = circuit.inputs;
   }
@@ -144,7 +142,7 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
 base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
                                             const statement::CircuitId& id) const {
   Registration registration;
-  ZKP_TRY(registration.circuit, ports_.store.circuits().find_circuit(id));
+  ZKP_TRY(registration.circuit, ports_.store.find_circuit(id));
   const Circuit& circuit = registration.circuit;
   const auto is_other = [](const std::optional<TemporaryFile>& file, const std::string& digest) {
     return file && file->digest() != digest;
@@ -162,7 +160,7 @@ base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
 base::Status Registry::check_file_size(const statement::ProjectId& project,
                                        std::uint64_t size_bytes) const {
   if (size_bytes <= quota_.max_bytes) return {};
-  ZKP_TRY(const auto inventory, ports_.store.circuits().inventory(project, {}));
+  ZKP_TRY(const auto inventory, ports_.store.inventory(project, {}));
   if (size_bytes <= inventory.file_bytes) return {};
   return network::store::VersionTerms{.max_bytes = quota_.max_bytes}.check(inventory, size_bytes);
 }
@@ -180,13 +178,13 @@ base::Result<network::store::VersionTerms> Registry::check_quota(
     terms.file_bytes[(*file)->digest()] = (*file)->size_bytes();
     digests.insert((*file)->digest());
   }
-  ZKP_TRY(const auto inventory, ports_.store.circuits().inventory(upload.caller.project, digests));
+  ZKP_TRY(const auto inventory, ports_.store.inventory(upload.caller.project, digests));
   const std::uint64_t more_bytes = terms.more_bytes(inventory);
   const base::Status room = terms.check(inventory, more_bytes);
   if (room.ok()) return terms;
   if (more_bytes > 0) return room.error();
-  ZKP_TRY(const auto versions, ports_.store.circuits().circuits_of(
-                                   {upload.caller.project, upload.name}, quota_.max_versions));
+  ZKP_TRY(const auto versions,
+          ports_.store.circuits_of({upload.caller.project, upload.name}, quota_.max_versions));
   const auto has_these_files = [&](const Circuit& version) {
     return network::store::files_of(version) == digests;
   };
@@ -202,8 +200,8 @@ base::Result<Circuit> Registry::store(const CircuitUpload& upload, const Circuit
   const FilePins::Pin pin(ports_.pins, network::store::files_of(circuit));
   for (int tries = 0; tries < kMaxTries; ++tries) {
     ZKP_CHECK(store_files(upload, stop));
-    auto registered = ports_.store.circuits().register_circuit(
-        {upload.caller.project, upload.name}, circuit, upload.caller.author(), terms);
+    auto registered = ports_.store.register_circuit({upload.caller.project, upload.name}, circuit,
+                                                    upload.caller.author(), terms);
     if (registered.ok() || registered.error().code != ErrorCode::not_found) return registered;
   }
   return Error{ErrorCode::unavailable, "circuits with the same files are being deleted; try again"};

@@ -44,7 +44,7 @@ class Registry {
  public:
   // REQUIRES: all of these objects outlive the registry.
   struct Ports {
-    network::store::Store& store;
+    network::store::CircuitStore& store;
     network::store::ArtifactStore& artifacts;
     const prover::Checker& proofs;
     const base::Clock& clock;

@@ -151,10 +151,10 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
   const Day today = day_of(ports_.clock.now());
   ZKP_TRY(UsageFilter filter, usage_filter_of(request, today));
   const std::size_t limit = filter.limit++;  // An extra row shows that another page follows.
-  ZKP_TRY(const auto page, ports_.store.accounts().usage(filter));
+  ZKP_TRY(const auto page, ports_.store.usage(filter));
   ZKP_TRY(const auto circuits,
-          ports_.store.accounts().usage({filter.project, filter.first, filter.last, false}));
-  ZKP_TRY(const auto holdings, ports_.store.accounts().holdings(filter.project, filter.first));
+          ports_.store.usage({filter.project, filter.first, filter.last, false}));
+  ZKP_TRY(const auto holdings, ports_.store.holdings(filter.project, filter.first));
 
   Usage total;
   for (const auto& [key, usage] : circuits.rows) total.add(usage);
@@ -185,10 +185,10 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
 
 base::Status UsageHandler::add_metrics(const std::optional<statement::ProjectId>& only,
                                        status::Metrics& metrics) const {
-  ZKP_TRY(const auto totals, ports_.store.accounts().usage_totals(kMaxSeries, only));
+  ZKP_TRY(const auto totals, ports_.store.usage_totals(kMaxSeries, only));
   add_totals(totals, metrics);
 
-  ZKP_TRY(const auto holdings, ports_.store.accounts().holdings(only, base::Time::max()));
+  ZKP_TRY(const auto holdings, ports_.store.holdings(only, base::Time::max()));
   std::map<std::string, std::set<std::string>> files;  // The key is the project.
   for (const Holding& holding : holdings) {
     files[holding.circuit.name.project.value].insert(holding.files.begin(), holding.files.end());

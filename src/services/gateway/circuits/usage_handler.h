@@ -12,7 +12,7 @@ class UsageHandler {
  public:
   // REQUIRES: all of these objects outlive the handler.
   struct Ports {
-    network::store::Store& store;
+    network::store::AccountStore& store;
     FileSizes& sizes;
     const base::Clock& clock;
   };

@@ -27,7 +27,7 @@ ordered_json percentile_of(const Durations& durations, unsigned percent) {
 
 base::Status History::read(base::Time from, std::optional<base::Time> until, Steps& steps) {
   const auto asked_at = std::chrono::steady_clock::now();
-  const auto activity = store_.tasks().activity(project_, {from, until, step_});
+  const auto activity = store_.activity(project_, {from, until, step_});
   const auto took = std::chrono::steady_clock::now() - asked_at;
   if (!activity.ok() || took > kSlow) {
     max_read_ = std::max(max_read_ / 2, kMinRead);

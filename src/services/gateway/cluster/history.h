@@ -21,7 +21,7 @@ class History {
   static constexpr std::int64_t kSteps = 60;
 
   // REQUIRES: `store` outlives this object.
-  History(network::store::Store& store, statement::ProjectId project, base::Duration step)
+  History(network::store::TaskStore& store, statement::ProjectId project, base::Duration step)
       : store_(store), project_(std::move(project)), step_(step) {}
 
   // Reads what is new, and then earlier steps until `budget` is used up.
@@ -41,7 +41,7 @@ class History {
   // the interval lies within one step.
   base::Status read(base::Time from, std::optional<base::Time> until, Steps& steps);
 
-  network::store::Store& store_;
+  network::store::TaskStore& store_;
   const statement::ProjectId project_;
   const base::Duration step_;
   Steps past_;    // It covers the time from `from_` to `settled_`.

@@ -20,7 +20,7 @@ class Statistics {
   using Reply = base::Result<network::http::Response>;
 
   // Responses are cached for the time `reuse`. REQUIRES: `store` and `clock` outlive this object.
-  Statistics(std::chrono::milliseconds reuse, network::store::Store& store,
+  Statistics(std::chrono::milliseconds reuse, network::store::TaskStore& store,
              const base::Clock& clock)
       : reuse_(reuse), store_(store), clock_(clock) {}
 
@@ -36,7 +36,7 @@ class Statistics {
   static Reply refresh(History& history, base::Time now);
 
   const std::chrono::milliseconds reuse_;
-  network::store::Store& store_;
+  network::store::TaskStore& store_;
   const base::Clock& clock_;
   std::mutex mutex_;  // It guards the map and View::used_at.
   // The key is the project and the period.

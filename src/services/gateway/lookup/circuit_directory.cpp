@@ -61,7 +61,7 @@ Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
     return error;
   };
   if (name.starts_with("sha256:")) {
-    auto circuit = store_.circuits().find_circuit_by_key(project, std::string(name));
+    auto circuit = store_.find_circuit_by_key(project, std::string(name));
     if (!circuit.ok() || circuit->id.registered() != nullptr) return circuit;
     return Error{ErrorCode::not_found,
                  fmt::format("{} is the key of a built-in circuit: use the name {}", name,
@@ -70,18 +70,18 @@ Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
   const auto reference = statement::CircuitReference::parse(project, name);
   if (!reference.ok()) return no_such_circuit();
   if (reference->version) {
-    auto circuit = store_.circuits().find_circuit(
-        statement::RegisteredCircuit{reference->name, *reference->version});
+    auto circuit =
+        store_.find_circuit(statement::RegisteredCircuit{reference->name, *reference->version});
     if (circuit.ok() || circuit.error().code != ErrorCode::not_found) return circuit;
     return Error{ErrorCode::not_found, fmt::format("there is no circuit '{}'", name)};
   }
-  auto current = store_.circuits().current_circuit(reference->name);
+  auto current = store_.current_circuit(reference->name);
   if (current.ok() || current.error().code != ErrorCode::not_found) return current;
-  ZKP_TRY(const auto versions, store_.circuits().circuits_of(reference->name, 1));
+  ZKP_TRY(const auto versions, store_.circuits_of(reference->name, 1));
   if (versions.empty()) return no_such_circuit();
   if (versions.back().setup_kind != statement::SetupKind::insecure) {
     // The circuit has been registered between the two queries.
-    current = store_.circuits().current_circuit(reference->name);
+    current = store_.current_circuit(reference->name);
     if (current.ok() || current.error().code != ErrorCode::not_found) return current;
     if (versions.back().failure.empty()) return no_such_circuit();
   }
@@ -98,7 +98,7 @@ std::string CircuitDirectory::similar_name(const ProjectId& project, std::string
   for (const prover::Family& family : proofs_.families()) {
     names.emplace_back(family.entry.name);
   }
-  const auto registered = store_.circuits().registered_circuits({project, ""}, kMaxCompared);
+  const auto registered = store_.registered_circuits({project, ""}, kMaxCompared);
   if (registered.ok()) {
     for (const Circuit& circuit : *registered) names.push_back(circuit.id.name().name);
   }
@@ -109,7 +109,7 @@ Result<Circuit> CircuitDirectory::find_ready(const ProjectId& project,
                                              std::string_view name) const {
   if (find_family(name) == nullptr) return find_registered(project, name);
   ZKP_TRY(const Shape shape, find_shape(name));
-  auto found = store_.circuits().find_circuit(shape);
+  auto found = store_.find_circuit(shape);
   const bool has_no_key = found.ok() ? !found->ready : found.error().code == ErrorCode::not_found;
   if (!has_no_key) return found;
   return Error{ErrorCode::not_found,
@@ -128,7 +128,7 @@ Result<Circuit> CircuitDirectory::find_for_proofs(const ProjectId& project,
         statement::CircuitId(statement::RegisteredCircuit{reference->name, *reference->version})
             .to_string();
   }
-  auto deleted = store_.circuits().deleted_circuit(project, wanted);
+  auto deleted = store_.deleted_circuit(project, wanted);
   if (!deleted.ok()) return deleted.error().code == ErrorCode::not_found ? live : deleted;
   const auto key = nlohmann::json::parse(deleted->verification_key_json, nullptr, false);
   if (key.contains("protocol") && key["protocol"].is_string())

@@ -16,7 +16,7 @@ namespace zkp::services::gateway {
 class CircuitDirectory {
  public:
   // REQUIRES: the arguments outlive this object.
-  CircuitDirectory(network::store::Store& store, const prover::Checker& proofs)
+  CircuitDirectory(network::store::CircuitStore& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
   // Returns the family for its own name or the name of one of its circuits, or null.
@@ -45,7 +45,7 @@ class CircuitDirectory {
   [[nodiscard]] std::string similar_name(const statement::ProjectId& project,
                                          std::string_view name) const;
 
-  network::store::Store& store_;
+  network::store::CircuitStore& store_;
   const prover::Checker& proofs_;
 };
 

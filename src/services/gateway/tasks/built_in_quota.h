@@ -13,7 +13,7 @@ namespace zkp::services::gateway {
 class BuiltInQuota {
  public:
   // REQUIRES: the store and the checker outlive this object.
-  BuiltInQuota(network::store::Store& store, const prover::Checker& proofs)
+  BuiltInQuota(network::store::CircuitStore& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
   // Fails with resource_exhausted if the circuit needs a new key that exceeds the project's quota.
@@ -22,7 +22,7 @@ class BuiltInQuota {
                       std::uint64_t max_bytes);
 
  private:
-  network::store::Store& store_;
+  network::store::CircuitStore& store_;
   const prover::Checker& proofs_;
   std::mutex mutex_;
   std::set<statement::CircuitId> paid_;

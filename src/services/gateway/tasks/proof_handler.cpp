@@ -114,17 +114,17 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
 ProofHandler::Reply ProofHandler::cancel(const Request& request) {
   ZKP_TRY(const auto id, task_id(request));
   ZKP_CHECK(find_task(caller_of(request), id));
-  ZKP_TRY(const auto task, ports_.store.tasks().cancel(id, ports_.clock.now()));
+  ZKP_TRY(const auto task, ports_.store.cancel(id, ports_.clock.now()));
   base::log_info(log_fields(task), "Task cancelled");
   // The task has been cancelled even if this call fails.
-  const auto history = ports_.store.tasks().attempts_of(id);
+  const auto history = ports_.store.attempts_of(id);
   return json_reply(200, history.ok() ? task_json(task, *history) : task_summary_json(task));
 }
 
 ProofHandler::Reply ProofHandler::list(const Request& request) {
   ZKP_TRY(auto filter, filter_of(request));
   const std::size_t limit = filter.limit++;  // An extra task shows that another page follows.
-  ZKP_TRY(auto tasks, ports_.store.tasks().list(filter));
+  ZKP_TRY(auto tasks, ports_.store.list(filter));
   nlohmann::ordered_json body{{"tasks", nlohmann::ordered_json::array()}};
   if (network::store::end_page(tasks, limit)) body["next_cursor"] = tasks.back().id.to_string();
   for (const auto& task : tasks) body["tasks"].push_back(task_summary_json(task));
@@ -134,7 +134,7 @@ ProofHandler::Reply ProofHandler::list(const Request& request) {
 // The tasks of other projects are reported as not found.
 base::Result<network::task::Task> ProofHandler::find_task(const Caller& caller,
                                                           const TaskId& id) const {
-  ZKP_TRY(auto task, ports_.store.tasks().find(id));
+  ZKP_TRY(auto task, ports_.store.find(id));
   if (task.project == caller.project && caller.may_use(task.statement.circuit.name().name)) {
     return task;
   }
@@ -157,7 +157,7 @@ http::Task<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
       Lane::quick, task.project.value, [&]() -> base::Result<nlohmann::ordered_json> {
         std::vector<network::task::AttemptRecord> history;
         if (task.attempt.value > 0) {
-          ZKP_TRY(history, ports_.store.tasks().attempts_of(task.id));
+          ZKP_TRY(history, ports_.store.attempts_of(task.id));
         }
         auto json = task_json(task, history);
         if (const auto why = ports_.wait_reasons.find(task, history)) {

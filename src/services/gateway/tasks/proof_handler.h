@@ -30,7 +30,7 @@ class ProofHandler {
   };
   // REQUIRES: all of these objects outlive the handler.
   struct Ports {
-    network::store::Store& store;
+    network::store::TaskStore& store;
     const prover::Checker& proofs;
     const CircuitDirectory& directory;
     const Fingerprints& fingerprints;

@@ -33,7 +33,7 @@ class Submissions {
     base::Random& random;
   };
   Submissions(const Options& options, const Ports& ports)
-      : options_(options), ports_(ports), built_in_quota_(ports.store, ports.proofs) {}
+      : options_(options), ports_(ports), built_in_quota_(ports.store.circuits(), ports.proofs) {}
 
   using Request = network::http::Request;
   using Earlier = network::store::Earlier;

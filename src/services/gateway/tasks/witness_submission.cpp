@@ -156,7 +156,7 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_upload(const Request& r
 std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
     const Request& request, const UploadTask& asked) {
   const Caller& caller = caller_of(request);
-  const Submitted task = ports_.store.tasks().find(asked.upload);
+  const Submitted task = ports_.store.find(asked.upload);
   if (!task.ok() && task.error().code != ErrorCode::not_found) return task;
   const bool is_own = task.ok() && task->has_upload && task->project == caller.project &&
                       caller.may_use(task->statement.circuit.name().name);

@@ -20,7 +20,7 @@ class WitnessSubmissions {
   };
   // REQUIRES: all of these objects outlive this one.
   struct Ports {
-    network::store::Store& store;
+    network::store::TaskStore& store;
     const prover::Checker& proofs;
     const CircuitDirectory& directory;
     const Fingerprints& fingerprints;
