@@ -11,7 +11,7 @@ base::Result<std::unique_ptr<ArtifactStore::Upload>> ArtifactStore::begin_if_los
   return std::unique_ptr<Upload>();
 }
 
-base::Result<std::size_t> ArtifactStore::forget_lost_parts(
+base::Result<std::size_t> ArtifactStore::remove_lost_parts(
     const task::TaskId& /*upload*/, std::optional<std::size_t> /*unreadable*/) {
   return std::size_t{0};
 }
@@ -42,7 +42,7 @@ std::optional<PartId> parse_part_name(std::string_view name) {
   return part;
 }
 
-base::Result<base::Bytes> read_whole(ArtifactStore& artifacts, const std::string& name) {
+base::Result<base::Bytes> read_artifact(ArtifactStore& artifacts, const std::string& name) {
   constexpr std::size_t kPieceBytes = 1 << 20;
   ZKP_TRY(const std::uint64_t size, artifacts.size_bytes(name));
   base::Bytes file;

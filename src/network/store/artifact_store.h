@@ -72,7 +72,7 @@ class ArtifactStore {
   virtual base::Result<std::unique_ptr<Upload>> begin_if_lost(const std::string& digest);
   // Removes the parts whose bytes the storage has lost, and returns their number. A part that the
   // caller could not read also counts as lost, provided that the storage answers other requests.
-  virtual base::Result<std::size_t> forget_lost_parts(const task::TaskId& upload,
+  virtual base::Result<std::size_t> remove_lost_parts(const task::TaskId& upload,
                                                       std::optional<std::size_t> unreadable);
 
   // A presigned request, with which a program without credentials can read an object for a few
@@ -107,6 +107,6 @@ struct PartId {
 };
 std::optional<PartId> parse_part_name(std::string_view name);
 
-base::Result<base::Bytes> read_whole(ArtifactStore&, const std::string& name);
+base::Result<base::Bytes> read_artifact(ArtifactStore&, const std::string& name);
 
 }  // namespace zkp::network::store

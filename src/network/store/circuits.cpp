@@ -15,7 +15,7 @@ bool blames_circuit(const task::Task& task) {
   constexpr int kMinAttempts = 3;
   return task.failure && task.failure->code == task::FailureCode::attempts_exhausted &&
          task.max_attempts >= kMinAttempts &&
-         task.statement.inputs == statement::InputKind::signals && !task.is_of_visitor &&
+         task.statement.inputs == statement::InputKind::signals && !task.is_from_visitor &&
          task.losses == 0;
 }
 

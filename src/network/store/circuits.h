@@ -125,13 +125,13 @@ class CircuitStore {
   virtual base::Result<std::set<std::string>> files_of_circuits() = 0;
 
   // Adds the circuit as the next version of this name, and returns it with its id. Fails if
-  // VersionTerms::check() does. If a version with the same three files exists, returns that version
-  // instead, clears its failure and sets its wire count. PostgreSQL's driver fails with not_found
-  // if a file of `terms` is not in the ArtifactStore, and otherwise protects the files from
-  // removal.
+  // VersionLimits::check() does. If a version with the same three files exists, returns that
+  // version instead, clears its failure and sets its wire count. PostgreSQL's driver fails with
+  // not_found if a file of `limits` is not in the ArtifactStore, and otherwise protects the files
+  // from removal.
   virtual base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
                                                  const Author& author,
-                                                 const VersionTerms& terms = {}) = 0;
+                                                 const VersionLimits& limits = {}) = 0;
   // Changes the current version. The outcome is also `applied` if `to` is already current, because
   // the response to an earlier call can be lost. It is `superseded` if a third version is current,
   // or if `to` was deleted.

@@ -4,7 +4,7 @@
 
 namespace zkp::network::store {
 
-std::uint64_t VersionTerms::more_bytes(const Inventory& inventory) const {
+std::uint64_t VersionLimits::more_bytes(const Inventory& inventory) const {
   std::uint64_t sum = 0;
   for (const auto& [digest, size_bytes] : file_bytes) {
     const auto file = inventory.files.find(digest);
@@ -13,7 +13,7 @@ std::uint64_t VersionTerms::more_bytes(const Inventory& inventory) const {
   return sum;
 }
 
-base::Status VersionTerms::check(const Inventory& inventory, std::uint64_t more_bytes) const {
+base::Status VersionLimits::check(const Inventory& inventory, std::uint64_t more_bytes) const {
   if (inventory.versions >= max_versions) {
     return base::Error{base::ErrorCode::resource_exhausted,
                        fmt::format("the project's circuits may have {} versions in all. Delete "

@@ -28,7 +28,7 @@ struct Inventory {
 };
 
 // The files of a new version, and the limits of its project.
-struct VersionTerms {
+struct VersionLimits {
   // The size of each file, by digest.
   std::map<std::string, std::uint64_t> file_bytes;
   std::uint64_t max_versions = kNoLimit, max_bytes = kNoLimit;

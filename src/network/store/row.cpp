@@ -39,7 +39,7 @@ base::Result<Task> parse_task(const Row& row) {
   ZKP_TRY(task.statement.inputs, statement::parse_input_kind(row.text(24)));
   task.trace = base::Trace::parse(row.text(26)).value_or(base::Trace());
   task.losses = static_cast<int>(row.number(27));
-  task.is_of_visitor = row.flag(28);
+  task.is_from_visitor = row.flag(28);
   task.has_upload = row.flag(29);
   return task;
 }

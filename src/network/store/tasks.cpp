@@ -10,7 +10,7 @@ task::Task accepted_task(const Submission& submission) {
   task.project = submission.project;
   task.statement = submission.statement;
   task.trace = submission.trace;
-  task.is_of_visitor = submission.is_of_visitor;
+  task.is_from_visitor = submission.is_from_visitor;
   task.has_upload = submission.has_upload;
   task.priority = submission.options.priority;
   task.max_attempts = submission.options.max_attempts;
@@ -21,11 +21,11 @@ task::Task accepted_task(const Submission& submission) {
 }
 
 base::Status check_room(const Pending& pending, const PendingLimits& limits) {
-  if (pending.of_all >= limits.max_of_all && 10 * pending.of_project >= limits.max_of_all) {
-    return queue_is_full(pending.of_all);
+  if (pending.total >= limits.max_total && 10 * pending.in_project >= limits.max_total) {
+    return queue_is_full(pending.total);
   }
-  const std::uint64_t quota = limits.max_of_project;
-  return quota > 0 && pending.of_project >= quota ? quota_is_used_up() : base::Status();
+  const std::uint64_t quota = limits.max_in_project;
+  return quota > 0 && pending.in_project >= quota ? quota_is_used_up() : base::Status();
 }
 
 std::uint64_t Batch::large_input_bytes() const {

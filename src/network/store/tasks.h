@@ -36,7 +36,7 @@ struct Submission {
   std::uint64_t max_pending_of_project = 0;
   base::Time now;
   // task::Task describes these two flags. A submission with an upload cannot be part of a Batch.
-  bool is_of_visitor = false;
+  bool is_from_visitor = false;
   bool has_upload = false;
 };
 // Returns the new task in its first state.
@@ -44,13 +44,13 @@ task::Task accepted_task(const Submission& submission);
 
 // The numbers of pending tasks in the whole network and in one project.
 struct Pending {
-  std::uint64_t of_all = 0, of_project = 0;
+  std::uint64_t total = 0, in_project = 0;
 };
-// Limits on the numbers of pending tasks. Each project may have a tenth of `max_of_all` even if the
+// Limits on the numbers of pending tasks. Each project may have a tenth of `max_total` even if the
 // queue is full, so that one project cannot keep the others out.
 struct PendingLimits {
-  std::uint64_t max_of_all = 0;
-  std::uint64_t max_of_project = 0;  // 0 means no quota.
+  std::uint64_t max_total = 0;
+  std::uint64_t max_in_project = 0;  // 0 means no quota.
 };
 // Fails with resource_exhausted if there is no room for another task.
 base::Status check_room(const Pending& pending, const PendingLimits& limits);
@@ -82,7 +82,7 @@ struct Earlier {
   std::string request_digest;
 };
 // The facts by which a gateway decides whether to admit a submission, before it spends time on it.
-struct Standing {
+struct AdmissionState {
   Pending pending;
   // The tasks that already have one of the idempotency keys, by key.
   std::map<std::string, Earlier> earlier;
@@ -115,8 +115,8 @@ class TaskStore {
   // delays no other project, so concurrent calls can exceed the limits by what they add meanwhile.
   virtual base::Result<std::vector<base::Result<Submitted>>> submit_all(
       const Batch& batch, std::size_t max_pending) = 0;
-  virtual base::Result<Standing> standing(const ProjectId& project,
-                                          const std::vector<std::string>& idempotency_keys) = 0;
+  virtual base::Result<AdmissionState> admission_state(
+      const ProjectId& project, const std::vector<std::string>& idempotency_keys) = 0;
   // Cancels a task. Fails with `conflict` if it has ended, and with not_found if it does not exist.
   virtual base::Result<task::Task> cancel(const TaskId& id, base::Time now) = 0;
 

@@ -11,11 +11,11 @@ base::Status UploadLimits::check(const Upload& upload, const UploadCounts& count
                                    "until it expires. GET /api/v1/uploads lists them",
                                    counts.open)};
   }
-  if (counts.of_visitor >= max_of_visitor) {
+  if (counts.open_by_visitor >= max_per_visitor) {
     return base::Error{base::ErrorCode::resource_exhausted,
                        fmt::format("a visitor may have {} open uploads. Finish or delete one, or "
                                    "wait until it expires",
-                                   max_of_visitor)};
+                                   max_per_visitor)};
   }
   return check_input_bytes(counts.held_bytes, upload.parts.size_bytes, max_bytes);
 }

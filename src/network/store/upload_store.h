@@ -41,13 +41,13 @@ inline constexpr const char* kUsedUpload = "used";
 
 struct UploadCounts {
   // The numbers of open uploads of the project, and of the new upload's visitor.
-  std::uint64_t open = 0, of_visitor = 0;
+  std::uint64_t open = 0, open_by_visitor = 0;
   // The total size of the project's open uploads, and of the uploads and large inputs of its
   // unfinished tasks.
   std::uint64_t held_bytes = 0;
 };
 struct UploadLimits {
-  std::uint64_t max_open = kNoLimit, max_of_visitor = kNoLimit, max_bytes = kNoLimit;
+  std::uint64_t max_open = kNoLimit, max_per_visitor = kNoLimit, max_bytes = kNoLimit;
 
   // Fails with resource_exhausted if the project has no room for this additional upload.
   [[nodiscard]] base::Status check(const Upload& upload, const UploadCounts& counts) const;
@@ -67,7 +67,7 @@ class UploadStore {
   virtual base::Result<task::TaskId> add(const Upload& upload, const UploadLimits& limits = {}) = 0;
   virtual base::Result<Upload> find(const task::TaskId& id) = 0;  // It can fail with not_found.
   // Returns the project's open uploads, oldest first, and without `expected`.
-  virtual base::Result<std::vector<Upload>> open_of(const statement::ProjectId& project) = 0;
+  virtual base::Result<std::vector<Upload>> list_open(const statement::ProjectId& project) = 0;
   // Returns the uploads that may have parts.
   virtual base::Result<std::set<task::TaskId>> ids() = 0;
 

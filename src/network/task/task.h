@@ -82,8 +82,8 @@ struct Task {
   // The trace of the request that submitted the task. It is empty if an old gateway accepted the
   // task.
   base::Trace trace;
-  bool is_of_visitor = false;  // A website's visitor has submitted the task with a token.
-  bool has_upload = false;     // The inputs are the upload that has the task's id.
+  bool is_from_visitor = false;  // A website's visitor has submitted the task with a token.
+  bool has_upload = false;       // The inputs are the upload that has the task's id.
   Status status = Status::pending;
   int priority = 5;
   int max_attempts = 3;

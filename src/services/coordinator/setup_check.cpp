@@ -22,7 +22,7 @@ Result<base::Bytes> read_file(const std::string& digest, std::uint64_t size,
   if (actual != size) {
     return invalid_setup(fmt::format("the key has {} bytes, want {}", actual, size));
   }
-  return read_whole(artifacts, digest);
+  return read_artifact(artifacts, digest);
 }
 
 }  // namespace

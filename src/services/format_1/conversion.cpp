@@ -15,7 +15,7 @@ using statement::InputKind;
 
 base::Status find_inputs(const statement::CircuitId& id, const Ports& ports) {
   ZKP_TRY(const Circuit circuit, ports.store.circuits().find_circuit(id));
-  ZKP_TRY(const base::Bytes program, read_whole(ports.artifacts, circuit.program_digest));
+  ZKP_TRY(const base::Bytes program, read_artifact(ports.artifacts, circuit.program_digest));
   ZKP_TRY(const auto inputs, ports.proofs.inputs_of(program));
   return ports.store.circuits().set_inputs(id, inputs);
 }

@@ -157,8 +157,8 @@ TEST_F(AccountsTest, ABatchFindsEachCircuitOnceAndCanBeRepeatedAfterALostAnswer)
   EXPECT_EQ(send_all(tasks, "k").status, 503U);
   EXPECT_EQ(send_all(tasks, "k").json()["accepted"], 20);
   gateway_.reset();
-  EXPECT_THAT(calls, ElementsAre("standing", "current_circuit", "submit_all", "standing",
-                                 "current_circuit"));
+  EXPECT_THAT(calls, ElementsAre("admission_state", "current_circuit", "submit_all",
+                                 "admission_state", "current_circuit"));
   EXPECT_EQ(real_->tasks().counts()->pending, 20U);
 }
 

@@ -84,7 +84,7 @@ class PartsTest : public GatewayTest {
     const auto circuit = store_->circuits().find_circuit(task.statement.circuit).value();
     const auto parts = read_parts_reference(store_->tasks().sealed_inputs(task.id).value()).value();
     const auto fetch = [&](std::size_t number) {
-      auto part = read_whole(*artifacts_, network::store::part_name(task.id, number));
+      auto part = read_artifact(*artifacts_, network::store::part_name(task.id, number));
       EXPECT_THAT(base::to_string(part.value()), testing::Not(HasSubstr("sssssssssssssss")));
       return part;
     };

@@ -104,7 +104,7 @@ TEST_P(StoreConformance, AConflictRefusesOnlyItsTaskOfABatch) {
 TEST_P(StoreConformance, ABatchGetsTheRoomThatSingleSubmissionsWouldGet) {
   const auto below = [&](std::uint64_t end) { return random_.next_u64() % end; };
   std::map<std::string, std::uint64_t> pending;
-  std::uint64_t of_all = 0;
+  std::uint64_t total = 0;
   for (int round = 0; round < 40; ++round) {
     const std::string project = "p" + std::to_string(below(4));
     const std::size_t max_pending = 1 + below(60);
@@ -115,15 +115,15 @@ TEST_P(StoreConformance, ABatchGetsTheRoomThatSingleSubmissionsWouldGet) {
       Submission& next = batch.submissions.emplace_back(submission());
       next.project = {project};
       next.max_pending_of_project = quota;
-      const base::Status room = check_room({of_all, pending[project]}, {max_pending, quota});
+      const base::Status room = check_room({total, pending[project]}, {max_pending, quota});
       wanted.push_back(room.ok() ? "new" : words_of({room.error()}).front());
       if (!room.ok()) continue;
-      ++of_all;
+      ++total;
       ++pending[project];
     }
     ASSERT_EQ(words_of(ok(store_->tasks().submit_all(batch, max_pending))), wanted) << round;
   }
-  EXPECT_EQ(ok(store_->tasks().counts()).pending, of_all);
+  EXPECT_EQ(ok(store_->tasks().counts()).pending, total);
 }
 
 TEST_P(StoreConformance, ADeletedVersionIsGoneExceptForItsKeyAndItsTasks) {
@@ -194,19 +194,20 @@ TEST_P(StoreConformance, TheKeyOfABuiltInCircuitCountsOnce) {
   ok(charge("first", "test/2"));
 }
 
-TEST_P(StoreConformance, StandingHasTheWaitingTasksAndTheEarlierRequests) {
+TEST_P(StoreConformance, TheAdmissionStateHasTheWaitingTasksAndTheEarlierRequests) {
   Submission own = submission(), foreign = submission();
   own.idempotency_key = foreign.idempotency_key = "key";
   own.request_digest = "own";
   foreign.project = {"other"};
   submit(own);
   submit(foreign);
-  const Standing standing = ok(store_->tasks().standing(own.project, {"unused", "key"}));
-  EXPECT_EQ(standing.pending.of_all, 2U);
-  EXPECT_EQ(standing.pending.of_project, 1U);
-  ASSERT_EQ(standing.earlier.size(), 1U);
-  EXPECT_EQ(standing.earlier.at("key").task, find(own.id));
-  EXPECT_EQ(standing.earlier.at("key").request_digest, "own");
+  const AdmissionState admission =
+      ok(store_->tasks().admission_state(own.project, {"unused", "key"}));
+  EXPECT_EQ(admission.pending.total, 2U);
+  EXPECT_EQ(admission.pending.in_project, 1U);
+  ASSERT_EQ(admission.earlier.size(), 1U);
+  EXPECT_EQ(admission.earlier.at("key").task, find(own.id));
+  EXPECT_EQ(admission.earlier.at("key").request_digest, "own");
 }
 
 TEST_P(StoreConformance, TheCurrentVersionGoesLastAndNumbersAreNotUsedAgain) {

@@ -46,7 +46,7 @@ TEST_P(StoreConformance, AnUploadEndsWithItsTaskOrElseWhenItExpires) {
   foreign.project = {"other"};
   for (const Upload& upload : {upload_for(used), open, foreign}) ok(uploads.add(upload));
   submit(used);
-  EXPECT_EQ(ok(uploads.open_of(used.project)), std::vector{open});
+  EXPECT_EQ(ok(uploads.list_open(used.project)), std::vector{open});
   EXPECT_EQ(code_of(uploads.add(upload_for(submission(), 1), {.max_bytes = 30})),
             base::ErrorCode::resource_exhausted);
   EXPECT_EQ(ok(uploads.ids()), (std::set{used.id, open.id, foreign.id}));
@@ -77,7 +77,7 @@ TEST_P(StoreConformance, UploadsStayWithinTheirLimits) {
   Upload first = upload_for(submission()), second = upload_for(submission());
   EXPECT_EQ(ok(uploads.add(first, {.max_bytes = 10})), first.id);
   for (const UploadLimits& limits :
-       {UploadLimits{.max_open = 1}, {.max_of_visitor = 1}, {.max_bytes = 19}}) {
+       {UploadLimits{.max_open = 1}, {.max_per_visitor = 1}, {.max_bytes = 19}}) {
     EXPECT_EQ(code_of(uploads.add(second, limits)), base::ErrorCode::resource_exhausted);
   }
   second.fingerprint = first.fingerprint;

@@ -33,9 +33,9 @@ class FaultyStore::Tasks final : public TaskStore {
                                                                 std::size_t max_pending) override {
     return FORWARD(submit_all(batch, max_pending));
   }
-  base::Result<Standing> standing(const ProjectId& project,
-                                  const std::vector<std::string>& idempotency_keys) override {
-    return FORWARD(standing(project, idempotency_keys));
+  base::Result<AdmissionState> admission_state(
+      const ProjectId& project, const std::vector<std::string>& idempotency_keys) override {
+    return FORWARD(admission_state(project, idempotency_keys));
   }
   base::Result<task::Task> cancel(const TaskId& id, base::Time now) override {
     return FORWARD(cancel(id, now));
@@ -164,8 +164,9 @@ class FaultyStore::Circuits final : public CircuitStore {
     return FORWARD(files_of_circuits());
   }
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author, const VersionTerms& terms) override {
-    return FORWARD(register_circuit(name, circuit, author, terms));
+                                         const Author& author,
+                                         const VersionLimits& limits) override {
+    return FORWARD(register_circuit(name, circuit, author, limits));
   }
   base::Result<Outcome> set_current(const CircuitName& name, const VersionChange& change) override {
     return FORWARD(set_current(name, change));

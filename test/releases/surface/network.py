@@ -30,7 +30,7 @@ def messages(tree):
 
 def migrations(tree):
     """The folders format_1 below them have no migrations, but a conversion, which may be corrected."""
-    for file in (tree / "api/sql").glob("*/*.sql"):
+    for file in (tree / "api/sql").glob("*/[0-9]*.sql"):
         yield f"migration {file.relative_to(tree)} {hashlib.sha256(file.read_bytes()).hexdigest()}"
 
 

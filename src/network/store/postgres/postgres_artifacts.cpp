@@ -212,7 +212,7 @@ class PostgresArtifacts final : public ArtifactStore {
         std::make_unique<PostgresUpload>(contents_, watch_, std::move(content), stored));
   }
 
-  base::Result<std::size_t> forget_lost_parts(const task::TaskId& upload,
+  base::Result<std::size_t> remove_lost_parts(const task::TaskId& upload,
                                               std::optional<std::size_t> unreadable) override {
     ZKP_TRY(const std::set<std::size_t> numbers, parts_of(upload));
     std::size_t count = 0;

@@ -95,10 +95,10 @@ constexpr Query kFailCircuit{"fail_circuit",
                              "SELECT id::text FROM fail_circuit($1, $2, $3, $4, $5) id"};
 
 Params registration_params(const CircuitName& name, const Circuit& circuit, const Author& author,
-                           const VersionTerms& terms) {
+                           const VersionLimits& limits) {
   std::vector<std::string> files;
-  files.reserve(terms.file_bytes.size());
-  for (const auto& [digest, size_bytes] : terms.file_bytes) files.push_back(digest);
+  files.reserve(limits.file_bytes.size());
+  for (const auto& [digest, size_bytes] : limits.file_bytes) files.push_back(digest);
   Params params;
   params.text(name.project.value).text(name.name);
   params.text(circuit.circuit_digest).text(circuit.key_digest).text(circuit.program_digest);
@@ -106,18 +106,18 @@ Params registration_params(const CircuitName& name, const Circuit& circuit, cons
   params.count(circuit.constraint_count).count(circuit.memory_bytes).time(circuit.created_at);
   params.text(statement::write_input_signals(circuit.inputs)).text(author.name);
   params.text(circuit.proof_system).count(circuit.wire_count);
-  params.texts(files).count(terms.max_versions).count(terms.max_bytes);
+  params.texts(files).count(limits.max_versions).count(limits.max_bytes);
   return params;
 }
 
-base::Result<CircuitId> read_registered(const Rows& rows, const VersionTerms& terms) {
+base::Result<CircuitId> read_registered(const Rows& rows, const VersionLimits& limits) {
   const std::string outcome = rows.text(0, 0);
   if (outcome == "missing") {
     return base::Error{base::ErrorCode::not_found, "a file of the circuit is not stored"};
   }
   if (outcome == "no_room") {
-    ZKP_CHECK(terms.check({rows.unsigned_number(0, 2), rows.unsigned_number(0, 3), {}},
-                          rows.unsigned_number(0, 4)));
+    ZKP_CHECK(limits.check({rows.unsigned_number(0, 2), rows.unsigned_number(0, 3), {}},
+                           rows.unsigned_number(0, 4)));
   }
   return CircuitId::parse(rows.text(0, 1));
 }
@@ -178,10 +178,11 @@ class PostgresCircuits final : public CircuitStore {
   }
 
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author, const VersionTerms& terms) override {
-    const Params params = registration_params(name, circuit, author, terms);
+                                         const Author& author,
+                                         const VersionLimits& limits) override {
+    const Params params = registration_params(name, circuit, author, limits);
     ZKP_TRY(const Rows rows, run_separately(database_.lock_pool, kRegisterVersion, params));
-    ZKP_TRY(const CircuitId id, read_registered(rows, terms));
+    ZKP_TRY(const CircuitId id, read_registered(rows, limits));
     auto registered = find_circuit(id);
     if (registered.ok() || registered.error().code != base::ErrorCode::not_found) return registered;
     Circuit deleted = circuit;  // Another request has just deleted it.

@@ -123,9 +123,9 @@ class PostgresTasks final : public TaskStore {
                                                                 std::size_t max_pending) override {
     return postgres::submit_all(database_, batch, max_pending);
   }
-  base::Result<Standing> standing(const ProjectId& project,
-                                  const std::vector<std::string>& keys) override {
-    return postgres::standing(database_, project, keys);
+  base::Result<AdmissionState> admission_state(const ProjectId& project,
+                                               const std::vector<std::string>& keys) override {
+    return postgres::admission_state(database_, project, keys);
   }
   base::Result<Task> cancel(const TaskId& id, Time now) override {
     const Call call{&kCancel, Params().id(id).time(now), Call::Turn::one_task, id.to_string()};

@@ -50,7 +50,7 @@ class PostgresUploads final : public UploadStore {
     params.text(upload.circuit ? upload.circuit->to_string() : "");
     params.count(upload.parts.size_bytes).count(upload.parts.part_bytes);
     params.text(upload.fingerprint).time(upload.expires_at);
-    params.count(limits.max_open).count(limits.max_of_visitor).count(limits.max_bytes);
+    params.count(limits.max_open).count(limits.max_per_visitor).count(limits.max_bytes);
     ZKP_TRY(const Rows rows, write_in_turn(upload.project, kBeginUpload, params));
     if (rows.text(0, 0) == "deleted") return circuit_was_deleted(*upload.circuit);
     if (rows.text(0, 0) == "no_room") {
@@ -64,7 +64,7 @@ class PostgresUploads final : public UploadStore {
     if (rows.empty()) return no_upload(id);
     return read_upload(rows[0]);
   }
-  base::Result<std::vector<Upload>> open_of(const ProjectId& project) override {
+  base::Result<std::vector<Upload>> list_open(const ProjectId& project) override {
     return database_.all<Upload>(read_upload, kOpenUploads, Params().text(project.value));
   }
   base::Result<std::set<TaskId>> ids() override {

@@ -5,8 +5,8 @@ namespace {
 
 constexpr Query kFindTask{"find_task", "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.id = $1"};
 // The query returns one row with the counts even if no task has one of the keys.
-constexpr Query kStanding{
-    "standing",
+constexpr Query kAdmissionState{
+    "admission_state",
     "SELECT " ZKP_TASK_COLUMNS
     ", t.idempotency_key, t.request_digest, p.of_all, p.of_project "
     "FROM (SELECT total_count('pending') AS of_all, pending_of($1) AS of_project OFFSET 0) p "
@@ -45,7 +45,7 @@ Params fields_of(const Submission& submission) {
 // Adds the parameters $15 to $18.
 void add_sender(const Submission& submission, std::size_t max_pending, Params& params) {
   params.text(submission.project.value).count(max_pending);
-  params.count(submission.max_pending_of_project).flag(submission.is_of_visitor);
+  params.count(submission.max_pending_of_project).flag(submission.is_from_visitor);
 }
 
 // Returns the error for an outcome that refuses the submission.
@@ -128,13 +128,15 @@ base::Result<std::vector<base::Result<Submitted>>> submit_all(Database& database
   return results;
 }
 
-base::Result<Standing> standing(Database& database, const ProjectId& project,
-                                const std::vector<std::string>& idempotency_keys) {
+base::Result<AdmissionState> admission_state(Database& database, const ProjectId& project,
+                                             const std::vector<std::string>& idempotency_keys) {
   constexpr int kAt = kTaskColumns;
-  ZKP_TRY(const Rows rows,
-          database.pool.read(kStanding, Params().text(project.value).texts(idempotency_keys)));
-  Standing found{.pending = {rows.unsigned_number(0, kAt + 2), rows.unsigned_number(0, kAt + 3)},
-                 .earlier = {}};
+  ZKP_TRY(
+      const Rows rows,
+      database.pool.read(kAdmissionState, Params().text(project.value).texts(idempotency_keys)));
+  AdmissionState found{
+      .pending = {rows.unsigned_number(0, kAt + 2), rows.unsigned_number(0, kAt + 3)},
+      .earlier = {}};
   for (int row = 0; row < rows.count() && !rows.is_null(row, 0); ++row) {
     ZKP_TRY(task::Task task, read_task(rows[row]));
     found.earlier[rows.text(row, kAt)] = {std::move(task), rows.text(row, kAt + 1)};

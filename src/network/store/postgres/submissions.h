@@ -12,8 +12,8 @@ base::Result<Submitted> submit(Database& database, const Submission& submission,
 base::Result<std::vector<base::Result<Submitted>>> submit_all(Database& database,
                                                               const Batch& batch,
                                                               std::size_t max_pending);
-base::Result<Standing> standing(Database& database, const ProjectId& project,
-                                const std::vector<std::string>& idempotency_keys);
+base::Result<AdmissionState> admission_state(Database& database, const ProjectId& project,
+                                             const std::vector<std::string>& idempotency_keys);
 
 // Returns a task, or fails with not_found.
 base::Result<task::Task> find_task(Database& database, const TaskId& id);

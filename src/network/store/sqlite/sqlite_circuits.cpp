@@ -70,24 +70,24 @@ base::Result<Inventory> read_inventory(Connection& connection, const ProjectId& 
   return found;
 }
 
-// Adds the files of a new version to the project's inventory. Fails if VersionTerms::check() does.
+// Adds the files of a new version to the project's inventory. Fails if VersionLimits::check() does.
 base::Status add_files(Connection& connection, const ProjectId& project, const Circuit& circuit,
-                       const VersionTerms& terms) {
+                       const VersionLimits& limits) {
   ZKP_TRY(const Inventory before, read_inventory(connection, project, files_of(circuit)));
-  ZKP_CHECK(terms.check(before, terms.more_bytes(before)));
+  ZKP_CHECK(limits.check(before, limits.more_bytes(before)));
   for (const auto& [digest, file] : before.files) {
-    const auto size = terms.file_bytes.find(digest);
+    const auto size = limits.file_bytes.find(digest);
     ZKP_CHECK(
         connection.run("INSERT INTO project_files VALUES (?, ?, 1, ?) "
                        "ON CONFLICT DO UPDATE SET uses = uses + 1",
-                       project, digest, size == terms.file_bytes.end() ? 0 : size->second));
+                       project, digest, size == limits.file_bytes.end() ? 0 : size->second));
   }
   return {};
 }
 
 base::Result<Circuit> add_version(Connection& connection, const CircuitName& name,
                                   const Circuit& circuit, const Author& author,
-                                  const VersionTerms& terms) {
+                                  const VersionLimits& limits) {
   constexpr const char* kSameFiles =
       "SELECT version FROM live_circuits WHERE project = ? AND circuit_type = ? "
       "AND circuit_digest = ? AND key_digest = ? AND program_digest = ?";
@@ -101,7 +101,7 @@ base::Result<Circuit> add_version(Connection& connection, const CircuitName& nam
         circuit.wire_count, id.to_string()));
     return find_live_circuit(connection, id);
   }
-  ZKP_CHECK(add_files(connection, name.project, circuit, terms));
+  ZKP_CHECK(add_files(connection, name.project, circuit, limits));
   // Deleted versions count here, so that no number is used twice.
   constexpr const char* kLastVersion =
       "SELECT max(version) FROM circuits WHERE project = ? AND circuit_type = ?";
@@ -257,9 +257,10 @@ class SqliteCircuits final : public CircuitStore {
   }
 
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author, const VersionTerms& terms) override {
+                                         const Author& author,
+                                         const VersionLimits& limits) override {
     return database_.write([&](Connection& c, Notifications&) {
-      return add_version(c, name, circuit, author, terms);
+      return add_version(c, name, circuit, author, limits);
     });
   }
   base::Result<Outcome> set_current(const CircuitName& name, const VersionChange& change) override {

@@ -119,9 +119,9 @@ class SqliteTasks final : public TaskStore {
       return sqlite::submit_all(c, notifications, batch, max_pending);
     });
   }
-  base::Result<Standing> standing(const ProjectId& project,
-                                  const std::vector<std::string>& keys) override {
-    return database_.read([&](Connection& c) { return sqlite::standing(c, project, keys); });
+  base::Result<AdmissionState> admission_state(const ProjectId& project,
+                                               const std::vector<std::string>& keys) override {
+    return database_.read([&](Connection& c) { return sqlite::admission_state(c, project, keys); });
   }
   base::Result<Task> cancel(const TaskId& id, Time now) override {
     return database_.write([&](Connection& c, Notifications& notifications) -> base::Result<Task> {

@@ -24,10 +24,10 @@ base::Result<TaskId> add_upload(Connection& connection, const Upload& upload,
   const auto same = std::ranges::find(open, upload.fingerprint, &Upload::fingerprint);
   const TaskId id = same == open.end() || upload.fingerprint.empty() ? upload.id : same->id;
   if (!find_upload(connection, id).ok()) {
-    const auto of_visitor = std::ranges::count(open, upload.visitor, &Upload::visitor);
+    const auto open_by_visitor = std::ranges::count(open, upload.visitor, &Upload::visitor);
     ZKP_TRY(const std::uint64_t held_bytes, held_input_bytes(connection, upload.project));
-    ZKP_CHECK(
-        limits.check(upload, {open.size(), static_cast<std::uint64_t>(of_visitor), held_bytes}));
+    ZKP_CHECK(limits.check(upload,
+                           {open.size(), static_cast<std::uint64_t>(open_by_visitor), held_bytes}));
   }
   ZKP_CHECK(
       connection.run("INSERT INTO uploads (id, " ZKP_UPLOAD_COLUMNS
@@ -67,7 +67,7 @@ class SqliteUploads final : public UploadStore {
   base::Result<Upload> find(const TaskId& id) override {
     return database_.write([&](Connection& c, Notifications&) { return find_upload(c, id); });
   }
-  base::Result<std::vector<Upload>> open_of(const ProjectId& project) override {
+  base::Result<std::vector<Upload>> list_open(const ProjectId& project) override {
     return database_.write([&](Connection& c, Notifications&) { return open_uploads(c, project); });
   }
   base::Result<std::set<TaskId>> ids() override {

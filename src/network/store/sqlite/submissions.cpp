@@ -44,7 +44,7 @@ base::Status insert_task(Connection& connection, const task::Task& task,
       id, task.project, circuit.name().name, circuit.to_string(), name_of(task.statement.inputs),
       task.priority, task.max_attempts, task::queue_rank(task.created_at, task.priority),
       task.created_at, task.not_before, task.deadline_at, task.input_bytes,
-      submission.request_digest, task.trace.to_string(), task.is_of_visitor, task.has_upload,
+      submission.request_digest, task.trace.to_string(), task.is_from_visitor, task.has_upload,
       submission.idempotency_key));
   return connection.run(
       "INSERT INTO task_inputs (task_id, sealed, expected_signals) VALUES (?, ?, ?)", id,
@@ -68,7 +68,7 @@ base::Result<Submitted> submit_one(Connection& connection, Notifications& notifi
           connection.number("SELECT 1 FROM tasks WHERE id = ?", submission.id.to_string()));
   if (same_ids > 0) return task_id_is_taken();
   if (submission.has_upload) ZKP_CHECK(find_upload(connection, submission.id));
-  ZKP_TRY(const Standing before, standing(connection, submission.project, {}));
+  ZKP_TRY(const AdmissionState before, admission_state(connection, submission.project, {}));
   ZKP_CHECK(check_room(before.pending, {max_pending, submission.max_pending_of_project}));
   ZKP_CHECK(inputs_fit);
   task::Task task = accepted_task(submission);
@@ -107,12 +107,12 @@ base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connec
   return results;
 }
 
-base::Result<Standing> standing(Connection& connection, const ProjectId& project,
-                                const std::vector<std::string>& idempotency_keys) {
-  Standing found;
-  ZKP_TRY(found.pending.of_all,
+base::Result<AdmissionState> admission_state(Connection& connection, const ProjectId& project,
+                                             const std::vector<std::string>& idempotency_keys) {
+  AdmissionState found;
+  ZKP_TRY(found.pending.total,
           connection.number("SELECT tasks FROM task_counts WHERE status = 'pending'"));
-  ZKP_TRY(found.pending.of_project, count_pending(connection, project));
+  ZKP_TRY(found.pending.in_project, count_pending(connection, project));
   for (const std::string& key : idempotency_keys) {
     ZKP_TRY(auto earlier, find_earlier(connection, project, key));
     if (earlier) found.earlier[key] = *std::move(earlier);

@@ -11,8 +11,8 @@ base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connec
                                                               Notifications& notifications,
                                                               const Batch& batch,
                                                               std::size_t max_pending);
-base::Result<Standing> standing(Connection& connection, const ProjectId& project,
-                                const std::vector<std::string>& idempotency_keys);
+base::Result<AdmissionState> admission_state(Connection& connection, const ProjectId& project,
+                                             const std::vector<std::string>& idempotency_keys);
 base::Result<std::uint64_t> count_pending(Connection& connection, const ProjectId& project);
 
 }  // namespace zkp::network::store::sqlite

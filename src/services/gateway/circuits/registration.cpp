@@ -112,14 +112,14 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
 }
 
 base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
-  ZKP_TRY(const auto terms, check_quota(upload));
+  ZKP_TRY(const auto limits, check_quota(upload));
   ZKP_TRY(Circuit circuit, check(upload, stop));
   circuit.created_at = ports_.clock.now();
 
   Registration registration;
   ZKP_TRY(const MappedFile zkey, upload.zkey->map());
   ZKP_TRY(registration.key_warnings, ports_.proofs.key_warnings(zkey.bytes()));
-  ZKP_TRY(registration.circuit, store(upload, circuit, terms, stop));
+  ZKP_TRY(registration.circuit, store(upload, circuit, limits, stop));
   registration.is_new = registration.circuit.created_at == circuit.created_at;
   // A known version may now get the names of its inputs. It may also just have been deleted.
   if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {
@@ -162,26 +162,26 @@ base::Status Registry::check_file_size(const statement::ProjectId& project,
   if (size_bytes <= quota_.max_bytes) return {};
   ZKP_TRY(const auto inventory, ports_.store.inventory(project, {}));
   if (size_bytes <= inventory.file_bytes) return {};
-  return network::store::VersionTerms{.max_bytes = quota_.max_bytes}.check(inventory, size_bytes);
+  return network::store::VersionLimits{.max_bytes = quota_.max_bytes}.check(inventory, size_bytes);
 }
 
 // Checks the quota early; the store checks it again. A request without any new file is allowed
 // beyond the quota if it repeats an existing version.
-base::Result<network::store::VersionTerms> Registry::check_quota(
+base::Result<network::store::VersionLimits> Registry::check_quota(
     const CircuitUpload& upload) const {
   ZKP_CHECK(files_of(upload));
-  network::store::VersionTerms terms{.max_versions = quota_.max_versions,
-                                     .max_bytes = quota_.max_bytes};
+  network::store::VersionLimits limits{.max_versions = quota_.max_versions,
+                                       .max_bytes = quota_.max_bytes};
   std::set<std::string> digests;
   for (const auto* file : {&upload.r1cs, &upload.wasm, &upload.zkey}) {
     if (!*file) continue;
-    terms.file_bytes[(*file)->digest()] = (*file)->size_bytes();
+    limits.file_bytes[(*file)->digest()] = (*file)->size_bytes();
     digests.insert((*file)->digest());
   }
   ZKP_TRY(const auto inventory, ports_.store.inventory(upload.caller.project, digests));
-  const std::uint64_t more_bytes = terms.more_bytes(inventory);
-  const base::Status room = terms.check(inventory, more_bytes);
-  if (room.ok()) return terms;
+  const std::uint64_t more_bytes = limits.more_bytes(inventory);
+  const base::Status room = limits.check(inventory, more_bytes);
+  if (room.ok()) return limits;
   if (more_bytes > 0) return room.error();
   ZKP_TRY(const auto versions,
           ports_.store.circuits_of({upload.caller.project, upload.name}, quota_.max_versions));
@@ -189,19 +189,19 @@ base::Result<network::store::VersionTerms> Registry::check_quota(
     return network::store::files_of(version) == digests;
   };
   if (std::ranges::none_of(versions, has_these_files)) return room.error();
-  return terms;
+  return limits;
 }
 
 // Retries, because another gateway may concurrently delete a circuit that has the same files.
 base::Result<Circuit> Registry::store(const CircuitUpload& upload, const Circuit& circuit,
-                                      const network::store::VersionTerms& terms,
+                                      const network::store::VersionLimits& limits,
                                       const std::stop_token& stop) {
   constexpr int kMaxTries = 5;
   const FilePins::Pin pin(ports_.pins, network::store::files_of(circuit));
   for (int tries = 0; tries < kMaxTries; ++tries) {
     ZKP_CHECK(store_files(upload, stop));
     auto registered = ports_.store.register_circuit({upload.caller.project, upload.name}, circuit,
-                                                    upload.caller.author(), terms);
+                                                    upload.caller.author(), limits);
     if (registered.ok() || registered.error().code != ErrorCode::not_found) return registered;
   }
   return Error{ErrorCode::unavailable, "circuits with the same files are being deleted; try again"};

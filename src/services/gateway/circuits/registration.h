@@ -78,10 +78,10 @@ class Registry {
   // Validates the files, and returns the record of their circuit, still without an id.
   base::Result<network::store::Circuit> check(const CircuitUpload& upload,
                                               const std::stop_token& stop) const;
-  base::Result<network::store::VersionTerms> check_quota(const CircuitUpload& upload) const;
+  base::Result<network::store::VersionLimits> check_quota(const CircuitUpload& upload) const;
   base::Result<network::store::Circuit> store(const CircuitUpload& upload,
                                               const network::store::Circuit& circuit,
-                                              const network::store::VersionTerms& terms,
+                                              const network::store::VersionLimits& limits,
                                               const std::stop_token& stop);
   base::Status store_files(const CircuitUpload& upload, const std::stop_token& stop);
   base::Status store_file(const TemporaryFile& file, const std::stop_token& stop);

@@ -179,8 +179,8 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
 
   const Caller& caller = caller_of(request);
   const std::vector<std::string> keys = keys_of_tasks(key, tasks.size());
-  ZKP_TRY(const auto standing, ports_.store.tasks().standing(caller.project, keys));
-  BatchLimiter limiter(caller, standing.pending, ports_.submissions.limits_of(caller), max_time_);
+  ZKP_TRY(const auto admission, ports_.store.tasks().admission_state(caller.project, keys));
+  BatchLimiter limiter(caller, admission.pending, ports_.submissions.limits_of(caller), max_time_);
   BatchCircuits found(ports_, caller, tasks, memory);
   const KnownCircuits circuits{ports_.proofs, std::bind_front(&BatchCircuits::find, &found),
                                caller};
@@ -192,8 +192,8 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
   std::vector<Submissions::Item> items;
   std::vector<std::size_t> indexes;  // They are the items' positions in the batch.
   for (std::size_t index = 0; index < tasks.size(); ++index) {
-    if (!keys.empty() && standing.earlier.contains(keys[index])) {
-      const auto task = Submissions::repeat(standing.earlier.at(keys[index]),
+    if (!keys.empty() && admission.earlier.contains(keys[index])) {
+      const auto task = Submissions::repeat(admission.earlier.at(keys[index]),
                                             {idempotency_of(index).request_digest});
       task.ok() ? reply.accept(index, *task, repeat_warnings(tasks[index], circuits))
                 : reply.refuse(index, task.error());

@@ -27,7 +27,7 @@ void BatchLimiter::give_back() {
 
 // The first task is exempt from the time limit.
 base::Status BatchLimiter::check() {
-  ZKP_CHECK(check_room({pending_.of_all + taken_, pending_.of_project + taken_}, limits_));
+  ZKP_CHECK(check_room({pending_.total + taken_, pending_.in_project + taken_}, limits_));
   if (std::exchange(is_first_, false)) return {};
   if (network::http::thread_cpu_time() > end_) {
     return base::Error{base::ErrorCode::resource_exhausted,

@@ -19,24 +19,26 @@ void log_submitted(const network::store::Submitted& submitted) {
 
 }  // namespace
 
-base::Result<network::store::Standing> Submissions::standing_of(const Request& request) {
+base::Result<network::store::AdmissionState> Submissions::admission_state_of(
+    const Request& request) {
   ZKP_TRY(const std::string key, idempotency_key(request));
-  return ports_.store.tasks().standing(project_of(request),
-                                       key.empty() ? std::vector<std::string>() : std::vector{key});
+  return ports_.store.tasks().admission_state(
+      project_of(request), key.empty() ? std::vector<std::string>() : std::vector{key});
 }
 
 base::Result<std::optional<Submissions::Earlier>> Submissions::find_earlier(
     const Request& request) {
   if (!request.header("Idempotency-Key")) return std::optional<Earlier>();
-  ZKP_TRY(auto standing, standing_of(request));
-  if (standing.earlier.empty()) return std::optional<Earlier>();
-  return std::optional(std::move(standing.earlier.begin()->second));
+  ZKP_TRY(auto admission, admission_state_of(request));
+  if (admission.earlier.empty()) return std::optional<Earlier>();
+  return std::optional(std::move(admission.earlier.begin()->second));
 }
 
 base::Result<std::optional<Submissions::Earlier>> Submissions::admit(const Request& request) {
-  ZKP_TRY(auto standing, standing_of(request));
-  if (!standing.earlier.empty()) return std::optional(std::move(standing.earlier.begin()->second));
-  ZKP_CHECK(check_room(standing.pending, limits_of(caller_of(request))));
+  ZKP_TRY(auto admission, admission_state_of(request));
+  if (!admission.earlier.empty())
+    return std::optional(std::move(admission.earlier.begin()->second));
+  ZKP_CHECK(check_room(admission.pending, limits_of(caller_of(request))));
   return std::optional<Earlier>();
 }
 
@@ -138,7 +140,7 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
                                     .request_digest = std::move(idempotency.request_digest),
                                     .max_pending_of_project = caller.max_pending_tasks,
                                     .now = now,
-                                    .is_of_visitor = caller.is_visitor(),
+                                    .is_from_visitor = caller.is_visitor(),
                                     .has_upload = request.upload.has_value()};
 }
 

@@ -52,7 +52,8 @@ class Submissions {
   struct Idempotency {
     std::string key, request_digest;
   };
-  // Submits a task with the trace of the client's request. Fails as TaskStore::submit() and charge().
+  // Submits a task with the trace of the client's request. Fails as TaskStore::submit() and
+  // charge().
   base::Result<network::task::Task> submit(const Caller& caller, const base::Trace& trace,
                                            const ProofRequest& request, Idempotency idempotency);
   // Works like submit(), with the sender and the Idempotency-Key of the request.
@@ -81,7 +82,7 @@ class Submissions {
   [[nodiscard]] std::string store_problem() const;
 
  private:
-  base::Result<network::store::Standing> standing_of(const Request& request);
+  base::Result<network::store::AdmissionState> admission_state_of(const Request& request);
   base::Result<network::store::Submission> seal(const Caller& caller, const base::Trace& trace,
                                                 const ProofRequest& request,
                                                 Idempotency idempotency);

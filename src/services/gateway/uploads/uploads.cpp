@@ -87,14 +87,14 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
 
   const network::store::UploadLimits limits{
       .max_open = caller.usable_quota(kMaxOpenPerProject),
-      .max_of_visitor = caller.is_visitor() ? kMaxOpenPerVisitor : network::store::kNoLimit,
+      .max_per_visitor = caller.is_visitor() ? kMaxOpenPerVisitor : network::store::kNoLimit,
       .max_bytes = caller.usable_quota(options_.max_project_bytes)};
   ZKP_TRY(const auto id, ports_.store.uploads().add(upload, limits));
   if (id == upload.id) return Begun{std::move(upload)};
   // The upload is resumed. Lost parts must count as missing, or the client would not resend them.
   auto earlier = ports_.store.uploads().find(id);
   if (earlier.ok() && is_input(file.kind))
-    (void)ports_.artifacts.forget_lost_parts(id, std::nullopt);
+    (void)ports_.artifacts.remove_lost_parts(id, std::nullopt);
   if (!earlier.ok() && earlier.error().code != ErrorCode::not_found) return earlier.error();
   upload.id = id;  // If the upload has just ended, the client's next request will report that.
   return Begun{.upload = earlier.ok() ? *std::move(earlier) : std::move(upload), .is_new = false};
@@ -115,7 +115,7 @@ base::Result<Upload> Uploads::find(const Caller& caller, std::string_view id) {
 }
 
 base::Result<std::vector<Upload>> Uploads::list(const Caller& caller) {
-  ZKP_TRY(auto open, ports_.store.uploads().open_of(caller.project));
+  ZKP_TRY(auto open, ports_.store.uploads().list_open(caller.project));
   std::erase_if(open, [&](const Upload& upload) { return !may_use(caller, upload); });
   return open;
 }
@@ -242,7 +242,7 @@ Error Uploads::explain_failed_read(const Upload& upload, std::size_t number, Err
     if (!remove(upload).ok()) return error;
   } else {
     if (error.reason != base::Reason::storage_failed) return error;
-    const auto lost = ports_.artifacts.forget_lost_parts(upload.id, number);
+    const auto lost = ports_.artifacts.remove_lost_parts(upload.id, number);
     if (!lost.ok() || *lost == 0) return error;
   }
   return Error{
