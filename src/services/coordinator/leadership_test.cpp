@@ -186,7 +186,7 @@ TEST_F(LeadershipTest, TasksEndByTheStoresClock) {
   submission.statement.circuit = "test/1";
   submission.expected = expected_of("7");
   submission.options.deadline = std::chrono::minutes(10);
-  ASSERT_TRUE(connection_.submit(submission, 100).ok());
+  ASSERT_TRUE(connection_.tasks().submit(submission, 100).ok());
   const auto coordinator = start();
   consensus_.lead(1);
   const WorkerPtr worker = connect_worker(*coordinator, "worker-1");

@@ -6,6 +6,7 @@
 #include "base/os/system_random.h"
 #include "base/test_timeout.h"
 #include "testing/memory_store/memory_store.h"
+#include "testing/store/test_claims.h"
 
 namespace zkp::services::gateway {
 namespace {
