@@ -1,0 +1,1282 @@
+-- The schema after all migrations, for reading only. The migrations beside it have the comments.
+-- This file is generated. After a change of a migration, build the test and run:
+--   ZKP_WRITE_SCHEMA=1 build/release/bin/network_store_postgres_test --gtest_filter='*SchemaFile*'
+
+CREATE TYPE new_task AS (id uuid, circuit_type text, circuit_id text, input_kind text, sealed bytea, expected_signals text,
+  priority bigint, max_attempts bigint, queue_rank bigint, created_at timestamptz, deadline_at timestamptz,
+  idempotency_key text, request_digest text, traceparent text);
+
+CREATE TYPE new_upload AS (id uuid, project text, visitor text, kind text, circuit_id text, size_bytes bigint,
+  part_bytes bigint, fingerprint text, expires_at timestamptz);
+
+CREATE TABLE allowances (project text NOT NULL, weight bigint NOT NULL, most_slots bigint NOT NULL, PRIMARY KEY (project),
+  CHECK (most_slots >= 0), CHECK (weight > 0));
+
+CREATE TABLE api_keys (id text NOT NULL, project text NOT NULL, role text NOT NULL, secret_hash bytea NOT NULL,
+  most_requests_per_second bigint NOT NULL, most_pending_tasks bigint NOT NULL, label text NOT NULL,
+  created_at timestamptz NOT NULL, revoked_at timestamptz, sees_all_metrics boolean NOT NULL DEFAULT false, PRIMARY KEY (id),
+  CHECK (role = ANY (ARRAY['read', 'submit', 'register', 'admin'])));
+
+CREATE TABLE artifact_chunks (upload_id bigint NOT NULL, number bigint NOT NULL, bytes bytea NOT NULL STORAGE EXTERNAL,
+  PRIMARY KEY (upload_id, number), FOREIGN KEY (upload_id) REFERENCES artifact_uploads(id) ON DELETE CASCADE);
+
+CREATE TABLE artifact_objects (key text NOT NULL, upload_id bigint, unsettled_at timestamptz DEFAULT now(),
+  block_digests bytea STORAGE EXTERNAL, PRIMARY KEY (key), UNIQUE (upload_id),
+  FOREIGN KEY (upload_id) REFERENCES artifact_uploads(id) ON DELETE SET NULL);
+
+CREATE TABLE artifact_parts (part_of uuid NOT NULL, number bigint NOT NULL, upload_id bigint NOT NULL,
+  size_bytes bigint NOT NULL, chunk_bytes bigint NOT NULL, PRIMARY KEY (part_of, number), UNIQUE (upload_id),
+  FOREIGN KEY (upload_id) REFERENCES artifact_uploads(id) ON DELETE CASCADE, CHECK (chunk_bytes > 0));
+
+CREATE TABLE artifact_uploads (id bigint NOT NULL GENERATED ALWAYS AS IDENTITY, begun_at timestamptz NOT NULL DEFAULT now(),
+  part_of uuid, copy_of bigint, PRIMARY KEY (id), FOREIGN KEY (copy_of) REFERENCES artifact_uploads(id) ON DELETE CASCADE);
+CREATE INDEX artifact_uploads_copy_of_idx ON artifact_uploads (copy_of) WHERE copy_of IS NOT NULL;
+CREATE INDEX artifact_uploads_part_of_idx ON artifact_uploads (part_of) WHERE part_of IS NOT NULL;
+
+CREATE TABLE artifacts (digest text NOT NULL, upload_id bigint NOT NULL, size_bytes bigint NOT NULL,
+  chunk_bytes bigint NOT NULL, used_at timestamptz NOT NULL DEFAULT now(), PRIMARY KEY (digest), UNIQUE (upload_id),
+  FOREIGN KEY (upload_id) REFERENCES artifact_uploads(id), CHECK (chunk_bytes > 0));
+CREATE TRIGGER keep_used_file BEFORE DELETE ON artifacts FOR EACH ROW EXECUTE FUNCTION keep_used_file();
+
+CREATE TABLE attempts (task_id uuid NOT NULL, attempt bigint NOT NULL, worker_id text NOT NULL, term bigint NOT NULL,
+  assigned_at timestamptz NOT NULL, started_at timestamptz, ended_at timestamptz, outcome text NOT NULL DEFAULT '',
+  PRIMARY KEY (task_id, attempt), FOREIGN KEY (task_id) REFERENCES tasks(id) ON DELETE CASCADE);
+
+CREATE TABLE audit_log (id bigint NOT NULL GENERATED ALWAYS AS IDENTITY, at timestamptz NOT NULL, author text NOT NULL,
+  project text NOT NULL, change text NOT NULL, PRIMARY KEY (id));
+
+CREATE TABLE built_in_charges (circuit_id text NOT NULL, project text NOT NULL, size_bytes bigint NOT NULL,
+  PRIMARY KEY (circuit_id));
+CREATE INDEX built_in_charges_project_idx ON built_in_charges (project);
+
+CREATE TABLE circuit_names (project text NOT NULL, circuit_type text NOT NULL, version bigint NOT NULL, PRIMARY KEY (project,
+  circuit_type));
+
+CREATE TABLE circuits (id text NOT NULL, project text NOT NULL, circuit_type text NOT NULL,
+  ready boolean NOT NULL DEFAULT false, circuit_digest text NOT NULL DEFAULT '', key_digest text NOT NULL DEFAULT '',
+  verification_key_json text NOT NULL DEFAULT '', setup_kind text NOT NULL DEFAULT 'insecure',
+  constraint_count bigint NOT NULL DEFAULT 0, memory_bytes bigint NOT NULL DEFAULT 0, failure text NOT NULL DEFAULT '',
+  created_at timestamptz NOT NULL, version bigint, program_digest text NOT NULL DEFAULT '',
+  inputs_json text NOT NULL DEFAULT '[]', proven boolean NOT NULL DEFAULT false, proof_system text NOT NULL DEFAULT 'groth16',
+  wire_count bigint NOT NULL DEFAULT 0, PRIMARY KEY (id), CHECK (setup_kind = ANY (ARRAY['insecure', 'development',
+  'contributed', 'verified'])));
+CREATE INDEX circuits_by_files ON circuits (project, circuit_type, key_digest, program_digest);
+CREATE INDEX circuits_by_key ON circuits (key_digest) WHERE ready;
+CREATE INDEX circuits_by_name ON circuits (project, circuit_type COLLATE "C", version);
+CREATE INDEX circuits_by_type ON circuits (project, circuit_type, id);
+CREATE INDEX circuits_wanted ON circuits (id) WHERE NOT ready AND failure = '';
+CREATE UNIQUE INDEX circuits_by_version ON circuits (project, circuit_type, version);
+CREATE TRIGGER count_new_files AFTER INSERT ON circuits FOR EACH ROW WHEN (new.version IS NOT NULL) EXECUTE FUNCTION
+  count_files();
+CREATE TRIGGER count_old_files AFTER DELETE ON circuits FOR EACH ROW WHEN (old.version IS NOT NULL) EXECUTE FUNCTION
+  count_files();
+
+CREATE TABLE coordinator_buckets (coordinator text NOT NULL, place text NOT NULL, seen_at timestamptz NOT NULL DEFAULT now(),
+  PRIMARY KEY (coordinator));
+
+CREATE TABLE database_identity (only_row boolean NOT NULL DEFAULT true, id uuid NOT NULL DEFAULT gen_random_uuid(),
+  lost_claim text, PRIMARY KEY (only_row), CHECK (only_row));
+
+CREATE TABLE deleted_circuits (id text NOT NULL, project text NOT NULL, circuit_type text NOT NULL, version bigint NOT NULL,
+  key_digest text NOT NULL, verification_key_json text NOT NULL, file_bytes bigint NOT NULL, created_at timestamptz NOT NULL,
+  deleted_at timestamptz NOT NULL, setup_kind text NOT NULL DEFAULT 'contributed', PRIMARY KEY (id), UNIQUE (project,
+  circuit_type, version));
+CREATE INDEX deleted_by_key ON deleted_circuits (key_digest);
+
+CREATE TABLE leadership (only_row boolean NOT NULL DEFAULT true, term bigint NOT NULL, PRIMARY KEY (only_row),
+  CHECK (only_row));
+
+CREATE TABLE origin (only_row boolean NOT NULL DEFAULT true, table_oid oid NOT NULL, written_by xid NOT NULL,
+  restored_at timestamptz, PRIMARY KEY (only_row), CHECK (only_row));
+
+CREATE TABLE project_files (digest text NOT NULL, project text NOT NULL, uses bigint NOT NULL, size_bytes bigint NOT NULL,
+  PRIMARY KEY (digest, project));
+
+CREATE TABLE project_totals (project text NOT NULL, versions bigint NOT NULL, file_bytes bigint NOT NULL,
+  PRIMARY KEY (project));
+
+CREATE TABLE queued_counts (project text COLLATE "C" NOT NULL, shard integer NOT NULL, version bigint NOT NULL,
+  tasks bigint NOT NULL, PRIMARY KEY (project, shard, version)) WITH (vacuum_truncate=false);
+
+CREATE TABLE queued_tasks (id uuid NOT NULL, project text COLLATE "C" NOT NULL, circuit_id text COLLATE "C" NOT NULL,
+  memory_floor_bytes bigint NOT NULL, queue_rank bigint NOT NULL, proof_system text COLLATE "C" NOT NULL DEFAULT 'groth16',
+  memory_bytes bigint NOT NULL DEFAULT 0, PRIMARY KEY (id)) WITH (autovacuum_vacuum_scale_factor=0,
+  autovacuum_vacuum_threshold=2000, vacuum_truncate=false);
+CREATE INDEX queued_in_order ON queued_tasks (project, proof_system, memory_bytes, circuit_id, memory_floor_bytes, queue_rank,
+  id);
+
+CREATE TABLE release_2_terms (term bigint NOT NULL, PRIMARY KEY (term));
+
+CREATE TABLE schema_version (only_row boolean NOT NULL DEFAULT true, version bigint NOT NULL, digest text NOT NULL DEFAULT '',
+  PRIMARY KEY (only_row), CHECK (only_row));
+
+CREATE TABLE storage_problems (program text NOT NULL, name text NOT NULL, message text NOT NULL,
+  reported_at timestamptz NOT NULL DEFAULT now(), PRIMARY KEY (program, name));
+
+CREATE TABLE task_counts (status text NOT NULL, shard integer NOT NULL, version bigint NOT NULL, tasks bigint NOT NULL,
+  PRIMARY KEY (status, shard, version));
+
+CREATE TABLE task_inputs (task_id uuid NOT NULL, sealed bytea NOT NULL STORAGE EXTERNAL, expected_signals text NOT NULL,
+  PRIMARY KEY (task_id), FOREIGN KEY (task_id) REFERENCES tasks(id) ON DELETE CASCADE);
+
+CREATE TABLE tasks (id uuid NOT NULL, status text NOT NULL, project text NOT NULL, circuit_type text NOT NULL,
+  circuit_id text NOT NULL, input_kind text NOT NULL, priority integer NOT NULL, max_attempts integer NOT NULL,
+  queue_rank bigint NOT NULL, attempt bigint NOT NULL DEFAULT 0, failures integer NOT NULL DEFAULT 0,
+  worker_id text NOT NULL DEFAULT '', progress double precision NOT NULL DEFAULT 0,
+  memory_floor_bytes bigint NOT NULL DEFAULT 0, input_bytes bigint NOT NULL, created_at timestamptz NOT NULL,
+  not_before timestamptz NOT NULL, deadline_at timestamptz, assigned_at timestamptz, started_at timestamptz,
+  finished_at timestamptz, idempotency_key text, request_digest text NOT NULL DEFAULT '', proof_json text,
+  public_signals_json text, receipt text NOT NULL DEFAULT '', circuit_digest text NOT NULL DEFAULT '',
+  key_digest text NOT NULL DEFAULT '', failure_code text, failure_message text, traceparent text NOT NULL DEFAULT '',
+  losses integer NOT NULL DEFAULT 0, is_of_visitor boolean NOT NULL DEFAULT false, has_upload boolean, PRIMARY KEY (id),
+  UNIQUE (project, idempotency_key), CHECK ((status = ANY (ARRAY['completed', 'failed',
+  'cancelled'])) = (finished_at IS NOT NULL)), CHECK ((status = 'completed') = (proof_json IS NOT NULL)),
+  CHECK ((status = 'failed') = (failure_code IS NOT NULL)), CHECK (input_kind = ANY (ARRAY['signals', 'witness', 'share'])),
+  CHECK (status = ANY (ARRAY['pending', 'assigned', 'running', 'completed', 'failed', 'cancelled']))) WITH (fillfactor=85);
+CREATE INDEX tasks_by_circuit ON tasks (circuit_id) WHERE status = 'pending';
+CREATE INDEX tasks_by_deadline ON tasks (deadline_at) WHERE finished_at IS NULL AND deadline_at IS NOT NULL;
+CREATE INDEX tasks_by_end ON tasks (finished_at) WHERE finished_at IS NOT NULL;
+CREATE INDEX tasks_by_not_before ON tasks (not_before) WHERE status = 'pending';
+CREATE INDEX tasks_by_project ON tasks (project, id);
+CREATE INDEX tasks_by_status ON tasks (project, status, id);
+CREATE INDEX tasks_by_type ON tasks (project, circuit_type, id);
+CREATE INDEX tasks_in_flight ON tasks (id) WHERE status = ANY (ARRAY['assigned', 'running']);
+CREATE INDEX tasks_in_queue ON tasks (queue_rank, id) WHERE status = 'pending';
+CREATE INDEX tasks_out_of_memory ON tasks (finished_at) WHERE failure_code = 'out_of_memory';
+CREATE CONSTRAINT TRIGGER write_counts AFTER INSERT OR DELETE OR UPDATE OF status ON tasks DEFERRABLE INITIALLY DEFERRED FOR
+  EACH ROW EXECUTE FUNCTION write_counts();
+CREATE TRIGGER erase_inputs AFTER UPDATE OF status ON tasks FOR EACH ROW WHEN (new.finished_at IS NOT NULL) EXECUTE FUNCTION
+  erase_inputs();
+CREATE TRIGGER note_end AFTER UPDATE ON tasks REFERENCING OLD TABLE AS before_update NEW TABLE AS after_update FOR EACH
+  STATEMENT EXECUTE FUNCTION note_end();
+CREATE TRIGGER note_status AFTER UPDATE ON tasks REFERENCING OLD TABLE AS old_tasks FOR EACH STATEMENT EXECUTE FUNCTION
+  forget_old_tasks();
+CREATE TRIGGER queue_changed_task AFTER UPDATE ON tasks REFERENCING NEW TABLE AS new_tasks FOR EACH STATEMENT EXECUTE FUNCTION
+  note_new_tasks();
+CREATE TRIGGER queue_new_task AFTER INSERT ON tasks REFERENCING NEW TABLE AS new_tasks FOR EACH STATEMENT EXECUTE FUNCTION
+  note_new_tasks();
+CREATE TRIGGER queue_removed_task AFTER DELETE ON tasks REFERENCING OLD TABLE AS old_tasks FOR EACH STATEMENT EXECUTE FUNCTION
+  forget_old_tasks();
+CREATE TRIGGER rate_circuit AFTER UPDATE OF status ON tasks FOR EACH ROW WHEN (new.input_kind <> 'share' AND (new.status =
+  'completed' OR new.status = 'failed' AND new.failure_code = 'attempts_exhausted' AND new.max_attempts >= 3)) EXECUTE FUNCTION
+  rate_circuit();
+
+CREATE TABLE uncounted_history (after timestamptz NOT NULL, until timestamptz NOT NULL);
+
+CREATE TABLE uncounted_tasks (finished_at timestamptz NOT NULL, id uuid NOT NULL, PRIMARY KEY (finished_at,
+  id)) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=20000, vacuum_truncate=false);
+
+CREATE TABLE uploads (id uuid NOT NULL, project text NOT NULL, visitor text NOT NULL, kind text NOT NULL,
+  circuit_id text NOT NULL, size_bytes bigint NOT NULL, part_bytes bigint NOT NULL, fingerprint text NOT NULL,
+  expires_at timestamptz NOT NULL, expected_signals text NOT NULL DEFAULT '', PRIMARY KEY (id), CHECK (part_bytes > 0));
+CREATE INDEX uploads_by_project ON uploads (project);
+CREATE TRIGGER keep_upload_of_task BEFORE DELETE ON uploads FOR EACH ROW EXECUTE FUNCTION keep_upload_of_task();
+
+CREATE TABLE usage_days (project text NOT NULL, day date NOT NULL, circuit_id text COLLATE "C" NOT NULL,
+  proofs bigint NOT NULL, failed bigint NOT NULL, cancelled bigint NOT NULL, worker_ms bigint NOT NULL,
+  input_bytes bigint NOT NULL, PRIMARY KEY (project, day, circuit_id)) WITH (fillfactor=85);
+
+CREATE TABLE usage_totals (project text NOT NULL, day date NOT NULL, circuit_id text COLLATE "C" NOT NULL,
+  proofs bigint NOT NULL, failed bigint NOT NULL, cancelled bigint NOT NULL, worker_ms bigint NOT NULL,
+  input_bytes bigint NOT NULL, PRIMARY KEY (circuit_id, project)) WITH (fillfactor=85);
+
+CREATE FUNCTION add_usage(ids uuid[]) RETURNS void LANGUAGE plpgsql SET plan_cache_mode=force_generic_plan SET
+  enable_seqscan=off SET enable_bitmapscan=off AS $$
+BEGIN
+  WITH more AS (
+    SELECT t.project, (t.finished_at AT TIME ZONE 'UTC')::date AS day, t.circuit_id,
+           count(*) FILTER (WHERE t.status = 'completed') AS proofs,
+           count(*) FILTER (WHERE t.status = 'failed') AS failed,
+           count(*) FILTER (WHERE t.status = 'cancelled') AS cancelled,
+           sum(worker_ms) AS worker_ms, sum(input_bytes_of(t.id, t.input_bytes)) AS input_bytes
+    FROM tasks t, worker_ms_of(t.id) worker_ms WHERE t.id = ANY (ids) GROUP BY 1, 2, 3
+  ), days AS (
+    INSERT INTO usage_days AS u SELECT * FROM more
+    ON CONFLICT (project, day, circuit_id) DO UPDATE SET
+      proofs = u.proofs + excluded.proofs, failed = u.failed + excluded.failed,
+      cancelled = u.cancelled + excluded.cancelled, worker_ms = u.worker_ms + excluded.worker_ms,
+      input_bytes = u.input_bytes + excluded.input_bytes
+  )
+  INSERT INTO usage_totals AS u
+  SELECT project, max(day), circuit_id, sum(proofs), sum(failed), sum(cancelled), sum(worker_ms), sum(input_bytes)
+  FROM more GROUP BY project, circuit_id
+  ON CONFLICT (circuit_id, project) DO UPDATE SET
+    day = greatest(u.day, excluded.day), proofs = u.proofs + excluded.proofs, failed = u.failed + excluded.failed,
+    cancelled = u.cancelled + excluded.cancelled, worker_ms = u.worker_ms + excluded.worker_ms,
+    input_bytes = u.input_bytes + excluded.input_bytes;
+END $$;
+
+CREATE FUNCTION assign_task(acting_term bigint, assigned_id uuid, assigned_attempt bigint, worker text,
+  now timestamptz) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM fence(acting_term);
+  UPDATE tasks SET worker_id = worker
+  WHERE id = assigned_id AND attempt = assigned_attempt AND status = 'assigned' AND worker_id = '';
+  IF NOT FOUND THEN
+    PERFORM FROM tasks
+    WHERE id = assigned_id AND attempt = assigned_attempt AND status = 'assigned' AND worker_id = worker;
+    RETURN FOUND;
+  END IF;
+  INSERT INTO attempts (task_id, attempt, worker_id, term, assigned_at)
+  VALUES (assigned_id, assigned_attempt, worker, acting_term, now);
+  RETURN true;
+END $$;
+
+CREATE FUNCTION begin_term(new_term bigint) RETURNS void LANGUAGE plpgsql SET lock_timeout=300ms AS $$
+BEGIN
+  PERFORM pg_advisory_xact_lock(7201, 1);
+  UPDATE leadership SET term = new_term WHERE term <= new_term;
+  IF NOT FOUND THEN
+    PERFORM fence(new_term);
+  END IF;
+END $$;
+
+CREATE FUNCTION begin_upload(begun new_upload, max_open bigint, max_of_visitor bigint, max_bytes bigint, OUT outcome text,
+  OUT upload_id uuid, OUT open bigint, OUT of_visitor bigint, OUT bytes bigint) RETURNS record LANGUAGE plpgsql SET
+  enable_seqscan=off AS $$
+BEGIN
+  PERFORM pg_advisory_xact_lock(7206, hashtext(begun.project));
+  IF EXISTS (SELECT FROM deleted_circuits d WHERE d.id = begun.circuit_id) THEN
+    outcome := 'deleted';
+    RETURN;
+  END IF;
+  outcome := 'open';
+  UPDATE uploads u SET expires_at = greatest(u.expires_at, begun.expires_at)
+  WHERE u.id = (SELECT o.id FROM uploads o
+                WHERE o.project = begun.project
+                  AND (o.id = begun.id OR o.fingerprint = nullif(begun.fingerprint, '')
+                       AND NOT EXISTS (SELECT FROM tasks t WHERE t.id = o.id OFFSET 0))
+                ORDER BY o.id LIMIT 1)
+  RETURNING u.id INTO upload_id;
+  IF FOUND THEN
+    RETURN;
+  END IF;
+  SELECT count(*), count(*) FILTER (WHERE u.visitor = begun.visitor) INTO open, of_visitor FROM uploads u
+  WHERE u.project = begun.project AND u.kind <> 'used' AND NOT EXISTS (SELECT FROM tasks t WHERE t.id = u.id OFFSET 0);
+  bytes := held_input_bytes(begun.project);
+  IF open >= max_open OR of_visitor >= max_of_visitor OR bytes + begun.size_bytes > max_bytes THEN
+    outcome := 'no_room';
+    RETURN;
+  END IF;
+  INSERT INTO uploads SELECT begun.*;
+  upload_id := begun.id;
+END $$;
+
+CREATE FUNCTION bucket_owner() RETURNS text LANGUAGE sql AS $$
+  SELECT id || '/' || md5(concat_ws(' ', (SELECT oid FROM pg_database WHERE datname = current_database()),
+                                    extract(epoch FROM note_restore())))
+  FROM database_identity
+$$;
+
+CREATE FUNCTION cancel_task(cancelled_id uuid, now timestamptz) RETURNS TABLE(applied boolean,
+  task tasks) LANGUAGE plpgsql AS $$
+BEGIN
+  UPDATE tasks t SET status = 'cancelled', finished_at = now
+  WHERE t.id = cancelled_id AND t.status IN ('pending', 'assigned', 'running');
+  applied := FOUND;
+  IF applied THEN
+    PERFORM end_attempts(cancelled_id, 'cancelled', now);
+  END IF;
+  RETURN QUERY SELECT applied, t FROM tasks t WHERE t.id = cancelled_id;
+END $$;
+
+CREATE FUNCTION change_count(changed text, more bigint) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM set_config('zkp.count_' || changed, (unwritten_count(changed) + more)::text, true);
+END $$;
+
+CREATE FUNCTION charge_built_in(of_project text, circuit text, more_bytes bigint,
+  max_bytes bigint) RETURNS bigint LANGUAGE plpgsql AS $$
+DECLARE
+  bytes bigint;
+BEGIN
+  PERFORM pg_advisory_xact_lock(7206, hashtext(of_project));
+  PERFORM FROM circuits c WHERE c.id = circuit UNION ALL SELECT FROM built_in_charges b WHERE b.circuit_id = circuit;
+  IF FOUND THEN
+    RETURN NULL;
+  END IF;
+  SELECT coalesce(sum(b.size_bytes), 0) INTO bytes FROM built_in_charges b WHERE b.project = of_project;
+  IF bytes + more_bytes > max_bytes THEN
+    RETURN bytes;
+  END IF;
+  INSERT INTO built_in_charges VALUES (circuit, of_project, more_bytes) ON CONFLICT DO NOTHING;
+  RETURN NULL;
+END $$;
+
+CREATE FUNCTION claim_all(acting_term bigint, ids uuid[], new_attempts bigint[], workers text[],
+  now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
+  plan_cache_mode=force_generic_plan AS $$
+BEGIN
+  PERFORM fence(acting_term);
+  WITH claimed AS (
+    UPDATE tasks t SET status = 'assigned', attempt = t.attempt + 1, worker_id = workers[array_position(ids, t.id)],
+      assigned_at = now
+    WHERE t.id = ANY (ids) AND (is_claimable(t, now) AND t.attempt + 1 = new_attempts[array_position(ids, t.id)]) IS TRUE
+    RETURNING t.id, t.attempt, t.worker_id)
+  INSERT INTO attempts (task_id, attempt, worker_id, term, assigned_at) SELECT *, acting_term, now FROM claimed;
+  RETURN QUERY
+  SELECT t.id FROM tasks t
+  WHERE t.id = ANY (ids) AND (t.status = 'assigned' AND t.attempt = new_attempts[array_position(ids, t.id)]
+                              AND t.worker_id = workers[array_position(ids, t.id)]) IS TRUE;
+END $$;
+
+CREATE FUNCTION claim_tasks(acting_term bigint, most bigint, now timestamptz) RETURNS TABLE(task tasks,
+  key_memory_bytes bigint) LANGUAGE plpgsql SET enable_sort=off SET enable_seqscan=off SET enable_bitmapscan=off SET
+  enable_hashjoin=off SET enable_mergejoin=off AS $$
+BEGIN
+  PERFORM fence(acting_term);
+  INSERT INTO release_2_terms VALUES (acting_term) ON CONFLICT DO NOTHING; -- it may have led since before this migration
+  RETURN QUERY
+  WITH next AS (
+    SELECT t.id FROM tasks t JOIN circuits c ON c.id = t.circuit_id
+    WHERE t.status = 'pending' AND t.not_before <= now AND (t.deadline_at IS NULL OR t.deadline_at > now) AND c.ready
+      AND release_2_can_run(t, c)
+    ORDER BY t.queue_rank, t.id LIMIT most FOR UPDATE OF t SKIP LOCKED
+  ), claimed AS (
+    UPDATE tasks t SET status = 'assigned', attempt = t.attempt + 1, worker_id = '', assigned_at = now
+    FROM next WHERE t.id = next.id RETURNING t AS task, t.circuit_id
+  )
+  SELECT d.task, c.memory_bytes
+  FROM claimed d JOIN circuits c ON c.id = d.circuit_id;
+END $$;
+
+CREATE FUNCTION complete_all(acting_term bigint, ids uuid[], of_attempts bigint[], proofs text[], signals text[],
+  receipts text[], now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
+  plan_cache_mode=force_generic_plan AS $$
+DECLARE
+  applied uuid[];
+BEGIN
+  PERFORM fence(acting_term);
+  WITH completed AS (
+    UPDATE tasks t SET status = 'completed', progress = 1, finished_at = now,
+      proof_json = proofs[array_position(ids, t.id)], public_signals_json = signals[array_position(ids, t.id)],
+      receipt = receipts[array_position(ids, t.id)],
+      circuit_digest = coalesce((SELECT c.circuit_digest FROM circuits c WHERE c.id = t.circuit_id), ''),
+      key_digest = coalesce((SELECT c.key_digest FROM circuits c WHERE c.id = t.circuit_id), '')
+    WHERE t.id = ANY (ids) AND (t.status IN ('pending', 'assigned', 'running')) IS TRUE
+    RETURNING t.id)
+  SELECT array_agg(id) INTO applied FROM completed;
+  UPDATE attempts a SET ended_at = now,
+    outcome = CASE a.attempt WHEN of_attempts[array_position(ids, a.task_id)] THEN 'completed' ELSE 'superseded' END
+  WHERE a.task_id = ANY (applied) AND (a.attempt = of_attempts[array_position(ids, a.task_id)] OR a.ended_at IS NULL);
+  RETURN QUERY SELECT unnest(applied);
+END $$;
+
+CREATE FUNCTION complete_task(acting_term bigint, completed_id uuid, completed_attempt bigint, proof text, signals text,
+  signed_receipt text, now timestamptz) RETURNS boolean LANGUAGE sql AS $$
+  SELECT EXISTS (SELECT FROM complete_all(acting_term, ARRAY[completed_id], ARRAY[completed_attempt], ARRAY[proof],
+                                          ARRAY[signals], ARRAY[signed_receipt], now))
+$$;
+
+CREATE FUNCTION count_files() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off AS $$
+DECLARE
+  changed circuits := CASE TG_OP WHEN 'INSERT' THEN NEW ELSE OLD END;
+  step bigint := CASE TG_OP WHEN 'INSERT' THEN 1 ELSE -1 END;
+  more_bytes bigint := 0;
+  name text;
+  file project_files;
+BEGIN
+  FOR name IN SELECT files_of(changed) LOOP
+    INSERT INTO project_files AS f
+    VALUES (name, changed.project, step, coalesce((SELECT a.size_bytes FROM artifacts a WHERE a.digest = name), 0))
+    ON CONFLICT (digest, project) DO UPDATE SET uses = f.uses + step RETURNING * INTO file;
+    IF file.uses = greatest(step, 0) THEN  -- the first use has begun, or the last one has ended
+      more_bytes := more_bytes + step * file.size_bytes;
+    END IF;
+    DELETE FROM project_files f WHERE f.digest = name AND f.project = changed.project AND f.uses = 0;
+  END LOOP;
+  INSERT INTO project_totals AS t VALUES (changed.project, step, more_bytes)
+  ON CONFLICT (project) DO UPDATE SET versions = t.versions + step, file_bytes = t.file_bytes + more_bytes;
+  RETURN NULL;
+END $$;
+
+CREATE FUNCTION count_queued(of_project text, more bigint) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+  mine integer := 0;
+BEGIN
+  WHILE NOT pg_try_advisory_xact_lock(7203, mine) LOOP
+    mine := mine + 1;
+  END LOOP;
+  UPDATE queued_counts SET version = version + 1, tasks = tasks + more
+  WHERE ctid = (SELECT ctid FROM queued_counts WHERE project = of_project AND shard = mine ORDER BY version DESC LIMIT 1);
+  IF NOT FOUND THEN
+    INSERT INTO queued_counts VALUES (of_project, mine, 0, more);
+  END IF;
+END $$;
+
+CREATE FUNCTION count_usage(most bigint) RETURNS boolean LANGUAGE plpgsql SET plan_cache_mode=force_generic_plan SET
+  enable_seqscan=off SET enable_bitmapscan=off AS $$
+DECLARE
+  history uncounted_history;
+  step_end timestamptz;
+  ids uuid[];
+BEGIN
+  PERFORM pg_advisory_xact_lock(7201, 10);
+  SELECT * INTO history FROM uncounted_history;
+  IF FOUND THEN
+    step_end := least(history.until, (SELECT t.finished_at FROM tasks t WHERE t.finished_at > history.after
+                                      ORDER BY t.finished_at OFFSET most LIMIT 1));
+    PERFORM add_usage(ARRAY(
+      SELECT t.id FROM tasks t WHERE t.finished_at > history.after AND t.finished_at <= step_end
+        AND NOT EXISTS (SELECT FROM uncounted_tasks u WHERE u.finished_at = t.finished_at AND u.id = t.id OFFSET 0)));
+    IF step_end < history.until THEN
+      UPDATE uncounted_history SET after = step_end;
+      RETURN false;
+    END IF;
+    DELETE FROM uncounted_history;
+  END IF;
+  WITH counted AS (
+    DELETE FROM uncounted_tasks
+    WHERE ctid = ANY (ARRAY(SELECT ctid FROM uncounted_tasks ORDER BY finished_at LIMIT most)) RETURNING id)
+  SELECT array_agg(id) INTO ids FROM counted;
+  IF ids IS NOT NULL THEN
+    PERFORM add_usage(ids);
+  END IF;
+  RETURN coalesce(cardinality(ids), 0) < most;
+END $$;
+
+CREATE FUNCTION delete_circuits(of_project text, name text, versions bigint[], sizes bigint[], now timestamptz,
+  OUT outcome text, OUT unfinished bigint) RETURNS record LANGUAGE plpgsql AS $$
+DECLARE
+  ids text[];
+  remaining bigint;
+BEGIN
+  PERFORM pg_advisory_xact_lock(7205, hashtext(of_project));
+  PERFORM pg_advisory_xact_lock(7206, hashtext(of_project));
+  PERFORM pg_advisory_xact_lock(7201, 4);
+  SELECT array_agg(c.id) FILTER (WHERE c.version = ANY (versions)), count(*) - cardinality(versions) INTO ids, remaining
+  FROM circuits c WHERE c.project = of_project AND c.circuit_type = name;
+  IF cardinality(ids) IS DISTINCT FROM cardinality(versions) THEN
+    outcome := 'missing';
+    RETURN;
+  END IF;
+  PERFORM FROM circuit_names n WHERE n.project = of_project AND n.circuit_type = name AND n.version = ANY (versions);
+  IF FOUND AND remaining > 0 THEN
+    outcome := 'current';
+    RETURN;
+  END IF;
+  -- The first count spares the single submissions of all projects the lock, unless the deletion is likely to succeed.
+  FOR is_locked IN 0..1 LOOP
+    PERFORM pg_advisory_xact_lock(7201, 3) WHERE is_locked = 1;
+    SELECT (SELECT count(*) FROM tasks t WHERE t.status = 'pending' AND t.circuit_id = ANY (ids))
+         + (SELECT count(*) FROM tasks t WHERE t.status IN ('assigned', 'running') AND t.circuit_id = ANY (ids))
+    INTO unfinished;
+    IF unfinished > 0 THEN
+      outcome := 'needed';
+      RETURN;
+    END IF;
+  END LOOP;
+  DELETE FROM uploads u WHERE u.project = of_project AND u.circuit_id = ANY (ids)
+    AND NOT EXISTS (SELECT FROM tasks t WHERE t.id = u.id OFFSET 0);
+  DELETE FROM circuit_names n WHERE n.project = of_project AND n.circuit_type = name AND n.version = ANY (versions);
+  WITH gone AS (DELETE FROM circuits c WHERE c.id = ANY (ids) RETURNING c.*)
+  INSERT INTO deleted_circuits
+  SELECT g.id, g.project, g.circuit_type, g.version, g.key_digest, g.verification_key_json,
+         sizes[array_position(versions, g.version)], g.created_at, now, g.setup_kind
+  FROM gone g;
+  outcome := 'deleted';
+END $$;
+
+CREATE FUNCTION end_attempts(ended_task uuid, ended_outcome text, now timestamptz) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  UPDATE attempts SET ended_at = now, outcome = ended_outcome WHERE task_id = ended_task AND ended_at IS NULL;
+END $$;
+
+CREATE FUNCTION enter_queue(most_pending bigint) RETURNS bigint LANGUAGE plpgsql AS $$
+DECLARE
+  of_others text := current_setting('zkp.pending_of_others', true);
+BEGIN
+  IF of_others <> '' THEN
+    RETURN of_others::bigint + unwritten_count('pending');
+  END IF;
+  IF total_count('pending') + 4096 < most_pending THEN
+    PERFORM pg_advisory_xact_lock_shared(7201, 3);
+  ELSE
+    PERFORM pg_advisory_xact_lock(7201, 3);
+  END IF;
+  of_others := total_count('pending') - unwritten_count('pending');
+  PERFORM set_config('zkp.pending_of_others', of_others, true);
+  RETURN of_others::bigint + unwritten_count('pending');
+END $$;
+
+CREATE FUNCTION erase_inputs() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off AS $$
+BEGIN
+  DELETE FROM task_inputs WHERE task_id = NEW.id;
+  RETURN NULL;
+END $$;
+
+CREATE FUNCTION evict_leaders() RETURNS bigint LANGUAGE sql AS $$
+  SELECT count(pg_terminate_backend(l.pid))
+  FROM pg_locks l
+  WHERE l.locktype = 'advisory' AND l.granted AND l.pid <> pg_backend_pid()
+    AND l.database = (SELECT d.oid FROM pg_database d WHERE d.datname = current_database())
+    AND l.classid = 7201 AND l.objid = 1 AND l.objsubid = 2
+$$;
+
+CREATE FUNCTION extend_upload(upload_id uuid, of_project text, new_size_bytes bigint, new_expires_at timestamptz,
+  max_bytes bigint, OUT outcome text, OUT bytes bigint) RETURNS record LANGUAGE plpgsql AS $$
+DECLARE
+  old_size_bytes bigint := (SELECT u.size_bytes FROM uploads u WHERE u.id = upload_id);
+BEGIN
+  IF new_size_bytes > old_size_bytes THEN
+    PERFORM pg_advisory_xact_lock(7206, hashtext(of_project));
+    bytes := greatest(0, held_input_bytes(of_project) - old_size_bytes);
+    IF bytes + new_size_bytes > max_bytes THEN
+      outcome := 'no_room';
+      RETURN;
+    END IF;
+  END IF;
+  UPDATE uploads u SET size_bytes = greatest(u.size_bytes, new_size_bytes), expires_at = greatest(u.expires_at, new_expires_at)
+  WHERE u.id = upload_id AND u.kind <> 'used';
+  outcome := CASE WHEN FOUND THEN 'extended' ELSE 'missing' END;
+END $$;
+
+CREATE FUNCTION fail_all(ids uuid[], code text, why text, now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET
+  enable_seqscan=off SET enable_bitmapscan=off SET plan_cache_mode=force_generic_plan AS $$
+DECLARE
+  applied uuid[];
+BEGIN
+  IF ids = '{}' THEN
+    RETURN;  -- an UPDATE of no rows would still run the triggers
+  END IF;
+  WITH failed AS (
+    UPDATE tasks t SET status = 'failed', finished_at = now, failure_code = code, failure_message = why
+    WHERE t.id = ANY (ids) AND (t.status IN ('pending', 'assigned', 'running')) IS TRUE RETURNING t.id)
+  SELECT array_agg(id) INTO applied FROM failed;
+  UPDATE attempts a SET ended_at = now, outcome = code WHERE a.task_id = ANY (applied) AND a.ended_at IS NULL;
+  RETURN QUERY SELECT unnest(applied);
+END $$;
+
+CREATE FUNCTION fail_circuit(acting_term bigint, failed_circuit text, code text, why text,
+  now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM fence(acting_term);
+  PERFORM pg_advisory_xact_lock(7201, 2);
+  UPDATE circuits SET failure = coalesce(nullif(why, ''), code) WHERE id = failed_circuit AND NOT ready;
+  IF FOUND THEN
+    RETURN QUERY
+    SELECT fail_all(ARRAY(SELECT t.id FROM tasks t WHERE t.circuit_id = failed_circuit AND t.status = 'pending'), code, why, now);
+  END IF;
+END $$;
+
+CREATE FUNCTION fail_overdue(acting_term bigint, most bigint, code text, why text,
+  now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM fence(acting_term);
+  RETURN QUERY SELECT fail_all(ARRAY(SELECT t.id FROM tasks t WHERE t.finished_at IS NULL AND t.deadline_at <= now
+                                     ORDER BY t.deadline_at LIMIT most FOR UPDATE SKIP LOCKED), code, why, now);
+END $$;
+
+CREATE FUNCTION fail_task(acting_term bigint, failed_id uuid, failed_attempt bigint, code text, why text,
+  now timestamptz) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM fence(acting_term);
+  RETURN EXISTS (SELECT FROM fail_all(
+    ARRAY(SELECT id FROM tasks WHERE id = failed_id AND attempt = failed_attempt FOR NO KEY UPDATE), code, why, now));
+END $$;
+
+CREATE FUNCTION fence(acting_term bigint) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+  last_term bigint;
+BEGIN
+  PERFORM pg_advisory_xact_lock_shared(7201, 1);
+  SELECT l.term INTO STRICT last_term FROM leadership l;
+  IF acting_term < last_term THEN
+    RAISE EXCEPTION 'term % has ended: term % has taken over', acting_term, last_term USING ERRCODE = 'ZK001';
+  END IF;
+END $$;
+
+CREATE FUNCTION files_of(c circuits) RETURNS SETOF text LANGUAGE sql IMMUTABLE AS $$
+  SELECT DISTINCT digest FROM unnest(ARRAY[c.circuit_digest, c.key_digest, c.program_digest]) digest WHERE digest <> ''
+$$;
+
+CREATE FUNCTION first_runnable(of_project text, most bigint, now timestamptz, systems text[],
+  memories bigint[]) RETURNS TABLE(task tasks, key_digest text, memory_bytes bigint,
+  proof_system text) LANGUAGE plpgsql STABLE SET plan_cache_mode=force_generic_plan SET enable_seqscan=off SET
+  enable_bitmapscan=off SET enable_sort=on SET jit=off AS $$
+BEGIN
+  RETURN QUERY
+  SELECT found.t, c.key_digest, c.memory_bytes, c.proof_system
+  FROM (SELECT q.*, w.memory FROM unnest(systems, memories) w (system, memory), LATERAL (
+          SELECT r.id, r.circuit_id, r.queue_rank FROM queued_tasks r
+          WHERE r.project = of_project AND r.proof_system = w.system AND r.memory_bytes <= w.memory OFFSET 0) q
+        ORDER BY q.queue_rank, q.id OFFSET 0) sorted,
+       LATERAL (SELECT k.key_digest, k.memory_bytes, k.proof_system FROM circuits k
+                WHERE k.id = sorted.circuit_id COLLATE "default" AND (k.ready AND k.memory_bytes <= sorted.memory) IS TRUE
+                OFFSET 0) c,
+       LATERAL (SELECT t FROM tasks t WHERE t.id = sorted.id OFFSET 0) found
+  WHERE is_claimable(found.t, now) LIMIT most;
+END $$;
+
+CREATE FUNCTION forget_old_tasks() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
+  enable_sort=off SET plan_cache_mode=force_generic_plan AS $$
+DECLARE
+  alike record;
+BEGIN
+  FOR alike IN SELECT status, project, array_agg(id) AS ids FROM old_tasks GROUP BY status, project LOOP
+    PERFORM change_count(alike.status, -cardinality(alike.ids)), set_config('zkp.counts_changed', 'yes', true);
+    CONTINUE WHEN alike.status <> 'pending';
+    DELETE FROM queued_tasks WHERE id = ANY (alike.ids);
+    PERFORM count_queued(alike.project, -cardinality(alike.ids));
+  END LOOP;
+  RETURN NULL;
+END $$;
+
+CREATE FUNCTION grant_like_tasks(added regclass) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+  command text;
+BEGIN
+  FOR command IN
+    SELECT format('ALTER TABLE %s OWNER TO %s', added, relowner::regrole) FROM pg_class WHERE oid = 'tasks'::regclass
+    UNION ALL
+    SELECT format('GRANT %s ON %s TO %s',
+                  CASE WHEN privilege_type IN ('INSERT', 'UPDATE', 'DELETE') THEN 'INSERT, UPDATE, DELETE'
+                       ELSE privilege_type END,
+                  added, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+    FROM pg_class, aclexplode(relacl) WHERE oid = 'tasks'::regclass
+  LOOP
+    EXECUTE command;
+  END LOOP;
+END $$;
+
+CREATE FUNCTION held_input_bytes(of_project text) RETURNS bigint LANGUAGE plpgsql STABLE SET enable_seqscan=off AS $$
+BEGIN
+  RETURN (SELECT coalesce(sum(u.size_bytes), 0) FROM uploads u
+          WHERE u.project = of_project AND (SELECT t.finished_at FROM tasks t WHERE t.id = u.id) IS NULL)
+       + (SELECT coalesce(sum(t.input_bytes), 0) FROM tasks t
+          WHERE t.project = of_project AND t.status IN ('pending', 'assigned', 'running') AND t.input_bytes > 65536);
+END $$;
+
+CREATE FUNCTION input_bytes_of(task uuid, own_bytes bigint) RETURNS bigint LANGUAGE sql STABLE AS $$
+  SELECT coalesce((SELECT size_bytes FROM uploads WHERE id = task), own_bytes)
+$$;
+
+CREATE FUNCTION inputs_of(ids uuid[]) RETURNS SETOF task_inputs LANGUAGE plpgsql STABLE SET enable_seqscan=off SET
+  enable_bitmapscan=off SET plan_cache_mode=force_generic_plan AS $$
+BEGIN
+  RETURN QUERY SELECT * FROM task_inputs WHERE task_id = ANY (ids);
+END $$;
+
+CREATE FUNCTION is_claimable(t tasks, now timestamptz) RETURNS boolean LANGUAGE sql IMMUTABLE AS $$
+  SELECT t.status = 'pending' AND (t.not_before <= now OR t.not_before = t.created_at)
+     AND (t.deadline_at IS NULL OR t.deadline_at > now)
+$$;
+
+CREATE FUNCTION is_file_used(name text) RETURNS boolean LANGUAGE sql STABLE AS $$
+  SELECT EXISTS (SELECT FROM project_files f WHERE f.digest = name)
+      OR EXISTS (SELECT FROM circuits c WHERE c.project = '' AND name IN (c.circuit_digest, c.key_digest))
+$$;
+
+CREATE FUNCTION keep_upload_of_task() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM FROM tasks t WHERE t.id = OLD.id AND t.finished_at IS NULL;
+  IF FOUND THEN
+    RETURN NULL;
+  END IF;
+  RETURN OLD;
+END $$;
+
+CREATE FUNCTION keep_used_file() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM pg_advisory_xact_lock(7201, 4);
+  IF is_file_used(OLD.digest) THEN
+    RETURN NULL;
+  END IF;
+  RETURN OLD;
+END $$;
+
+CREATE FUNCTION least_memory_bytes(predicted_bytes bigint, floor_bytes bigint) RETURNS bigint LANGUAGE sql IMMUTABLE AS $$
+  SELECT greatest(predicted_bytes, floor_bytes + (floor_bytes BETWEEN 1 AND 9223372036854775806)::integer)
+$$;
+
+CREATE FUNCTION lose_task(acting_term bigint, lost_id uuid, lost_attempt bigint, again_at timestamptz, spent bigint,
+  floor_bytes bigint, how text, now timestamptz) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  IF NOT release_task(acting_term, lost_id, lost_attempt, again_at, spent, floor_bytes, how, now) THEN
+    RETURN false;
+  END IF;
+  UPDATE tasks SET losses = losses + 1 WHERE id = lost_id;
+  RETURN true;
+END $$;
+
+CREATE FUNCTION note_end() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  INSERT INTO uncounted_tasks
+  SELECT n.finished_at, n.id FROM after_update n
+  WHERE n.finished_at IS NOT NULL AND n.id NOT IN (SELECT o.id FROM before_update o WHERE o.finished_at IS NOT NULL);
+  RETURN NULL;
+END $$;
+
+CREATE FUNCTION note_new_tasks() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
+  enable_sort=off SET plan_cache_mode=force_generic_plan AS $$
+DECLARE
+  alike record;
+  any_pending boolean := false;
+BEGIN
+  FOR alike IN SELECT status, project, count(*) AS tasks FROM new_tasks GROUP BY status, project LOOP
+    PERFORM change_count(alike.status, alike.tasks), set_config('zkp.counts_changed', 'yes', true);
+    CONTINUE WHEN alike.status <> 'pending';
+    any_pending := true;
+    PERFORM count_queued(alike.project, alike.tasks);
+  END LOOP;
+  IF any_pending THEN
+    INSERT INTO queued_tasks
+    SELECT n.id, n.project, n.circuit_id, n.memory_floor_bytes, n.queue_rank, coalesce(c.proof_system, 'groth16'),
+           least_memory_bytes(c.memory_bytes, n.memory_floor_bytes)
+    FROM new_tasks n LEFT JOIN LATERAL (
+      SELECT r.proof_system, r.memory_bytes FROM circuits r WHERE r.id = n.circuit_id AND r.project <> '' OFFSET 0) c ON true
+    WHERE n.status = 'pending';
+  END IF;
+  RETURN NULL;
+END $$;
+
+CREATE FUNCTION note_progress(acting_term bigint, ids uuid[], of_attempts bigint[],
+  fractions double precision[]) RETURNS TABLE(task_id uuid, task_status text) LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM fence(acting_term);
+  RETURN QUERY
+  WITH reported AS (
+    SELECT t.id, r.fraction
+    FROM unnest(ids, of_attempts, fractions) AS r (id, attempt, fraction)
+    JOIN tasks t ON t.id = r.id AND t.attempt = r.attempt AND t.status IN ('assigned', 'running')
+    FOR UPDATE OF t SKIP LOCKED
+  )
+  UPDATE tasks t SET progress = r.fraction FROM reported r WHERE t.id = r.id RETURNING t.id, t.status;
+END $$;
+
+CREATE FUNCTION note_restore() RETURNS timestamptz LANGUAGE sql AS $$
+  UPDATE origin SET table_oid = tableoid, written_by = pg_current_xact_id()::xid, restored_at = now()
+  WHERE table_oid <> tableoid OR written_by <> xmin;
+  SELECT restored_at FROM origin;
+$$;
+
+CREATE FUNCTION pending_of(of_project text) RETURNS bigint LANGUAGE plpgsql STABLE SET enable_seqscan=off SET
+  enable_bitmapscan=off SET enable_sort=off AS $$
+DECLARE
+  total bigint := 0;
+  below integer := 2147483647;
+  more bigint;
+BEGIN
+  LOOP
+    SELECT shard, tasks INTO below, more FROM queued_counts WHERE project = of_project AND shard < below
+    ORDER BY shard DESC, version DESC LIMIT 1;
+    EXIT WHEN NOT FOUND;
+    total := total + more;
+  END LOOP;
+  RETURN total;
+END $$;
+
+CREATE FUNCTION publish_circuit(acting_term bigint, new_id text, new_type text, new_circuit_digest text, new_key_digest text,
+  new_verification_key text, new_setup_kind text, new_constraint_count bigint, new_memory_bytes bigint,
+  now timestamptz) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM fence(acting_term);
+  INSERT INTO circuits AS c (id, project, circuit_type, ready, circuit_digest, key_digest, verification_key_json,
+                             setup_kind, constraint_count, memory_bytes, created_at)
+  VALUES (new_id, '', new_type, true, new_circuit_digest, new_key_digest, new_verification_key, new_setup_kind,
+          new_constraint_count, new_memory_bytes, now)
+  ON CONFLICT (id) DO UPDATE SET
+    circuit_type = excluded.circuit_type, ready = true, failure = '', circuit_digest = excluded.circuit_digest,
+    key_digest = excluded.key_digest, verification_key_json = excluded.verification_key_json,
+    setup_kind = excluded.setup_kind, constraint_count = excluded.constraint_count,
+    memory_bytes = excluded.memory_bytes
+  WHERE NOT c.ready;
+  RETURN FOUND;
+END $$;
+
+CREATE FUNCTION queue_heads(most bigint, now timestamptz) RETURNS TABLE(task tasks, has_key boolean, key_digest text,
+  memory_bytes bigint, weight bigint, most_slots bigint) LANGUAGE sql STABLE AS $$
+  SELECT h.task, h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots FROM runnable_heads(most, now, NULL, NULL) h
+$$;
+
+CREATE FUNCTION rate_circuit() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+  rated circuits;
+BEGIN
+  IF NEW.status = 'failed' AND (NEW.input_kind <> 'signals' OR NEW.is_of_visitor OR NEW.losses > 0) THEN
+    RETURN NULL;
+  END IF;
+  SELECT * INTO rated FROM circuits WHERE id = NEW.circuit_id AND NOT proven;
+  IF NOT FOUND THEN
+    RETURN NULL;
+  END IF;
+  PERFORM pg_advisory_xact_lock(7201, 4);
+  IF NEW.status = 'completed' THEN
+    UPDATE circuits SET proven = true, failure = '' WHERE id = NEW.circuit_id;
+  ELSIF rated.version IS NOT NULL THEN
+    UPDATE circuits SET failure = coalesce(nullif(NEW.failure_message, ''), NEW.failure_code)
+    WHERE id = NEW.circuit_id AND NOT proven;
+    PERFORM replace_failed_version(rated.project, rated.circuit_type, NEW.finished_at);
+  END IF;
+  RETURN NULL;
+END $$;
+
+CREATE FUNCTION register_circuit(of_project text, name text, new_circuit_digest text, new_key_digest text,
+  new_program_digest text, new_verification_key text, new_setup_kind text, new_constraint_count bigint, new_memory_bytes bigint,
+  now timestamptz, new_inputs text) RETURNS text LANGUAGE sql AS $$
+  SELECT registered_id FROM register_version(
+    of_project, name, new_circuit_digest, new_key_digest, new_program_digest, new_verification_key, new_setup_kind,
+    new_constraint_count, new_memory_bytes, now, new_inputs, NULL, 'groth16', 0, '{}', NULL, NULL)
+$$;
+
+CREATE FUNCTION register_circuit(of_project text, name text, new_circuit_digest text, new_key_digest text,
+  new_program_digest text, new_verification_key text, new_setup_kind text, new_constraint_count bigint, new_memory_bytes bigint,
+  now timestamptz, new_inputs text, new_proof_system text) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE
+  registered text := register_circuit(of_project, name, new_circuit_digest, new_key_digest, new_program_digest,
+    new_verification_key, new_setup_kind, new_constraint_count, new_memory_bytes, now, new_inputs);
+BEGIN
+  UPDATE circuits SET proof_system = new_proof_system WHERE id = registered AND proof_system <> new_proof_system;
+  RETURN registered;
+END $$;
+
+CREATE FUNCTION register_version(of_project text, name text, new_circuit_digest text, new_key_digest text,
+  new_program_digest text, new_verification_key text, new_setup_kind text, new_constraint_count bigint, new_memory_bytes bigint,
+  now timestamptz, new_inputs text, author text, new_proof_system text, new_wire_count bigint, files text[],
+  max_versions bigint, max_bytes bigint, OUT outcome text, OUT registered_id text, OUT versions bigint, OUT bytes bigint,
+  OUT more_bytes bigint) RETURNS record LANGUAGE plpgsql SET enable_seqscan=off AS $$
+DECLARE
+  next_version bigint;
+BEGIN
+  PERFORM pg_advisory_xact_lock(7201, 4);
+  IF (SELECT count(*) FROM artifacts a WHERE a.digest = ANY (files)) < cardinality(files) THEN
+    outcome := 'missing';
+    RETURN;
+  END IF;
+  outcome := 'registered';
+  SELECT c.id INTO registered_id FROM circuits c
+  WHERE c.project = of_project AND c.circuit_type = name AND c.key_digest = new_key_digest
+    AND c.program_digest = new_program_digest AND c.circuit_digest = new_circuit_digest;
+  IF FOUND THEN
+    UPDATE circuits c SET failure = '', wire_count = greatest(c.wire_count, new_wire_count)
+    WHERE c.id = registered_id AND (c.failure <> '' OR c.wire_count < new_wire_count);
+    RETURN;
+  END IF;
+  SELECT coalesce(max(t.versions), 0), coalesce(max(t.file_bytes), 0) INTO versions, bytes
+  FROM project_totals t WHERE t.project = of_project;
+  SELECT coalesce(sum(a.size_bytes), 0) INTO more_bytes FROM artifacts a WHERE a.digest = ANY (files)
+    AND NOT EXISTS (SELECT FROM project_files f WHERE f.digest = a.digest AND f.project = of_project OFFSET 0);
+  IF versions >= max_versions OR more_bytes > 0 AND bytes + more_bytes > max_bytes THEN
+    outcome := 'no_room';
+    RETURN;
+  END IF;
+  next_version := 1 + greatest(
+    0, (SELECT max(c.version) FROM circuits c WHERE c.project = of_project AND c.circuit_type = name),
+    (SELECT max(d.version) FROM deleted_circuits d WHERE d.project = of_project AND d.circuit_type = name));
+  registered_id := of_project || ':' || name || '@' || next_version;
+  INSERT INTO circuits (id, project, circuit_type, version, ready, circuit_digest, key_digest, program_digest,
+                        verification_key_json, setup_kind, constraint_count, memory_bytes, created_at, inputs_json,
+                        proof_system, wire_count)
+  VALUES (registered_id, of_project, name, next_version, true, new_circuit_digest, new_key_digest, new_program_digest,
+          new_verification_key, new_setup_kind, new_constraint_count, new_memory_bytes, now, new_inputs,
+          new_proof_system, new_wire_count);
+  INSERT INTO audit_log (at, author, project, change)
+  SELECT now, author, of_project, 'registered ' || name || '@' || next_version WHERE author IS NOT NULL;
+  PERFORM replace_failed_version(of_project, name, now);
+END $$;
+
+CREATE FUNCTION release_2_can_run(t tasks, c circuits) RETURNS boolean LANGUAGE sql STABLE AS $$
+  SELECT c.proof_system = 'groth16' AND NOT EXISTS (SELECT FROM uploads u WHERE u.id = t.id) AND NOT EXISTS (
+    SELECT FROM artifacts a JOIN artifact_objects o USING (upload_id) WHERE a.digest IN (c.key_digest, c.program_digest))
+$$;
+
+CREATE FUNCTION release_task(acting_term bigint, released_id uuid, released_attempt bigint, again_at timestamptz,
+  spent bigint, floor_bytes bigint, how text, now timestamptz) RETURNS boolean LANGUAGE plpgsql AS $$
+DECLARE
+  worker text;
+BEGIN
+  PERFORM fence(acting_term);
+  UPDATE tasks SET status = 'pending', not_before = again_at, failures = failures + spent, progress = 0,
+    memory_floor_bytes = greatest(memory_floor_bytes, floor_bytes), assigned_at = NULL, started_at = NULL
+  WHERE id = released_id AND attempt = released_attempt AND status IN ('assigned', 'running')
+  RETURNING worker_id INTO worker;
+  IF NOT FOUND THEN
+    RETURN false;
+  END IF;
+  IF worker = '' THEN
+    INSERT INTO attempts (task_id, attempt, worker_id, term, assigned_at, ended_at, outcome)
+    VALUES (released_id, released_attempt, '', acting_term, now, now, how);
+  ELSE
+    PERFORM end_attempts(released_id, how, now);
+  END IF;
+  RETURN true;
+END $$;
+
+CREATE FUNCTION remove_finished(acting_term bigint, ended_before timestamptz,
+  most bigint) RETURNS bigint LANGUAGE plpgsql AS $$
+DECLARE
+  counted_until timestamptz;
+  removed bigint;
+BEGIN
+  PERFORM fence(acting_term);
+  PERFORM count_usage(most);
+  counted_until := coalesce((SELECT h.after FROM uncounted_history h), 'infinity');
+  DELETE FROM tasks WHERE id IN (
+    SELECT t.id FROM tasks t WHERE t.finished_at < ended_before AND t.finished_at <= counted_until
+      AND NOT EXISTS (SELECT FROM uncounted_tasks u WHERE u.finished_at = t.finished_at AND u.id = t.id OFFSET 0)
+    ORDER BY t.finished_at LIMIT most FOR UPDATE SKIP LOCKED);
+  GET DIAGNOSTICS removed = ROW_COUNT;
+  RETURN removed;
+END $$;
+
+CREATE FUNCTION replace_failed_version(of_project text, name text) RETURNS void LANGUAGE sql AS $$
+  SELECT replace_failed_version(of_project, name, now())
+$$;
+
+CREATE FUNCTION replace_failed_version(of_project text, name text, now timestamptz) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+  failed circuits;
+  chosen bigint;
+BEGIN
+  SELECT c.* INTO failed FROM circuits c WHERE c.id = of_project || ':' || name || '@' || (
+    SELECT n.version FROM circuit_names n WHERE n.project = of_project AND n.circuit_type = name);
+  IF failed.failure = '' THEN
+    RETURN;
+  END IF;
+  SELECT min(c.version) INTO chosen FROM circuits c
+  WHERE c.project = of_project AND c.circuit_type = name AND c.failure = '' AND c.setup_kind <> 'insecure'
+    AND (failed.id IS NULL OR c.setup_kind <> 'development' OR failed.setup_kind = 'development');
+  IF chosen IS NULL THEN
+    RETURN;
+  END IF;
+  INSERT INTO circuit_names VALUES (of_project, name, chosen)
+  ON CONFLICT (project, circuit_type) DO UPDATE SET version = chosen;
+  INSERT INTO audit_log (at, author, project, change)
+  SELECT now, 'the network', of_project,
+         format('changed the current version of %1$s from %1$s@%2$s to %1$s@%3$s', name, failed.version, chosen)
+  WHERE failed.id IS NOT NULL;
+END $$;
+
+CREATE FUNCTION runnable_heads(most bigint, now timestamptz, systems text[], memories bigint[]) RETURNS TABLE(task tasks,
+  has_key boolean, key_digest text, memory_bytes bigint, weight bigint, most_slots bigint, proof_system text,
+  is_partial boolean) LANGUAGE plpgsql STABLE SET plan_cache_mode=force_generic_plan SET enable_seqscan=off SET
+  enable_bitmapscan=off SET enable_sort=off SET enable_incremental_sort=off AS $$
+DECLARE
+  queues queued_tasks[] := ARRAY(SELECT q FROM runnable_queues(systems, memories) q);
+  crowded text[] := ARRAY(SELECT q.project FROM unnest(queues) q WHERE q.id IS NULL);
+  queue queued_tasks;
+  allowed_project text := '';
+  predicted_bytes bigint;
+BEGIN
+  FOREACH queue IN ARRAY queues LOOP
+    IF queue.project <> allowed_project COLLATE "C" THEN
+      allowed_project := queue.project;
+      SELECT coalesce(max(a.weight), 1), coalesce(max(a.most_slots), 0) INTO weight, most_slots
+      FROM allowances a WHERE a.project = allowed_project;
+    END IF;
+    IF queue.id IS NULL THEN
+      RETURN QUERY SELECT f.task, true, f.key_digest, f.memory_bytes, weight, most_slots, f.proof_system, true
+      FROM first_runnable(allowed_project, least(most, 1000000) + 16, now, systems, memories) f;
+    END IF;
+    CONTINUE WHEN allowed_project = ANY (crowded);
+    SELECT c.ready, c.key_digest, c.memory_bytes INTO has_key, key_digest, predicted_bytes
+    FROM circuits c WHERE c.id = queue.circuit_id COLLATE "default";
+    RETURN QUERY
+    SELECT found.t, has_key, key_digest, predicted_bytes, weight, most_slots, queue.proof_system COLLATE "default", false
+    FROM queued_tasks q, LATERAL (SELECT t FROM tasks t WHERE t.id = q.id OFFSET 0) found
+    WHERE q.project = queue.project AND q.proof_system = queue.proof_system AND q.memory_bytes = queue.memory_bytes
+      AND q.circuit_id = queue.circuit_id AND q.memory_floor_bytes = queue.memory_floor_bytes AND is_claimable(found.t, now)
+    ORDER BY q.queue_rank, q.id LIMIT most;
+  END LOOP;
+END $$;
+
+CREATE FUNCTION runnable_queues(systems text[], memories bigint[]) RETURNS SETOF queued_tasks LANGUAGE plpgsql STABLE SET
+  plan_cache_mode=force_generic_plan SET enable_seqscan=off SET enable_bitmapscan=off SET enable_sort=off SET
+  enable_incremental_sort=off AS $$
+DECLARE
+  queue queued_tasks := ROW (NULL, '', '', 0, 0, '', 0);
+  counted_project text := '';
+  counted bigint;
+  max_queues bigint;
+BEGIN
+  LOOP
+    SELECT * INTO queue FROM queued_tasks q
+    WHERE (q.project, q.proof_system, q.memory_bytes, q.circuit_id, q.memory_floor_bytes)
+        > (queue.project, queue.proof_system, queue.memory_bytes, queue.circuit_id, queue.memory_floor_bytes)
+    ORDER BY q.project, q.proof_system, q.memory_bytes, q.circuit_id, q.memory_floor_bytes LIMIT 1;
+    EXIT WHEN NOT FOUND;
+    IF systems IS NULL THEN
+      RETURN NEXT queue;
+    ELSIF queue.memory_bytes > coalesce(memories[array_position(systems, queue.proof_system COLLATE "default")], -1) THEN
+      queue.memory_bytes := 9223372036854775807;  -- the later queues of this proof system need even more
+    ELSE
+      IF queue.project <> counted_project COLLATE "C" THEN
+        counted_project := queue.project;
+        counted := 0;
+      END IF;
+      counted := counted + 1;
+      IF counted = 33 THEN
+        max_queues := 32 + pending_of(counted_project) / 200;  -- a queue costs as much as 200 tasks
+      END IF;
+      IF counted > 32 AND counted > max_queues THEN
+        queue.id := NULL;
+        queue.proof_system := '~';  -- after all names
+      END IF;
+      RETURN NEXT queue;
+    END IF;
+  END LOOP;
+END $$;
+
+CREATE FUNCTION set_current_version(of_project text, name text, from_version bigint,
+  to_version bigint) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM pg_advisory_xact_lock(7201, 4);
+  UPDATE circuit_names SET version = to_version
+  WHERE project = of_project AND circuit_type = name AND version IN (from_version, to_version)
+    AND EXISTS (SELECT FROM circuits c WHERE c.project = of_project AND c.circuit_type = name AND c.version = to_version);
+  RETURN FOUND;
+END $$;
+
+CREATE FUNCTION start_all(acting_term bigint, ids uuid[], of_attempts bigint[],
+  now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
+  plan_cache_mode=force_generic_plan AS $$
+DECLARE
+  applied uuid[];
+BEGIN
+  PERFORM fence(acting_term);
+  WITH started AS (
+    UPDATE tasks t SET status = 'running', started_at = now
+    WHERE t.id = ANY (ids) AND (t.status = 'assigned' AND t.attempt = of_attempts[array_position(ids, t.id)]) IS TRUE
+    RETURNING t.id)
+  SELECT array_agg(id) INTO applied FROM started;
+  UPDATE attempts a SET started_at = now
+  WHERE a.task_id = ANY (applied) AND a.attempt = of_attempts[array_position(ids, a.task_id)];
+  RETURN QUERY SELECT unnest(applied);
+END $$;
+
+CREATE FUNCTION start_task(acting_term bigint, started_id uuid, started_attempt bigint,
+  now timestamptz) RETURNS boolean LANGUAGE sql AS $$
+  SELECT EXISTS (SELECT FROM start_all(acting_term, ARRAY[started_id], ARRAY[started_attempt], now))
+$$;
+
+CREATE FUNCTION submit_batch(of_project text, batch new_task[], most_pending bigint, most_of_project bigint, most_new bigint,
+  by_visitor boolean, max_bytes bigint) RETURNS TABLE(outcome text, earlier tasks, pending bigint, newly_wanted boolean,
+  held_bytes bigint) LANGUAGE plpgsql SET plan_cache_mode=force_generic_plan SET enable_seqscan=off SET enable_bitmapscan=off
+  SET enable_sort=off SET jit=off AS $$
+DECLARE
+  more_bytes bigint := (SELECT sum(octet_length(b.sealed)) FROM unnest(batch) b WHERE octet_length(b.sealed) > 65536);
+  of_own bigint;
+  deleted text[];
+  room bigint;
+  created uuid[];
+BEGIN
+  PERFORM pg_advisory_xact_lock(7205, hashtext(of_project));
+  pending := total_count('pending');
+  of_own := pending_of(of_project);
+  deleted := ARRAY(SELECT d.id FROM deleted_circuits d WHERE d.id IN (SELECT DISTINCT b.circuit_id FROM unnest(batch) b));
+  room := greatest(0, least(greatest(most_pending - pending, ceil(most_pending / 10.0)::bigint - of_own),
+                            nullif(most_of_project, 0) - of_own, most_new));
+  IF more_bytes > 0 THEN
+    held_bytes := held_input_bytes(of_project);
+    room := CASE WHEN held_bytes + more_bytes > max_bytes THEN 0 ELSE room END;
+  END IF;
+  WITH chosen AS MATERIALIZED (
+    SELECT * FROM unnest(batch) WITH ORDINALITY b
+    WHERE b.circuit_id <> ALL (deleted) AND NOT EXISTS (SELECT FROM task_with_key(of_project, b.idempotency_key))
+    ORDER BY b.ordinality LIMIT room
+  ), added AS (
+    INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, max_attempts, queue_rank,
+                       created_at, not_before, deadline_at, idempotency_key, request_digest, input_bytes, traceparent,
+                       is_of_visitor, has_upload)
+    SELECT c.id, 'pending', of_project, c.circuit_type, c.circuit_id, c.input_kind, c.priority, c.max_attempts,
+           c.queue_rank, c.created_at, c.created_at, c.deadline_at, c.idempotency_key, c.request_digest,
+           octet_length(c.sealed), c.traceparent, by_visitor, false
+    FROM chosen c ON CONFLICT DO NOTHING RETURNING id
+  ), inputs AS (
+    INSERT INTO task_inputs (task_id, sealed, expected_signals)
+    SELECT c.id, c.sealed, c.expected_signals FROM chosen c WHERE (c.id IN (SELECT a.id FROM added a)) IS TRUE
+  )
+  SELECT coalesce(array_agg(a.id), '{}') INTO created FROM added a;
+  SELECT bool_or(want_circuit(w.circuit_id, w.circuit_type, w.created_at)) INTO newly_wanted
+  FROM (SELECT b.circuit_id, b.circuit_type, min(b.created_at) AS created_at FROM unnest(batch) b
+        WHERE (b.id IN (SELECT unnest(created))) IS TRUE GROUP BY 1, 2 ORDER BY b.circuit_id COLLATE "C") w;
+  pending := pending + cardinality(created);
+  of_own := of_own + cardinality(created);
+  RETURN QUERY
+  SELECT CASE WHEN b.is_new THEN 'created'
+              WHEN e.request_digest = b.request_digest THEN 'earlier'
+              WHEN e.id IS NOT NULL THEN 'key_taken'
+              WHEN b.circuit_id = ANY (deleted) THEN 'deleted'
+              WHEN EXISTS (SELECT FROM tasks t WHERE t.id = b.id OFFSET 0) THEN 'id_taken'
+              WHEN pending >= most_pending AND 10 * of_own >= most_pending THEN 'full'
+              WHEN most_of_project BETWEEN 1 AND of_own THEN 'project_full'
+              WHEN held_bytes + more_bytes > max_bytes THEN 'no_bytes'
+              ELSE 'too_many' END,
+         e, pending, newly_wanted, held_bytes
+  FROM (SELECT *, u.id IN (SELECT unnest(created)) AS is_new FROM unnest(batch) WITH ORDINALITY u OFFSET 0) b
+  LEFT JOIN LATERAL task_with_key(of_project, CASE WHEN NOT b.is_new THEN b.idempotency_key END) e ON true
+  ORDER BY b.ordinality;
+END $$;
+
+CREATE FUNCTION submit_one(new_id uuid, new_project text, new_circuit_type text, new_circuit text, new_input_kind text,
+  new_sealed bytea, new_expected text, new_priority bigint, new_max_attempts bigint, new_rank bigint, now timestamptz,
+  deadline timestamptz, new_key text, new_digest text, most_pending bigint, most_of_project bigint, new_traceparent text,
+  by_visitor boolean, with_upload boolean, OUT outcome text, OUT earlier_id uuid, OUT pending bigint,
+  OUT newly_wanted boolean) RETURNS record LANGUAGE plpgsql AS $$
+DECLARE
+  earlier_digest text;
+  is_ready boolean;
+BEGIN
+  pending := enter_queue(most_pending);
+  IF with_upload THEN
+    PERFORM FROM uploads u WHERE u.id = new_id FOR KEY SHARE;
+    outcome := CASE WHEN NOT FOUND THEN 'upload_lost' END;
+  END IF;
+  is_ready := EXISTS (SELECT FROM circuits c WHERE c.id = new_circuit AND c.ready);
+  IF NOT is_ready THEN
+    outcome := coalesce((SELECT 'deleted' FROM deleted_circuits d WHERE d.id = new_circuit), outcome);
+  END IF;
+  outcome := CASE WHEN outcome IS NOT NULL THEN outcome
+                  WHEN pending >= most_pending AND 10 * pending_of(new_project) >= most_pending THEN 'full'
+                  WHEN most_of_project > 0 AND pending_of(new_project) >= most_of_project THEN 'project_full' END;
+  LOOP
+    SELECT t.id, t.request_digest INTO earlier_id, earlier_digest FROM tasks t
+    WHERE t.project = new_project AND t.idempotency_key = new_key;
+    IF FOUND THEN
+      outcome := CASE WHEN earlier_digest = new_digest THEN 'earlier' ELSE 'key_taken' END;
+      RETURN;
+    END IF;
+    PERFORM FROM tasks t WHERE t.id = new_id;
+    IF FOUND THEN
+      outcome := 'id_taken';
+    END IF;
+    IF outcome IS NOT NULL THEN
+      RETURN;
+    END IF;
+    INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, max_attempts, queue_rank,
+                       created_at, not_before, deadline_at, idempotency_key, request_digest, input_bytes,
+                       traceparent, is_of_visitor, has_upload)
+    VALUES (new_id, 'pending', new_project, new_circuit_type, new_circuit, new_input_kind, new_priority,
+            new_max_attempts, new_rank, now, now, deadline, new_key, new_digest, octet_length(new_sealed),
+            new_traceparent, by_visitor, with_upload)
+    ON CONFLICT DO NOTHING;
+    EXIT WHEN FOUND;  -- otherwise, another transaction has just used the key or the id
+  END LOOP;
+  INSERT INTO task_inputs (task_id, sealed, expected_signals) VALUES (new_id, new_sealed, new_expected);
+  newly_wanted := false;
+  IF NOT is_ready THEN
+    newly_wanted := want_circuit(new_circuit, new_circuit_type, now);
+  END IF;
+  outcome := 'created';
+END $$;
+
+CREATE FUNCTION submit_task(new_id uuid, new_project text, new_circuit_type text, new_circuit text, new_input_kind text,
+  new_sealed bytea, new_expected text, new_priority bigint, new_max_attempts bigint, new_rank bigint, now timestamptz,
+  deadline timestamptz, new_key text, new_digest text, most_pending bigint, most_of_project bigint,
+  new_traceparent text DEFAULT '', OUT outcome text, OUT earlier_id uuid, OUT pending bigint,
+  OUT newly_wanted boolean) RETURNS record LANGUAGE plpgsql AS $$
+BEGIN
+  SELECT * INTO outcome, earlier_id, pending, newly_wanted FROM submit_one(
+    new_id, new_project, new_circuit_type, new_circuit, new_input_kind, new_sealed, new_expected, new_priority,
+    new_max_attempts, new_rank, now, deadline, new_key, new_digest, most_pending, most_of_project, new_traceparent, false,
+    octet_length(new_sealed) = 24 AND substring(new_sealed FOR 8) = 'zkpseal\003'::bytea);
+  IF outcome = 'deleted' THEN
+    RAISE unique_violation USING MESSAGE = format('circuit %s was deleted', split_part(new_circuit, ':', 2));
+  ELSIF outcome = 'upload_lost' THEN
+    RAISE unique_violation USING MESSAGE = 'the upload was deleted';
+  END IF;
+END $$;
+
+CREATE FUNCTION submit_tasks(of_project text, batch new_task[], most_pending bigint, most_of_project bigint,
+  most_new bigint) RETURNS TABLE(outcome text, earlier tasks, pending bigint, newly_wanted boolean) LANGUAGE sql AS $$
+  SELECT s.outcome, s.earlier, s.pending, s.newly_wanted
+  FROM submit_batch(of_project, batch, most_pending, most_of_project, most_new, false, NULL) s
+$$;
+
+CREATE FUNCTION take_leadership(new_term bigint) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM begin_term(new_term);
+  INSERT INTO release_2_terms VALUES (new_term) ON CONFLICT DO NOTHING;
+  PERFORM release_task(new_term, t.id, t.attempt, now(), 0, 0, 'released', now())
+  FROM tasks t JOIN circuits c ON c.id = t.circuit_id
+  WHERE t.status IN ('assigned', 'running') AND NOT release_2_can_run(t, c);
+END $$;
+
+CREATE FUNCTION task_with_key(of_project text, key text) RETURNS SETOF tasks LANGUAGE sql STABLE AS $$
+  SELECT * FROM tasks t WHERE key IS NOT NULL AND t.project = of_project AND t.idempotency_key BETWEEN key AND key
+  ORDER BY t.idempotency_key LIMIT 1
+$$;
+
+CREATE FUNCTION tasks_with_keys(of_project text, keys text[]) RETURNS SETOF tasks LANGUAGE plpgsql STABLE SET
+  plan_cache_mode=force_generic_plan SET enable_seqscan=off SET enable_bitmapscan=off SET enable_sort=off SET jit=off AS $$
+BEGIN
+  RETURN QUERY SELECT t.* FROM unnest(keys) k, LATERAL (
+    SELECT * FROM tasks o WHERE o.project = of_project AND o.idempotency_key BETWEEN k AND k ORDER BY o.idempotency_key LIMIT 1) t;
+END $$;
+
+CREATE FUNCTION total_count(wanted text) RETURNS bigint LANGUAGE plpgsql STABLE SET enable_seqscan=off SET
+  enable_bitmapscan=off SET enable_sort=off AS $$
+BEGIN
+  RETURN unwritten_count(wanted) + (
+    SELECT sum(newest.tasks)::bigint
+    FROM generate_series(0, 31) AS s (shard), LATERAL (
+      SELECT c.tasks FROM task_counts c WHERE c.status = wanted AND c.shard = s.shard
+      ORDER BY c.version DESC LIMIT 1) newest);
+END $$;
+
+CREATE FUNCTION unfinished_of(ids uuid[]) RETURNS TABLE(task tasks,
+  expected_signals text) LANGUAGE plpgsql STABLE SET enable_seqscan=off SET enable_bitmapscan=off SET
+  plan_cache_mode=force_generic_plan AS $$
+BEGIN
+  RETURN QUERY
+  SELECT (SELECT t FROM tasks t WHERE t.id = i.task_id), i.expected_signals FROM task_inputs i WHERE i.task_id = ANY (ids);
+END $$;
+
+CREATE FUNCTION unwritten_count(wanted text) RETURNS bigint LANGUAGE plpgsql AS $$
+BEGIN
+  RETURN coalesce(nullif(current_setting('zkp.count_' || wanted, true), ''), '0')::bigint;
+END $$;
+
+CREATE FUNCTION want_circuit(wanted text, wanted_type text, now timestamptz) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM FROM circuits c WHERE c.id = wanted AND c.ready;
+  IF FOUND THEN
+    RETURN false;
+  END IF;
+  PERFORM FROM deleted_circuits d WHERE d.id = wanted;
+  IF FOUND THEN
+    RAISE unique_violation USING MESSAGE = format('circuit %s was deleted', split_part(wanted, ':', 2));
+  END IF;
+  PERFORM pg_advisory_xact_lock_shared(7201, 2);
+  INSERT INTO circuits (id, project, circuit_type, created_at) VALUES (wanted, '', wanted_type, now)
+  ON CONFLICT (id) DO NOTHING;
+  IF NOT FOUND THEN
+    UPDATE circuits SET failure = '' WHERE id = wanted AND failure <> '';
+  END IF;
+  RETURN FOUND;
+END $$;
+
+CREATE FUNCTION worker_ms_of(of_task uuid) RETURNS SETOF numeric LANGUAGE sql STABLE AS $$
+  SELECT coalesce(sum(greatest(0, round(1000 * date_part('epoch', a.ended_at - coalesce(
+    a.started_at, CASE a.outcome WHEN 'completed' THEN a.assigned_at END)))::bigint)), 0)
+  FROM attempts a WHERE a.task_id = of_task AND a.outcome <> 'declined'
+$$;
+
+CREATE FUNCTION write_counts() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
+  enable_sort=off AS $$
+DECLARE
+  mine integer;
+  changed text;
+  newest bigint;
+BEGIN
+  IF current_setting('zkp.counts_changed', true) IS DISTINCT FROM 'yes' THEN
+    RETURN NULL;  -- written when the trigger ran for an earlier row
+  END IF;
+  FOR step IN 0..31 LOOP
+    mine := (pg_backend_pid() + step) % 32;
+    EXIT WHEN pg_try_advisory_xact_lock(7202, mine);
+    IF step = 31 THEN
+      PERFORM pg_advisory_xact_lock(7202, mine);
+    END IF;
+  END LOOP;
+  FOREACH changed IN ARRAY ARRAY['pending', 'assigned', 'running', 'completed', 'failed', 'cancelled'] LOOP
+    CONTINUE WHEN unwritten_count(changed) = 0;
+    SELECT c.version INTO STRICT newest FROM task_counts c WHERE c.status = changed AND c.shard = mine
+    ORDER BY c.version DESC LIMIT 1;
+    UPDATE task_counts c SET version = newest + 1, tasks = c.tasks + unwritten_count(changed)
+    WHERE c.status = changed AND c.shard = mine AND c.version = newest;
+    PERFORM set_config('zkp.count_' || changed, '', true);
+  END LOOP;
+  PERFORM set_config('zkp.counts_changed', '', true);
+  RETURN NULL;
+END $$;
