@@ -9,7 +9,7 @@
 namespace zkp::apps {
 namespace {
 
-// The values of CLI::IsMember, which are in the name of the type: "TEXT:{read,submit}".
+// Returns the values of CLI::IsMember, which are part of the type name: "TEXT:{read,submit}".
 std::vector<Candidate> values_of_type(const std::string& type) {
   std::vector<Candidate> values;
   const std::size_t begin = type.find('{'), end = type.rfind('}');
@@ -19,9 +19,9 @@ std::vector<Candidate> values_of_type(const std::string& type) {
   return values;
 }
 
-std::vector<Candidate> options_of(const CLI::App& command) {
+std::vector<Candidate> option_names(const CLI::App& command) {
   std::vector<Candidate> options;
-  for (const CLI::Option* option : command.get_options()) {
+  for (const CLI::Option* option : options_of(command)) {
     for (const std::string& name : option->get_lnames()) {
       options.push_back({"--" + name, option->get_description()});
     }
@@ -29,7 +29,7 @@ std::vector<Candidate> options_of(const CLI::App& command) {
   return options;
 }
 
-// The argument without a name that comes after `given` others. Null if there is none.
+// Returns the positional argument that comes after `given` others, or null if there is none.
 const CLI::Option* argument_after(const CLI::App& command, std::size_t given) {
   for (const CLI::Option* option : command.get_options()) {
     if (!option->get_positional()) continue;
@@ -50,7 +50,7 @@ std::vector<Candidate> complete(const CLI::App& program, std::vector<std::string
   if (!place.unknown.empty()) return {};
 
   const auto found = [&]() -> std::vector<Candidate> {
-    if (place.option == nullptr && begun.starts_with('-')) return options_of(*place.command);
+    if (place.option == nullptr && begun.starts_with('-')) return option_names(*place.command);
     std::vector<Candidate> commands;
     for (const CLI::App* command : commands_of(*place.command)) {
       commands.push_back({command->get_name(), command->get_description()});

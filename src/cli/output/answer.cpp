@@ -12,7 +12,7 @@
 namespace zkp::apps {
 namespace {
 
-// Whether --json was given, and no answer has been printed yet.
+// This is true if --json was given, and no answer has been printed yet.
 bool owes_json = false;
 
 }  // namespace
@@ -66,6 +66,14 @@ std::optional<double> number_at(const Json& object, const char* name) {
 }
 
 bool flag_at(const Json& object, const char* name) { return member_at(object, name) == true; }
+
+std::string joined(const Json& list) {
+  std::string text;
+  for (const Json& one : list) {
+    if (one.is_string()) text += (text.empty() ? "" : ", ") + one.get<std::string>();
+  }
+  return text;
+}
 
 std::string duration_text(double ms) {
   const double seconds = ms / 1000, minutes = seconds / 60, hours = minutes / 60;

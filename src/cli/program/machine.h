@@ -6,12 +6,15 @@
 #include "base/result.h"
 #include "prover/backend/kernels.h"
 
-// The hardware that this process may use.
+// These return the hardware that this process may use, and the name of its machine.
 namespace zkp::apps {
 
 unsigned core_count();
 std::uint64_t usable_memory_bytes();
 
 std::string host_name();
+
+// Returns the folder that `zkp dev` uses unless --data-dir names another one.
+std::string default_data_dir();
 
 }  // namespace zkp::apps
