@@ -2,18 +2,15 @@
 -- become wrappers with the same arguments and results.
 
 -- Fails those of the tasks that have not ended, and returns their ids. It locks them like the functions of 0012_batches.sql.
--- REQUIRES: the caller has called fence().
-CREATE FUNCTION fail_all(ids uuid[], code text, why text, now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql
+-- Unless only_attempt is NULL, it must be the latest attempt. REQUIRES: the caller has called fence().
+CREATE FUNCTION fail_all(ids uuid[], only_attempt bigint, code text, why text, now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql
 SET enable_seqscan = off SET enable_bitmapscan = off SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
   applied uuid[];
 BEGIN
-  IF ids = '{}' THEN
-    RETURN;  -- an UPDATE of no rows would still run the triggers
-  END IF;
   WITH failed AS (
     UPDATE tasks t SET status = 'failed', finished_at = now, failure_code = code, failure_message = why
-    WHERE t.id = ANY (ids) AND (t.status IN ('pending', 'assigned', 'running')) IS TRUE RETURNING t.id)
+    WHERE t.id = ANY (ids) AND (t.finished_at IS NULL AND t.attempt = coalesce(only_attempt, t.attempt)) IS TRUE RETURNING t.id)
   SELECT array_agg(id) INTO applied FROM failed;
   UPDATE attempts a SET ended_at = now, outcome = code WHERE a.task_id = ANY (applied) AND a.ended_at IS NULL;
   RETURN QUERY SELECT unnest(applied);
@@ -24,16 +21,20 @@ CREATE OR REPLACE FUNCTION fail_task(acting_term bigint, failed_id uuid, failed_
 RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM fence(acting_term);
-  RETURN EXISTS (SELECT FROM fail_all(
-    ARRAY(SELECT id FROM tasks WHERE id = failed_id AND attempt = failed_attempt FOR NO KEY UPDATE), code, why, now));
+  RETURN EXISTS (SELECT FROM fail_all(ARRAY[failed_id], failed_attempt, code, why, now));
 END $$;
 
 CREATE OR REPLACE FUNCTION fail_overdue(acting_term bigint, most bigint, code text, why text, now timestamptz)
 RETURNS SETOF uuid LANGUAGE plpgsql AS $$
+DECLARE
+  overdue uuid[];
 BEGIN
   PERFORM fence(acting_term);
-  RETURN QUERY SELECT fail_all(ARRAY(SELECT t.id FROM tasks t WHERE t.finished_at IS NULL AND t.deadline_at <= now
-                                     ORDER BY t.deadline_at LIMIT most FOR UPDATE SKIP LOCKED), code, why, now);
+  overdue := ARRAY(SELECT t.id FROM tasks t WHERE t.finished_at IS NULL AND t.deadline_at <= now
+                   ORDER BY t.deadline_at LIMIT most FOR UPDATE SKIP LOCKED);
+  IF overdue <> '{}' THEN  -- an UPDATE of no rows would still run the triggers
+    RETURN QUERY SELECT fail_all(overdue, NULL, code, why, now);
+  END IF;
 END $$;
 
 -- 0002_transitions.sql explains the lock.
@@ -44,8 +45,8 @@ BEGIN
   PERFORM pg_advisory_xact_lock(7201, 2);
   UPDATE circuits SET failure = coalesce(nullif(why, ''), code) WHERE id = failed_circuit AND NOT ready;
   IF FOUND THEN
-    RETURN QUERY
-    SELECT fail_all(ARRAY(SELECT t.id FROM tasks t WHERE t.circuit_id = failed_circuit AND t.status = 'pending'), code, why, now);
+    RETURN QUERY SELECT fail_all(
+      ARRAY(SELECT t.id FROM tasks t WHERE t.circuit_id = failed_circuit AND t.status = 'pending'), NULL, code, why, now);
   END IF;
 END $$;
 
