@@ -27,7 +27,7 @@ constexpr std::array kCodes{
 // Reads the reason, whose name is sent as the details of the status.
 base::Reason reason_of(const grpc::Status& status) {
   if (!status.error_details().empty()) return base::reason_named(status.error_details());
-  // This has to go by the text, because coordinators of release 3 send no reason.
+  // By text: coordinators of release 3 send no reason.
   const bool is_storage_failure = status.error_message().starts_with("object storage: ");
   return is_storage_failure ? base::Reason::storage_failed : base::Reason::none;
 }
