@@ -40,7 +40,7 @@ bool is_share_answer(const statement::Proof& proof) {
 }  // namespace
 
 base::Result<std::vector<ProofCheck>> load_checks(
-    const std::vector<network::scheduler::Verify>& proofs, network::store::Store& store,
+    const std::vector<network::scheduler::Verify>& proofs, network::store::TaskStore& store,
     CircuitLookup& lookup) {
   std::vector<network::task::TaskId> ids;
   for (const auto& sent : proofs) ids.push_back(sent.ref.task);

@@ -92,7 +92,7 @@ TEST_F(StatisticsTest, ShowsOnlyTheProject) {
                                    .project = {"shop"},
                                    .statement = {proved_addition().circuit.id},
                                    .now = clock_.now()};
-  ASSERT_TRUE(store_->submit(other, 10).ok());
+  ASSERT_TRUE(store_->tasks().submit(other, 10).ok());
   EXPECT_EQ(sum(statistics()["submitted"]), 0U);
 }
 
@@ -117,7 +117,7 @@ class HistoryTest : public testing::Test {
   using Store = network::store::FaultyStore;
   const std::unique_ptr<network::store::Store> memory_ = network::store::make_memory_store();
   Store store_{*memory_};
-  History history_{store_, {"default"}, 15s};
+  History history_{store_.tasks(), {"default"}, 15s};
   base::Time now_{1'700'000'000s};
 };
 
@@ -125,12 +125,12 @@ TEST_F(HistoryTest, AfterAnErrorNothingIsMissingOrCountedTwice) {
   base::SeededRandom random(1);
   for (int i = 0; i < 20; ++i) {
     now_ += 10s;
-    ASSERT_TRUE(memory_
-                    ->submit({.id = network::task::TaskId::make(now_, random),
-                              .project = {"default"},
-                              .statement = {"test/1"},
-                              .now = now_},
-                             100)
+    ASSERT_TRUE(memory_->tasks()
+                    .submit({.id = network::task::TaskId::make(now_, random),
+                             .project = {"default"},
+                             .statement = {"test/1"},
+                             .now = now_},
+                            100)
                     .ok());
     int calls = 0;
     store_.set([&, allowed = i % 5](std::string_view) {

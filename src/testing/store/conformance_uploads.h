@@ -3,6 +3,7 @@
 #include "network/store/upload_store.h"
 #include "testing/store/conformance_fixture.h"
 
+// Tests for the records of uploads.
 namespace zkp::network::store {
 
 inline Upload upload_for(const Submission& task, std::uint64_t size_bytes = 10) {
@@ -45,7 +46,7 @@ TEST_P(StoreConformance, AnUploadEndsWithItsTaskOrElseWhenItExpires) {
   foreign.project = {"other"};
   for (const Upload& upload : {upload_for(used), open, foreign}) ok(uploads.add(upload));
   submit(used);
-  EXPECT_EQ(ok(uploads.open_of(used.project)), std::vector{open});
+  EXPECT_EQ(ok(uploads.list_open(used.project)), std::vector{open});
   EXPECT_EQ(code_of(uploads.add(upload_for(submission(), 1), {.max_bytes = 30})),
             base::ErrorCode::resource_exhausted);
   EXPECT_EQ(ok(uploads.ids()), (std::set{used.id, open.id, foreign.id}));
@@ -54,7 +55,7 @@ TEST_P(StoreConformance, AnUploadEndsWithItsTaskOrElseWhenItExpires) {
   EXPECT_TRUE(ok(uploads.remove_open(foreign.id)));
   EXPECT_THAT(ok(uploads.remove_ended(open.expires_at)), testing::IsEmpty());
   EXPECT_EQ(ok(uploads.remove_ended(now_ + std::chrono::days(99))), std::vector{open.id});
-  ok(store_->cancel(used.id, now_));
+  ok(store_->tasks().cancel(used.id, now_));
   EXPECT_EQ(ok(uploads.remove_ended(now_)), std::vector{used.id});
   EXPECT_THAT(ok(uploads.ids()), testing::IsEmpty());
 }
@@ -65,7 +66,7 @@ TEST_P(StoreConformance, AnUploadGetsATaskOrARemoval) {
   task.has_upload = true;
   ok(uploads.add(upload_for(task)));
   EXPECT_TRUE(ok(uploads.remove_open(task.id)));
-  EXPECT_EQ(code_of(store_->submit(task, kNoLimit)), base::ErrorCode::not_found);
+  EXPECT_EQ(code_of(store_->tasks().submit(task, kNoLimit)), base::ErrorCode::not_found);
   ok(uploads.add(upload_for(task)));
   submit(task);
   EXPECT_FALSE(ok(uploads.remove_open(task.id)));
@@ -76,7 +77,7 @@ TEST_P(StoreConformance, UploadsStayWithinTheirLimits) {
   Upload first = upload_for(submission()), second = upload_for(submission());
   EXPECT_EQ(ok(uploads.add(first, {.max_bytes = 10})), first.id);
   for (const UploadLimits& limits :
-       {UploadLimits{.max_open = 1}, {.max_of_visitor = 1}, {.max_bytes = 19}}) {
+       {UploadLimits{.max_open = 1}, {.max_per_visitor = 1}, {.max_bytes = 19}}) {
     EXPECT_EQ(code_of(uploads.add(second, limits)), base::ErrorCode::resource_exhausted);
   }
   second.fingerprint = first.fingerprint;

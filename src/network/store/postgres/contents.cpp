@@ -11,25 +11,25 @@
 namespace zkp::network::store::postgres {
 namespace {
 
-constexpr Statement kFindFile{
+constexpr Query kFindFile{
     "find_file",
     "SELECT upload_id, size_bytes, chunk_bytes, key "
     "FROM artifacts LEFT JOIN artifact_objects USING (upload_id) WHERE digest = $1"};
-constexpr Statement kFindPart{"find_part",
-                              "SELECT upload_id, size_bytes, chunk_bytes, key "
-                              "FROM artifact_parts LEFT JOIN artifact_objects USING (upload_id) "
-                              "WHERE part_of = $1 AND number = $2"};
-constexpr Statement kReadChunk{
+constexpr Query kFindPart{"find_part",
+                          "SELECT upload_id, size_bytes, chunk_bytes, key "
+                          "FROM artifact_parts LEFT JOIN artifact_objects USING (upload_id) "
+                          "WHERE part_of = $1 AND number = $2"};
+constexpr Query kReadChunk{
     "read_chunk",
     "SELECT substring(bytes FROM $3::bigint::integer FOR $4::bigint::integer) "
     "FROM artifact_chunks WHERE upload_id = $1 AND number = $2"};
-constexpr Statement kReadDigests{"read_block_digests",
-                                 "SELECT substring(block_digests FROM $2::bigint::integer * 32 + 1 "
-                                 "FOR $3::bigint::integer * 32) "
-                                 "FROM artifact_objects WHERE key = $1"};
+constexpr Query kReadDigests{"read_block_digests",
+                             "SELECT substring(block_digests FROM $2::bigint::integer * 32 + 1 "
+                             "FOR $3::bigint::integer * 32) "
+                             "FROM artifact_objects WHERE key = $1"};
 
 // The key is NULL for a content in the database.
-constexpr Statement kBeginContent{
+constexpr Query kBeginContent{
     "begin_content",
     "WITH content AS (INSERT INTO artifact_uploads (part_of, copy_of, begun_at) "
     "VALUES ($1::uuid, nullif($2::bigint, 0), CASE WHEN $1::uuid IS NULL THEN now() ELSE "
@@ -39,22 +39,23 @@ constexpr Statement kBeginContent{
     "SELECT $3::text, id FROM content WHERE $3::text IS NOT NULL "
     "ON CONFLICT (key) DO UPDATE SET upload_id = excluded.upload_id) "
     "SELECT id FROM content"};
-constexpr Statement kAppendChunk{"append_chunk",
-                                 "INSERT INTO artifact_chunks (upload_id, number, bytes) "
-                                 "VALUES ($1, $2, $3) ON CONFLICT DO NOTHING"};
-constexpr Statement kFinishObject{
+constexpr Query kAppendChunk{"append_chunk",
+                             "INSERT INTO artifact_chunks (upload_id, number, bytes) "
+                             "VALUES ($1, $2, $3) ON CONFLICT DO NOTHING"};
+constexpr Query kFinishObject{
     "finish_object",
     "UPDATE artifact_objects SET block_digests = $2, "
     "unsettled_at = CASE WHEN $3::bigint > 0 THEN now() END WHERE key = $1 RETURNING key"};
-// A copy that has replaced its original has no copy_of. This also holds if that commit is still running.
-constexpr Statement kDropContent{
+// A copy that has replaced its original has no copy_of. This also holds if that commit is still
+// running.
+constexpr Query kDropContent{
     "drop_content",
     "DELETE FROM artifact_uploads u WHERE u.id = $1 AND (u.copy_of IS NOT NULL) = ($2::bigint = 1) "
     "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id) "
     "AND NOT EXISTS (SELECT FROM artifact_parts p WHERE p.upload_id = u.id)"};
 
-// Gives the file or part of the content $1 the content $2, and retires $1.
-constexpr Statement kReplaceContent{
+// Replaces the content $1 of a file or part with the content $2, and retires $1.
+constexpr Query kReplaceContent{
     "replace_content",
     "WITH file AS (UPDATE artifacts SET upload_id = $2, chunk_bytes = $3 "
     "WHERE upload_id = $1 RETURNING 1), "
@@ -64,25 +65,25 @@ constexpr Statement kReplaceContent{
     "SET copy_of = NULL, begun_at = CASE WHEN id = $1 THEN '-infinity' ELSE begun_at END "
     "WHERE id IN ($1, $2) AND EXISTS (SELECT FROM file UNION ALL SELECT FROM part)"};
 
-constexpr Statement kListRetired{"retired_contents",
-                                 "SELECT id FROM artifact_uploads WHERE begun_at = '-infinity'"};
-constexpr Statement kDropSomeChunks{"drop_some_chunks",
-                                    "DELETE FROM artifact_chunks WHERE (upload_id, number) IN ("
-                                    "SELECT c.upload_id, c.number FROM artifact_uploads u JOIN "
-                                    "artifact_chunks c ON c.upload_id = u.id "
-                                    "WHERE u.id = $1 OR u.copy_of = $1 LIMIT 64) RETURNING number"};
+constexpr Query kListRetired{"retired_contents",
+                             "SELECT id FROM artifact_uploads WHERE begun_at = '-infinity'"};
+constexpr Query kDropSomeChunks{"drop_some_chunks",
+                                "DELETE FROM artifact_chunks WHERE (upload_id, number) IN ("
+                                "SELECT c.upload_id, c.number FROM artifact_uploads u JOIN "
+                                "artifact_chunks c ON c.upload_id = u.id "
+                                "WHERE u.id = $1 OR u.copy_of = $1 LIMIT 64) RETURNING number"};
 
-// A request that timed out can still arrive. So the row of an object with such a request stays for a
-// while, and the object is deleted again: after growing pauses, and once more at the end.
-constexpr Statement kListDeleted{"deleted_objects",
-                                 "SELECT key, block_digests IS NOT NULL, "
-                                 "coalesce(unsettled_at < now() - interval '15 minutes', true) "
-                                 "FROM artifact_objects WHERE upload_id IS NULL"};
-constexpr Statement kSettleObject{"settle_object",
-                                  "UPDATE artifact_objects SET unsettled_at = NULL WHERE key = $1"};
-constexpr Statement kUnfinishObject{
-    "unfinish_object", "UPDATE artifact_objects SET block_digests = NULL WHERE key = $1"};
-constexpr Statement kForgetObject{"forget_object", "DELETE FROM artifact_objects WHERE key = $1"};
+// A request that timed out can still arrive. So the row of an object with such a request stays for
+// a while, and the object is deleted again: after growing pauses, and once more at the end.
+constexpr Query kListDeleted{"deleted_objects",
+                             "SELECT key, block_digests IS NOT NULL, "
+                             "coalesce(unsettled_at < now() - interval '15 minutes', true) "
+                             "FROM artifact_objects WHERE upload_id IS NULL"};
+constexpr Query kSettleObject{"settle_object",
+                              "UPDATE artifact_objects SET unsettled_at = NULL WHERE key = $1"};
+constexpr Query kUnfinishObject{"unfinish_object",
+                                "UPDATE artifact_objects SET block_digests = NULL WHERE key = $1"};
+constexpr Query kDeleteObjectRow{"forget_object", "DELETE FROM artifact_objects WHERE key = $1"};
 
 }  // namespace
 
@@ -92,12 +93,12 @@ Contents::Contents(const PostgresOptions& options, std::shared_ptr<s3::Bucket> b
   if (has_bucket()) ownership_.emplace(pool_, *bucket_, role, options.claim_time);
 }
 
-base::Result<Rows> Contents::query(const Statement& statement, const Params& params) {
-  return pool_.use([&](Connection& c) { return c.query(statement, params); });
+base::Result<Rows> Contents::query(const Query& query, const Params& params) {
+  return pool_.read(query, params);
 }
 
-base::Result<Rows> Contents::write(const Statement& statement, const Params& params) {
-  return pool_.write([&](Connection& c) { return c.query(statement, params); });
+base::Result<Rows> Contents::write(const Query& query, const Params& params) {
+  return pool_.write(query, params);
 }
 
 base::Result<s3::Bucket*> Contents::bucket() const {
@@ -142,7 +143,7 @@ base::Result<base::Bytes> Contents::read_chunks(const Stored& stored, std::uint6
     const std::uint64_t count = std::min(end - offset, stored.chunk_bytes - within);
     Params params;
     params.number(stored.content).count(offset / stored.chunk_bytes);
-    params.count(within + 1).count(count);  // SQL counts bytes from 1
+    params.count(within + 1).count(count);  // SQL counts bytes from 1.
     ZKP_TRY(const Rows rows, query(kReadChunk, params));
     const base::Bytes piece = rows.empty() ? base::Bytes() : rows.bytes(0, 0);
     if (piece.size() != count) {
@@ -218,20 +219,20 @@ base::Status Contents::delete_objects(std::chrono::steady_clock::time_point dead
   std::set<std::string> unsettled;
   for (int row = 0; row < rows.count(); ++row) {
     const std::string key = rows.text(row, 0);
-    const bool is_whole = rows.flag(row, 1), is_last_time = rows.flag(row, 2);
+    const bool is_complete = rows.flag(row, 1), is_last_time = rows.flag(row, 2);
     const auto now = std::chrono::steady_clock::now();
     if (row > 0 && now > deadline) return {};
     if (!is_last_time) unsettled.insert(key);
     const auto earlier = repetitions_.find(key);
     const bool is_first_time = earlier == repetitions_.end();
     if (!is_last_time && !is_first_time && now < earlier->second.at) continue;
-    if (!is_whole) ZKP_CHECK(objects->abort(key));
+    if (!is_complete) ZKP_CHECK(objects->abort(key));
     ZKP_CHECK(objects->remove(key));
     if (is_last_time) {
-      ZKP_CHECK(write(kForgetObject, Params().text(key)));
+      ZKP_CHECK(write(kDeleteObjectRow, Params().text(key)));
       continue;
     }
-    if (is_whole) ZKP_CHECK(write(kUnfinishObject, Params().text(key)));
+    if (is_complete) ZKP_CHECK(write(kUnfinishObject, Params().text(key)));
     const auto pause = is_first_time ? upkeep_interval() : 2 * earlier->second.pause;
     repetitions_[key] = {.at = now + pause, .pause = pause};
   }
@@ -246,7 +247,7 @@ base::Result<std::unique_ptr<NewContent>> NewContent::begin(std::shared_ptr<Cont
   if (options.as_object) {
     ZKP_TRY(bucket, contents->own_bucket());
     base::SystemRandom random;
-    stored.key = std::string(kKeyStart) + base::random_id(random);
+    stored.key = std::string(kKeyPrefix) + base::random_id(random);
   }
   Params params = options.part_of ? Params().id(*options.part_of) : Params().null();
   params.number(options.copy_of.value_or(0));
@@ -269,7 +270,7 @@ base::Status NewContent::append(base::ByteView piece) {
   stored_.size_bytes += piece.size();
   if (object_) {
     const base::Status appended = object_->append(piece);
-    return appended.ok() ? appended : failed(appended.error());
+    return appended.ok() ? appended : note_failure(appended.error());
   }
   while (!piece.empty()) {
     const base::ByteView taken = piece.first(std::min(piece.size(), kChunkBytes - chunk_.size()));
@@ -288,7 +289,7 @@ base::Result<Stored> NewContent::finish(base::ByteView last) {
   }
   stored_.size_bytes += last.size();
   const auto digests = object_->finish(last);
-  if (!digests.ok()) return failed(digests.error());
+  if (!digests.ok()) return note_failure(digests.error());
   s3::Bucket* const bucket = contents_->bucket().value();
   const std::uint64_t repeated = bucket->repeated_writes() - repeated_writes_;
   ZKP_TRY(
@@ -299,8 +300,9 @@ base::Result<Stored> NewContent::finish(base::ByteView last) {
   return base::Error{base::ErrorCode::unavailable, "the file was deleted while it was written"};
 }
 
-// A request without an answer is always repeated.
-base::Error NewContent::failed(base::Error error) {
+// A request without an answer is always repeated. If none was repeated, the storage has answered
+// with a refusal, so no delayed request can still write the object.
+base::Error NewContent::note_failure(base::Error error) {
   is_refused_ = s3::is_storage_error(error) &&
                 contents_->bucket().value()->repeated_writes() == repeated_writes_;
   return error;

@@ -15,43 +15,44 @@ namespace {
 using postgres::Contents;
 using postgres::NewContent;
 using postgres::Params;
+using postgres::Query;
 using postgres::Rows;
-using postgres::Statement;
 using postgres::StorageWatch;
 using postgres::Stored;
 
-// A storage that does not answer holds no more of the callers' threads than this.
+// If the storage does not answer, it blocks at most this many of the callers' threads.
 constexpr int kMaxObjectReads = 8;
 constexpr const char* kWriting = "writing";
 constexpr const char* kLinking = "linking";
 
-constexpr Statement kRemoveOld{"remove_old_uploads",
-                               "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
-                               "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
-// If the artifact exists, because another upload was faster or this is a retry, its content remains.
-constexpr Statement kFinish{"finish_upload",
-                            "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
-                            "VALUES ($1, $2, $3, $4) "
-                            "ON CONFLICT (digest) DO UPDATE SET used_at = now()"};
-constexpr Statement kTouch{
-    "touch_artifact", "UPDATE artifacts SET used_at = now() WHERE digest = $1 RETURNING digest"};
-constexpr Statement kListOld{"old_artifacts", "SELECT digest FROM artifacts WHERE used_at < $1"};
-constexpr Statement kRemove{
+constexpr Query kRemoveOld{"remove_old_uploads",
+                           "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
+                           "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
+// If the artifact exists, because another upload was faster or this is a retry, its content
+// remains.
+constexpr Query kFinish{"finish_upload",
+                        "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
+                        "VALUES ($1, $2, $3, $4) "
+                        "ON CONFLICT (digest) DO UPDATE SET used_at = now()"};
+constexpr Query kTouch{"touch_artifact",
+                       "UPDATE artifacts SET used_at = now() WHERE digest = $1 RETURNING digest"};
+constexpr Query kListOld{"old_artifacts", "SELECT digest FROM artifacts WHERE used_at < $1"};
+constexpr Query kRemove{
     "remove_artifact",
     "WITH file AS (DELETE FROM artifacts WHERE digest = $1 AND used_at < $2 RETURNING upload_id) "
     "UPDATE artifact_uploads SET begun_at = '-infinity' FROM file WHERE id = upload_id RETURNING "
     "id"};
-constexpr Statement kFinishPart{
+constexpr Query kFinishPart{
     "finish_part",
     "INSERT INTO artifact_parts (part_of, number, upload_id, size_bytes, chunk_bytes) "
     "VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING"};
-constexpr Statement kPartsOf{"parts_of", "SELECT number FROM artifact_parts WHERE part_of = $1"};
-constexpr Statement kWithParts{
+constexpr Query kPartsOf{"parts_of", "SELECT number FROM artifact_parts WHERE part_of = $1"};
+constexpr Query kWithParts{
     "uploads_with_parts",
     "SELECT DISTINCT part_of::text FROM artifact_uploads WHERE part_of IS NOT NULL"};
-constexpr Statement kContentsOf{"contents_of_upload",
-                                "SELECT id FROM artifact_uploads WHERE part_of = $1"};
-constexpr Statement kRemovePart{"remove_part", "DELETE FROM artifact_uploads WHERE id = $1"};
+constexpr Query kContentsOf{"contents_of_upload",
+                            "SELECT id FROM artifact_uploads WHERE part_of = $1"};
+constexpr Query kRemovePart{"remove_part", "DELETE FROM artifact_uploads WHERE id = $1"};
 
 class PostgresUpload final : public ArtifactStore::Upload {
  public:
@@ -89,7 +90,8 @@ class PostgresUpload final : public ArtifactStore::Upload {
   const std::shared_ptr<Contents> contents_;
   const std::shared_ptr<StorageWatch> watch_;
   const std::unique_ptr<NewContent> content_;
-  const std::optional<Stored> lost_;  // the file whose bytes this replaces
+  // The file whose lost bytes this upload replaces, if any.
+  const std::optional<Stored> lost_;
   base::Sha256Stream digest_;
 };
 
@@ -167,7 +169,8 @@ class PostgresArtifacts final : public ArtifactStore {
     return uploads;
   }
 
-  // One at a time, because the chunks of a large upload take too long for one statement.
+  // Removes one part at a time, because the chunks of a large upload take too long for one
+  // statement.
   base::Status remove_parts(const task::TaskId& upload) override {
     for (bool has_parts = true; has_parts;) {
       ZKP_TRY(const Rows parts, contents_->query(kContentsOf, Params().id(upload)));
@@ -192,7 +195,7 @@ class PostgresArtifacts final : public ArtifactStore {
       auto bytes = read_stored(stored, offset, max);
       if (bytes.ok()) return watch_->note(name, std::move(bytes));
       const std::int64_t tried = stored.content;
-      ZKP_TRY(stored, contents_->find(name));  // it may have been moved
+      ZKP_TRY(stored, contents_->find(name));  // The file may have been moved.
       if (stored.content == tried) return watch_->note(name, std::move(bytes));
     }
   }
@@ -209,7 +212,7 @@ class PostgresArtifacts final : public ArtifactStore {
         std::make_unique<PostgresUpload>(contents_, watch_, std::move(content), stored));
   }
 
-  base::Result<std::size_t> forget_lost_parts(const task::TaskId& upload,
+  base::Result<std::size_t> remove_lost_parts(const task::TaskId& upload,
                                               std::optional<std::size_t> unreadable) override {
     ZKP_TRY(const std::set<std::size_t> numbers, parts_of(upload));
     std::size_t count = 0;
@@ -252,7 +255,7 @@ class PostgresArtifacts final : public ArtifactStore {
     return bytes;
   }
 
-  // Both are shared with the uploads.
+  // Running uploads also own these two.
   const std::shared_ptr<Contents> contents_;
   const std::shared_ptr<StorageWatch> watch_;
   std::atomic<int> object_reads_ = 0;

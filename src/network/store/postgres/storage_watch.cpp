@@ -7,23 +7,23 @@
 namespace zkp::network::store::postgres {
 namespace {
 
-constexpr Statement kReportProblem{
+constexpr Query kReportProblem{
     "report_storage_problem",
     "WITH expired AS (DELETE FROM storage_problems "
     "WHERE reported_at < now() - interval '1 hour' AND (program, name) <> ($1, $2)) "
     "INSERT INTO storage_problems (program, name, message) VALUES ($1, $2, $3) "
     "ON CONFLICT (program, name) DO UPDATE SET message = $3, reported_at = now()"};
-constexpr Statement kEndProblem{"end_storage_problem",
-                                "DELETE FROM storage_problems WHERE program = $1 AND name = $2"};
-constexpr Statement kListProblems{
+constexpr Query kEndProblem{"end_storage_problem",
+                            "DELETE FROM storage_problems WHERE program = $1 AND name = $2"};
+constexpr Query kListProblems{
     "storage_problems",
     "SELECT program, name, message FROM storage_problems "
     "WHERE reported_at > now() - interval '1 minute' ORDER BY reported_at DESC LIMIT 1000"};
-constexpr Statement kReportBucket{
+constexpr Query kReportBucket{
     "report_bucket",
     "INSERT INTO coordinator_buckets (coordinator, place) VALUES ($1, $2) "
     "ON CONFLICT (coordinator) DO UPDATE SET place = $2, seen_at = now()"};
-constexpr Statement kOldLeader{
+constexpr Query kOldLeader{
     "release_2_leads",
     "SELECT EXISTS (SELECT FROM artifact_objects WHERE upload_id IS NOT NULL) "
     "FROM release_2_terms JOIN leadership USING (term)"};
@@ -52,7 +52,7 @@ void StorageWatch::wake() {
 void StorageWatch::check_credentials() {
   if (!contents_->has_bucket() || !contents_->bucket().value()->renews_credentials()) return;
   const std::lock_guard lock(mutex_);
-  is_woken_ = doubts_credentials_ = true;
+  is_woken_ = should_probe_credentials_ = true;
   woken_.notify_one();
 }
 
@@ -62,7 +62,7 @@ void StorageWatch::run(const std::stop_token& stop) {
   bool works = false;
   while (!stop.stop_requested()) {
     if (Clock::now() >= next_probe) {
-      works = contents_->has_bucket() && note("", contents_->ownership().look()).ok();
+      works = contents_->has_bucket() && note("", contents_->ownership().refresh()).ok();
       if (is_coordinator_) report_bucket();
       next_probe = Clock::now() + contents_->upkeep_interval();
     }
@@ -70,7 +70,7 @@ void StorageWatch::run(const std::stop_token& stop) {
     std::unique_lock lock(mutex_);
     woken_.wait_until(lock, stop, next_probe, [&] { return is_woken_; });
     is_woken_ = false;
-    if (!std::exchange(doubts_credentials_, false)) continue;
+    if (!std::exchange(should_probe_credentials_, false)) continue;
     lock.unlock();
     (void)contents_->bucket().value()->probe();
   }

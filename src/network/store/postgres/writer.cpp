@@ -12,27 +12,29 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::size_t kMaxWaiting = 4096;
-constexpr std::size_t kMaxInBatch = 256;  // see enter_queue in api/sql/postgres
+constexpr std::size_t kMaxInBatch = 256;  // enter_queue in api/sql/postgres relies on this limit.
 constexpr std::size_t kMaxBytesInBatch = 8 << 20;
 constexpr int kMaxTries = 3;
 constexpr std::chrono::milliseconds kFirstReconnect{50}, kLongestReconnect{1000};
 
-// Each transaction ends with these two.
-constexpr Statement kObeyReadOnly{
+// Each transaction ends with the next two queries. The first makes the commit fail if the operator
+// has made the database read-only.
+constexpr Query kObeyReadOnly{
     "obey_read_only",
     "SELECT set_config('transaction_read_only', 'on', true) WHERE " ZKP_MADE_READ_ONLY};
-// A repeated call writes nothing, but acknowledges the first one, which the standby may still lack. A lock is
-// written to the log, so the commit waits until the standby has everything before it.
-constexpr Statement kAwaitStandby{
+// A repeated call writes nothing, but it acknowledges the first call, which the standby may still
+// lack. A row lock is written to the log, so the commit then waits until the standby has everything
+// before it.
+constexpr Query kAwaitStandby{
     "await_standby",
     "SELECT FROM leadership WHERE pg_current_xact_id_if_assigned() IS NULL FOR KEY SHARE"};
 
 }  // namespace
 
-base::Result<Rows> run_apart(Pool& pool, const Call& call) {
+base::Result<Rows> run_separately(Pool& pool, const Query& query, const Params& params) {
   const Params none;
   const std::array<Connection::Step, 3> steps = {
-      {{call.statement, &call.params}, {&kObeyReadOnly, &none}, {&kAwaitStandby, &none}}};
+      {{&query, &params}, {&kObeyReadOnly, &none}, {&kAwaitStandby, &none}}};
   return pool.write_once([&](Connection& connection) -> base::Result<Rows> {
     const auto deadline = std::chrono::steady_clock::now() + pool.call_timeout();
     for (int tries = 1;; ++tries) {
@@ -145,7 +147,7 @@ void Writer::execute(Batch batch) {
   const Clock::time_point deadline = Clock::now() + options_.call_timeout;
   while (!batch.empty()) {
     std::vector<Connection::Step> steps;
-    for (const Job& job : batch) steps.push_back({job.call.statement, &job.call.params});
+    for (const Job& job : batch) steps.push_back({job.call.query, &job.call.params});
     const Params none;
     steps.insert(steps.end(), {{&kObeyReadOnly, &none}, {&kAwaitStandby, &none}});
     Connection::Outcome outcome = connection_->transact(steps, deadline);

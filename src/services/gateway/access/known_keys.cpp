@@ -13,7 +13,7 @@ constexpr std::chrono::milliseconds kMinPause{20};
 
 }  // namespace
 
-KnownKeys::KnownKeys(network::store::Store& store, const Times& times)
+KnownKeys::KnownKeys(network::store::AccountStore& store, const Times& times)
     : store_(store),
       times_(times),
       thread_([this](const std::stop_token& stop) { reload_periodically(stop); }) {}

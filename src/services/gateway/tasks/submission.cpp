@@ -19,24 +19,26 @@ void log_submitted(const network::store::Submitted& submitted) {
 
 }  // namespace
 
-base::Result<network::store::Standing> Submissions::standing_of(const Request& request) {
+base::Result<network::store::AdmissionState> Submissions::admission_state_of(
+    const Request& request) {
   ZKP_TRY(const std::string key, idempotency_key(request));
-  return ports_.store.standing(project_of(request),
-                               key.empty() ? std::vector<std::string>() : std::vector{key});
+  return ports_.store.tasks().admission_state(
+      project_of(request), key.empty() ? std::vector<std::string>() : std::vector{key});
 }
 
 base::Result<std::optional<Submissions::Earlier>> Submissions::find_earlier(
     const Request& request) {
   if (!request.header("Idempotency-Key")) return std::optional<Earlier>();
-  ZKP_TRY(auto standing, standing_of(request));
-  if (standing.earlier.empty()) return std::optional<Earlier>();
-  return std::optional(std::move(standing.earlier.begin()->second));
+  ZKP_TRY(auto admission, admission_state_of(request));
+  if (admission.earlier.empty()) return std::optional<Earlier>();
+  return std::optional(std::move(admission.earlier.begin()->second));
 }
 
 base::Result<std::optional<Submissions::Earlier>> Submissions::admit(const Request& request) {
-  ZKP_TRY(auto standing, standing_of(request));
-  if (!standing.earlier.empty()) return std::optional(std::move(standing.earlier.begin()->second));
-  ZKP_CHECK(check_room(standing.pending, limits_of(caller_of(request))));
+  ZKP_TRY(auto admission, admission_state_of(request));
+  if (!admission.earlier.empty())
+    return std::optional(std::move(admission.earlier.begin()->second));
+  ZKP_CHECK(check_room(admission.pending, limits_of(caller_of(request))));
   return std::optional<Earlier>();
 }
 
@@ -74,11 +76,11 @@ base::Result<network::task::Task> Submissions::submit(const Caller& caller,
 base::Result<network::store::Submitted> Submissions::store_one(
     const Caller& caller, network::store::Submission submission) {
   if (submission.sealed_inputs.size() <= network::store::kMaxSmallInputBytes) {
-    return ports_.store.submit(submission, options_.max_pending);
+    return ports_.store.tasks().submit(submission, options_.max_pending);
   }
   network::store::Batch batch{.max_input_bytes = caller.usable_quota(options_.max_project_bytes)};
   batch.submissions.push_back(std::move(submission));
-  ZKP_TRY(auto results, ports_.store.submit_all(batch, options_.max_pending));
+  ZKP_TRY(auto results, ports_.store.tasks().submit_all(batch, options_.max_pending));
   return std::move(results.front());
 }
 
@@ -101,7 +103,8 @@ base::Result<std::vector<base::Result<network::store::Submitted>>> Submissions::
   for (const Item& item : items) {
     ZKP_TRY(batch.submissions.emplace_back(), seal(caller, trace, item.request, item.idempotency));
   }
-  ZKP_TRY(auto results, record_result(ports_.store.submit_all(batch, options_.max_pending)));
+  ZKP_TRY(auto results,
+          record_result(ports_.store.tasks().submit_all(batch, options_.max_pending)));
   std::set<statement::CircuitId> named;
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (!results[i].ok()) continue;
@@ -137,7 +140,7 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
                                     .request_digest = std::move(idempotency.request_digest),
                                     .max_pending_of_project = caller.max_pending_tasks,
                                     .now = now,
-                                    .is_of_visitor = caller.is_visitor(),
+                                    .is_from_visitor = caller.is_visitor(),
                                     .has_upload = request.upload.has_value()};
 }
 
@@ -145,7 +148,7 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
 void Submissions::store_input_names(const ProofRequest& request) {
   if (request.named_inputs.empty()) return;
   const base::Status named =
-      ports_.store.set_inputs(request.statement.circuit, request.named_inputs);
+      ports_.store.circuits().set_inputs(request.statement.circuit, request.named_inputs);
   if (named.ok()) return;
   base::log_warning("Cannot store the names of the inputs of {}: {}",
                     request.statement.circuit.to_string(), named.error().message);

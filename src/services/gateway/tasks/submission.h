@@ -33,7 +33,7 @@ class Submissions {
     base::Random& random;
   };
   Submissions(const Options& options, const Ports& ports)
-      : options_(options), ports_(ports), built_in_quota_(ports.store, ports.proofs) {}
+      : options_(options), ports_(ports), built_in_quota_(ports.store.circuits(), ports.proofs) {}
 
   using Request = network::http::Request;
   using Earlier = network::store::Earlier;
@@ -52,7 +52,8 @@ class Submissions {
   struct Idempotency {
     std::string key, request_digest;
   };
-  // Submits a task with the trace of the client's request. Fails as Store::submit() and charge().
+  // Submits a task with the trace of the client's request. Fails as TaskStore::submit() and
+  // charge().
   base::Result<network::task::Task> submit(const Caller& caller, const base::Trace& trace,
                                            const ProofRequest& request, Idempotency idempotency);
   // Works like submit(), with the sender and the Idempotency-Key of the request.
@@ -63,7 +64,7 @@ class Submissions {
     ProofRequest request;
     Idempotency idempotency;
   };
-  // Submits many tasks with one commit (Store::submit_all).
+  // Submits many tasks with one commit (TaskStore::submit_all).
   // REQUIRES: there is at least one item, and charge() has accepted each.
   base::Result<std::vector<base::Result<network::store::Submitted>>> submit_all(
       const Caller& caller, const base::Trace& trace, const std::vector<Item>& items);
@@ -81,7 +82,7 @@ class Submissions {
   [[nodiscard]] std::string store_problem() const;
 
  private:
-  base::Result<network::store::Standing> standing_of(const Request& request);
+  base::Result<network::store::AdmissionState> admission_state_of(const Request& request);
   base::Result<network::store::Submission> seal(const Caller& caller, const base::Trace& trace,
                                                 const ProofRequest& request,
                                                 Idempotency idempotency);
