@@ -198,7 +198,6 @@ target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads)
 zkp_module(network/http DEPS network/certificates asio nlohmann_json::nlohmann_json)
 
 # The services connect the prover and the network.
-zkp_module(services DEPS base)  # a header for the services' tests
 zkp_module(services/input_seal DEPS network/task
   TEST_DEPS prover/systems/groth16/private_proving prover/systems/groth16/ceremony)
 zkp_module(services/format_1 DEPS prover services/input_seal network/store)
@@ -206,11 +205,11 @@ zkp_module(services/receipts DEPS base/json network/certificates)
 zkp_module(services/status DEPS network/http prometheus-cpp::core)
 zkp_module(services/worker
   DEPS prover services/input_seal services/receipts services/status network/worker network/rpc
-  TEST_DEPS prover/proving services testing/memory_store)
+  TEST_DEPS prover/proving testing/memory_store)
 zkp_module(services/coordinator
   DEPS prover services/status network/scheduler network/store network/consensus network/rpc
        asio nlohmann_json::nlohmann_json
-  TEST_DEPS prover/checking services testing/memory_store network/consensus/solo)
+  TEST_DEPS prover/checking testing/memory_store network/consensus/solo)
 # Boost.Asio is slow to compile.
 set_source_files_properties(services/coordinator/threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(services/gateway/requests
@@ -225,7 +224,7 @@ zkp_module(services/gateway/circuits DEPS services/gateway/tasks)
 zkp_module(services/gateway/cluster DEPS services/gateway/tasks)
 zkp_module(services/gateway
   DEPS services/gateway/circuits services/gateway/cluster
-  TEST_DEPS prover/checking services testing/memory_store)
+  TEST_DEPS prover/checking testing/memory_store)
 
 # What only tests use. No program depends on it.
 zkp_module(testing/store DEPS network/store)  # the conformance suite, and stores that fail

@@ -111,7 +111,7 @@ std::unique_ptr<Coordinator> CoordinatorTest::lead(std::uint64_t term, Coordinat
 
 // The first poll of the store is part of taking over.
 void CoordinatorTest::wait_until_leading(Coordinator& coordinator) {
-  ASSERT_TRUE(eventually([&] { return coordinator.cluster().scheduler.poll_cycles > 0; }));
+  ASSERT_TRUE(base::eventually([&] { return coordinator.cluster().scheduler.poll_cycles > 0; }));
 }
 
 std::string CoordinatorTest::upload(const base::Bytes& file) {
@@ -157,7 +157,7 @@ network::task::Task CoordinatorTest::find(const TaskId& id) { return ok(store_->
 
 network::task::Task CoordinatorTest::wait_for(const TaskId& id, network::task::Status status) {
   network::task::Task task;
-  EXPECT_TRUE(eventually([&] { return (task = find(id)).status == status; }))
+  EXPECT_TRUE(base::eventually([&] { return (task = find(id)).status == status; }))
       << "the task is " << name_of(task.status) << ", not " << name_of(status);
   return task;
 }

@@ -90,7 +90,7 @@ TEST_F(CoordinatorTest, ANewProcessReplacesASilentOne) {
   first.set_process_id("first");
   second.set_process_id("second");
   const WorkerPtr silent = join(*coordinator, first);
-  ASSERT_TRUE(eventually([&] { return coordinator->cluster().worker_counts.suspect > 0; }));
+  ASSERT_TRUE(base::eventually([&] { return coordinator->cluster().worker_counts.suspect > 0; }));
   join(*coordinator, second);
   silent->wait_until_closed();
 }

@@ -183,8 +183,9 @@ TEST_F(FaultsTest, AnotherTasksProofQuarantinesItsWorkerAndBothTasksGoElsewhere)
 
 TEST_F(FaultsTest, ATaskWhoseAssignmentWasRecordedWithoutAnAnswerReachesItsWorker) {
   using Fault = network::store::FaultyStore::Fault;
-  connection_.set([lost = std::make_shared<std::atomic<int>>(0)](std::string_view call) {
-    return call == "assign" && lost->fetch_add(1) == 0 ? Fault::answer_lost : Fault::none;
+  const auto claims = std::make_shared<std::atomic<int>>(0);
+  connection_.set([claims](std::string_view call) {
+    return call == "claim" && claims->fetch_add(1) == 0 ? Fault::answer_lost : Fault::none;
   });
   const auto coordinator = lead();
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
@@ -192,6 +193,7 @@ TEST_F(FaultsTest, ATaskWhoseAssignmentWasRecordedWithoutAnAnswerReachesItsWorke
   const v1::AttemptRef ref = next_assignment(worker);
   EXPECT_EQ(ref.task_id(), id.to_string());
   EXPECT_EQ(ref.attempt(), 1U);
+  EXPECT_GE(*claims, 2);
 }
 
 // A fake worker that answers each assignment at once, always with the same proof.

@@ -38,7 +38,7 @@ class LeadershipTest : public CoordinatorTest {
   }
   // Waits until the agreement has this record of the worker.
   bool wait_for_record(const std::string& worker, const network::consensus::WorkerRecord& record) {
-    return eventually([&] {
+    return base::eventually([&] {
       const auto agreement = consensus_.agreement();
       const auto found = agreement->workers.find(worker);
       return found != agreement->workers.end() && found->second == record;
@@ -112,11 +112,11 @@ class HandOverTest : public LeadershipTest {
   }
   [[nodiscard]] static bool wait_for_problem(Coordinator& coordinator,
                                              const testing::Matcher<std::string>& problem) {
-    return eventually(
+    return base::eventually(
         [&] { return problem.Matches(coordinator.administration().describe().problem()); });
   }
   [[nodiscard]] bool wait_for_transfer() const {
-    return eventually([&] { return !consensus_.asked().empty(); }) &&
+    return base::eventually([&] { return !consensus_.asked().empty(); }) &&
            consensus_.asked()[0] == "transfer coordinator-2";
   }
 
@@ -279,7 +279,7 @@ TEST_F(LeadershipTest, AFailedProposalIsRetried) {
   consensus_.set_outcome(base::Error{ErrorCode::unavailable, "leadership was lost"});
   consensus_.lead(1);
   const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
-  ASSERT_TRUE(eventually([&] { return consensus_.proposals() >= 2; }));
+  ASSERT_TRUE(base::eventually([&] { return consensus_.proposals() >= 2; }));
   consensus_.set_outcome({});
   EXPECT_TRUE(wait_for_record("worker-1", {}));
 }
@@ -339,7 +339,7 @@ TEST_F(LeadershipTest, AReplicatedDrainIsNotUndoneBeforeTheSchedulerGetsIt) {
   // Each tick compares the scheduler's records with the agreement.
   const std::uint64_t polls = coordinator->cluster().scheduler.poll_cycles;
   ASSERT_TRUE(
-      eventually([&] { return coordinator->cluster().scheduler.poll_cycles >= polls + 5; }));
+      base::eventually([&] { return coordinator->cluster().scheduler.poll_cycles >= polls + 5; }));
   EXPECT_TRUE(consensus_.agreement()->workers.at("worker-1").draining);
   consensus_.release();
   EXPECT_TRUE(drained.get_future().get().ok());

@@ -96,7 +96,7 @@ TEST_F(CoordinatorTest, ARemovalOfFilesThatHangsDelaysNeitherTasksNorTheirRemova
   const TaskId id = submit();
   succeed(*coordinator, worker, next_assignment(worker), prove(inputs_of("7")));
   wait_for(id, Status::completed);
-  ASSERT_TRUE(eventually([&] { return !store_->tasks().find(old).ok(); }));
+  ASSERT_TRUE(base::eventually([&] { return !store_->tasks().find(old).ok(); }));
   may_go_on.set_value();
 }
 

@@ -14,7 +14,6 @@
 #include "prover/checking/circom_checker.h"
 #include "prover/circuit/catalogue/catalogue.h"
 #include "services/coordinator/coordinator.h"
-#include "services/test_wait.h"
 #include "testing/memory_store/memory_artifacts.h"
 #include "testing/memory_store/memory_store.h"
 #include "testing/store/faulty_store.h"

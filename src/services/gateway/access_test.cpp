@@ -274,7 +274,7 @@ TEST_F(AccessTest, ARevokedKeyStopsWorking) {
   const std::string key = issue("shop", Role::read);
   EXPECT_EQ(send(key, "GET", "/api/v1/proof").status, 200U);
   ASSERT_TRUE(store_->accounts().revoke_api_key(id_of(key), {}, clock_.now()).ok());
-  ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
+  ASSERT_TRUE(base::eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
   EXPECT_EQ(send(key, "GET", "/api/v1/proof").status, 401U);
 }
 
@@ -477,11 +477,11 @@ TEST_F(AccessTest, KeysStopWorkingIfTheDatabaseDoesNotAnswer) {
     return call == "api_keys" ? Fault::not_sent : Fault::none;
   });
   TestReply reply;
-  ASSERT_TRUE(
-      eventually([&] { return (reply = send(key, "GET", "/api/v1/circuits")).status != 200; }));
+  ASSERT_TRUE(base::eventually(
+      [&] { return (reply = send(key, "GET", "/api/v1/circuits")).status != 200; }));
   EXPECT_EQ(reply.status, 503U);
   faulty.heal();
-  ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/circuits").status == 200; }));
+  ASSERT_TRUE(base::eventually([&] { return send(key, "GET", "/api/v1/circuits").status == 200; }));
   gateway_.reset();  // It must stop before the stores are destroyed.
 }
 
@@ -552,7 +552,7 @@ TEST_F(UploadTest, NeedsAKeyAlsoAtItsEnd) {
   valid.send(kEmptyForm);
   EXPECT_EQ(valid.read().status, 422U);  // The form has no files.
   ASSERT_TRUE(store_->accounts().revoke_api_key(id_of(key), {}, clock_.now()).ok());
-  ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
+  ASSERT_TRUE(base::eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
   late.send(kEmptyForm);
   EXPECT_EQ(late.read().status, 403U);
 }
@@ -653,7 +653,7 @@ TEST_F(SessionTest, Ends) {
 
   const std::string next = log_in(key);
   ASSERT_TRUE(store_->accounts().revoke_api_key(id_of(key), {}, clock_.now()).ok());
-  ASSERT_TRUE(eventually([&] { return status_with(next) != 200; }));
+  ASSERT_TRUE(base::eventually([&] { return status_with(next) != 200; }));
   EXPECT_EQ(status_with(next), 401U);
 }
 

@@ -72,7 +72,7 @@ TEST_F(ApiKeyTest, ARevokedKeyStopsWorking) {
   ASSERT_EQ(revoked.status, 200U) << revoked.body;
   EXPECT_TRUE(revoked.json().contains("revoked_at"));
   EXPECT_EQ(revoke(admin, id_of(key)).json(), revoked.json());
-  ASSERT_TRUE(eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
+  ASSERT_TRUE(base::eventually([&] { return send(key, "GET", "/api/v1/proof").status != 200; }));
   EXPECT_EQ(send(key, "GET", "/api/v1/proof").status, 401U);
   EXPECT_THAT(list(admin), testing::Contains(revoked.json()));
 }

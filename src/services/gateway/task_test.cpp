@@ -168,7 +168,7 @@ TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {
   EXPECT_EQ(client().post("/api/v1/proof?wait=1m", kAddition).status, 400U);
   auto waiting = std::async(std::launch::async,
                             [&] { return client().post("/api/v1/proof?wait=60s", kAddition); });
-  ASSERT_TRUE(eventually([&] { return store_->tasks().counts().value().pending > 0; }));
+  ASSERT_TRUE(base::eventually([&] { return store_->tasks().counts().value().pending > 0; }));
   const auto task = run_next();
   complete(task, proved_addition().proof);
   const auto reply = waiting.get();

@@ -10,6 +10,7 @@
 
 #include "base/crypto/sha256.h"
 #include "base/os/system_random.h"
+#include "base/test_timeout.h"
 #include "network/http/test_client.h"
 #include "prover/checking/circom_checker.h"
 #include "prover/circuit/catalogue/catalogue.h"
@@ -17,7 +18,6 @@
 #include "prover/systems/groth16/prove.h"
 #include "services/gateway/gateway.h"
 #include "services/input_seal/test_keys.h"
-#include "services/test_wait.h"
 #include "testing/memory_store/memory_artifacts.h"
 #include "testing/memory_store/memory_store.h"
 #include "testing/store/test_claims.h"

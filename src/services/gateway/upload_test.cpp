@@ -93,7 +93,7 @@ class PartsTest : public GatewayTest {
     return base::to_string(open_parts(keys_, owner, parts, fetch).value().reveal());
   }
   bool nothing_is_left() {
-    return eventually([&] {
+    return base::eventually([&] {
       return artifacts_->uploads_with_parts()->empty() && store_->uploads().ids()->empty();
     });
   }

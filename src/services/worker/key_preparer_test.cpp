@@ -9,7 +9,7 @@
 
 #include "base/crypto/sha256.h"
 #include "base/os/test_files.h"
-#include "services/test_wait.h"
+#include "base/test_timeout.h"
 #include "services/worker/circuit_cache.h"
 
 namespace zkp::services::worker {
@@ -113,12 +113,12 @@ class KeyPreparerTest : public testing::Test {
   }
   KeyPreparer::Counts counts() { return cache->preparer().counts(); }
   void finish() {
-    ASSERT_TRUE(eventually([&] { return counts().preparing == 0; }));
+    ASSERT_TRUE(base::eventually([&] { return counts().preparing == 0; }));
   }
   void begin_endless_preparation() {
     prover.keeps_running = true;
     prove("a", kProofs);
-    ASSERT_TRUE(eventually([&] { return prover.steps > 0; }));
+    ASSERT_TRUE(base::eventually([&] { return prover.steps > 0; }));
   }
   std::vector<std::string> caches_on_disk() {
     std::vector<std::string> caches;
@@ -298,7 +298,7 @@ TEST_F(KeyPreparerTest, EvictionStopsAPausedPreparationAndFreesTheKey) {
   const std::weak_ptr key = cache->get(prover::FileKind::key, digest_of("a"), {}).value();
   const KeyPreparer::Computation first(cache->preparer(), 0), second(cache->preparer(), 0);
   load("b");
-  EXPECT_TRUE(eventually([&] { return key.expired(); }));
+  EXPECT_TRUE(base::eventually([&] { return key.expired(); }));
   EXPECT_THAT(caches_on_disk(), IsEmpty());
 }
 
@@ -309,7 +309,7 @@ TEST_F(KeyPreparerTest, GivesItsMemoryToAProofThatNeedsItAndBeginsAgainLater) {
   {
     const KeyPreparer::Computation fitting(cache->preparer(), left);
     const std::uint64_t steps = prover.steps;
-    EXPECT_TRUE(eventually([&] { return prover.steps > steps + 1; }));
+    EXPECT_TRUE(base::eventually([&] { return prover.steps > steps + 1; }));
   }
   {
     const KeyPreparer::Computation large(cache->preparer(), left + 1);

@@ -16,7 +16,6 @@
 #include "network/rpc/coordinator_server.h"
 #include "prover/proving/circom_prover.h"
 #include "services/input_seal/test_keys.h"
-#include "services/test_wait.h"
 
 namespace zkp::services::worker {
 

@@ -265,7 +265,7 @@ TEST_F(WorkerTest, PreparesAKeyAndUsesItsCacheAfterARestart) {
   };
   prepare_after_proofs = 1;
   restart_and_prove(1);
-  ASSERT_TRUE(eventually([&] { return worker->state().prepared_keys == 1; }));
+  ASSERT_TRUE(base::eventually([&] { return worker->state().prepared_keys == 1; }));
   EXPECT_TRUE(std::filesystem::exists(folder.path() / "artifacts" /
                                       (zkey.substr(7) + ".built-in.prepared")));
 
@@ -499,7 +499,7 @@ TEST_F(WorkerTest, StateFollowsAttemptsResultsAndTheConnection) {
   EXPECT_TRUE(state.draining);
 
   leader.resign();
-  EXPECT_TRUE(eventually([&] { return !worker->state().welcomed; }));
+  EXPECT_TRUE(base::eventually([&] { return !worker->state().welcomed; }));
 }
 
 TEST_F(WorkerTest, AnAttemptThatIsUnderWayTakesASlotAndEndsWithTheWorker) {

@@ -45,7 +45,7 @@ TEST_F(PostgresAccountsTest, ADeletionWaitsForASubmissionAndCountsIt) {
   std::jthread deleting([&] {
     EXPECT_EQ(code_of(store->circuits().delete_circuits({kVote, {{1, 0}}})), ErrorCode::conflict);
   });
-  EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+  EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   run(*outsider_, "COMMIT");
 }
 
@@ -61,7 +61,7 @@ TEST_F(PostgresAccountsTest, SubmissionsWaitForADeletionAndAreRefused) {
     const std::jthread many([&] {
       EXPECT_EQ(code_of(ok(other->tasks().submit_all(batch, kNoLimit)).at(0)), ErrorCode::conflict);
     });
-    EXPECT_TRUE(eventually([&] {
+    EXPECT_TRUE(base::eventually([&] {
       return number(
                  "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() "
                  "AND wait_event_type = 'Lock'") == 2;
@@ -106,7 +106,7 @@ TEST_F(PostgresAccountsTest, BatchesOfSeveralStoresShareKeysAndLimits) {
         }
       });
     }
-    EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+    EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
     run(*outsider_, "COMMIT");
     threads.clear();
     EXPECT_EQ(created, c.tasks) << c.project;
@@ -136,7 +136,7 @@ TEST_F(PostgresAccountsTest, TasksFromBeforeTheMigrationAreCountedInStepsBeforeT
     run(*outsider_, fmt::format("SELECT cancel_task(id, '{}') FROM queued_tasks LIMIT 1", time));
   }
   run(*outsider_, "UPDATE tasks SET progress = 0");
-  EXPECT_TRUE(eventually([&] {
+  EXPECT_TRUE(base::eventually([&] {
     run(*outsider_, "SELECT remove_finished(0, now(), 10)");
     return number("SELECT count(*) FROM tasks") == 0;
   }));

@@ -123,7 +123,7 @@ class FaultsTest : public PostgresTest {
   // Expects that clients submit and that the leader completes more tasks.
   static void expect_progress(const Load& load) {
     const std::size_t accepted = load.accepted(), completed = load.completed();
-    EXPECT_TRUE(eventually(
+    EXPECT_TRUE(base::eventually(
         [&] { return load.accepted() > accepted + 20 && load.completed() > completed; }));
   }
 };
@@ -135,7 +135,7 @@ TEST_F(FaultsTest, ACrashLosesNoAcknowledgedWrites) {
     expect_progress(load);
     const std::size_t failures = load.failures();
     ASSERT_TRUE(server().crash());
-    EXPECT_TRUE(eventually([&] { return load.failures() > failures + 4; }));
+    EXPECT_TRUE(base::eventually([&] { return load.failures() > failures + 4; }));
     EXPECT_EQ(code_of(store->tasks().counts()), ErrorCode::unavailable);
     EXPECT_EQ(code_of(store->check()), ErrorCode::unavailable);
     ASSERT_TRUE(server().start_again());
@@ -154,7 +154,7 @@ TEST_F(FaultsTest, BrokenConnectionsLoseNoAcknowledgedWrites) {
   Load load(*store, 4);
   for (int round = 0; round < 20; ++round) {
     const std::size_t accepted = load.accepted();
-    EXPECT_TRUE(eventually([&] { return load.accepted() > accepted; }));
+    EXPECT_TRUE(base::eventually([&] { return load.accepted() > accepted; }));
     cut();
   }
   expect_progress(load);
@@ -212,7 +212,7 @@ TEST_F(FaultsTest, AStandbyIsUnavailable) {
       "DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET default_transaction_read_only "
       "= on', current_database()); END $$");
   cut();
-  EXPECT_TRUE(eventually([&] {
+  EXPECT_TRUE(base::eventually([&] {
     const auto refused = store->tasks().submit(submission(), kNoLimit);
     return !refused.ok() && refused.error().message.find("read-only") != std::string::npos &&
            refused.error().code == ErrorCode::unavailable;
@@ -220,7 +220,7 @@ TEST_F(FaultsTest, AStandbyIsUnavailable) {
   run(*outsider_,
       "SET default_transaction_read_only = off; DO $$ BEGIN EXECUTE format('ALTER "
       "DATABASE %I RESET ALL', current_database()); END $$");
-  EXPECT_TRUE(eventually([&] { return store->tasks().submit(submission(), kNoLimit).ok(); }));
+  EXPECT_TRUE(base::eventually([&] { return store->tasks().submit(submission(), kNoLimit).ok(); }));
 }
 
 }  // namespace

@@ -50,7 +50,7 @@ class NotificationChannelTest : public PostgresTest {
   // Waits until notifications of the store reach the log, because its channel may still be
   // connecting.
   bool reaches(Store& store, NotificationLog& log) {
-    return eventually([&] {
+    return base::eventually([&] {
       const Submission probe = submission();
       ok(store.tasks().submit(probe, kNoLimit));
       return log.wait_for(probe.id, Status::pending, std::chrono::milliseconds(200));
@@ -129,7 +129,7 @@ TEST_F(NotificationChannelTest, CombinesNotificationsIntoOnePayload) {
   }
   for (const Notification& notification : notifications) channel.send({notification});
   std::size_t received = 0, payloads = 0;
-  EXPECT_TRUE(eventually([&] {
+  EXPECT_TRUE(base::eventually([&] {
     EXPECT_TRUE(outsider_->alive());
     for (const std::string& payload : outsider_->notifications()) {
       ++payloads;
@@ -168,7 +168,8 @@ TEST_F(NotificationChannelTest, ListensOnlyForSubscribers) {
       ASSERT_TRUE(reaches(*store, others));
       EXPECT_EQ(connections_after("LISTEN zkp_notifications"), 1);
     }
-    EXPECT_TRUE(eventually([&] { return connections_after("UNLISTEN zkp_notifications") == 1; }));
+    EXPECT_TRUE(
+        base::eventually([&] { return connections_after("UNLISTEN zkp_notifications") == 1; }));
   }
 }
 
@@ -177,7 +178,7 @@ TEST_F(NotificationChannelTest, Reconnects) {
   NotificationLog others(*other);
   ASSERT_TRUE(reaches(*store, others));
   EXPECT_GE(cut(), 2);
-  EXPECT_TRUE(eventually([&] {
+  EXPECT_TRUE(base::eventually([&] {
     const Submission probe = submission();
     return store->tasks().submit(probe, kNoLimit).ok() &&
            others.wait_for(probe.id, Status::pending, std::chrono::milliseconds(200));

@@ -59,7 +59,7 @@ TEST_F(PostgresTest, ANewTermEndsTheTransitionsOfTheOldOne) {
       fmt::format("BEGIN; SELECT FROM tasks WHERE id = '{}' FOR UPDATE", id.to_string()));
   std::optional<base::Result<Outcome>> late;
   std::jthread starting([&] { late.emplace(start_one(*old_store, kOld, id, {1}, now_)); });
-  EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+  EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   ok(new_store->take_leadership(kNew));
   const Status status_then = ok(new_store->tasks().find(id)).status;
   run(*outsider_, "ROLLBACK");
@@ -119,7 +119,7 @@ TEST_F(PostgresTest, SubmissionsNearTheLimitWaitForOthers) {
     std::jthread submitting([&] {
       EXPECT_EQ(code_of(store->tasks().submit(submission(), 1)), ErrorCode::resource_exhausted);
     });
-    EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+    EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
     run(*outsider_, "COMMIT");
   }
 }
@@ -145,7 +145,7 @@ TEST_F(PostgresTest, TransitionsDoNotWaitForReadingInputs) {
   std::jthread assigning([&] {
     EXPECT_TRUE(ok(claim_one(*store, kOld, large.id, {1}, {"worker-1"}, now_)).has_value());
   });
-  EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+  EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   EXPECT_EQ(ok(store->tasks().release(kOld, other, {1}, {now_}, now_)), Outcome::applied);
   run(*outsider_, "COMMIT");
 }
@@ -242,7 +242,7 @@ TEST_F(PostgresTest, TransitionsDoNotWaitForTheRemovalOfOldTasks) {
   run(*outsider_, "BEGIN; LOCK TABLE attempts IN EXCLUSIVE MODE");
   std::jthread removing(
       [&] { EXPECT_EQ(ok(store->tasks().remove_finished(kOld, now_ + 1s, 10)), 1U); });
-  EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+  EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   ok(store->tasks().submit(submission(), kNoLimit));
   EXPECT_TRUE(somebody_waits());
   run(*outsider_, "COMMIT");
@@ -256,7 +256,7 @@ TEST_F(PostgresTest, ASubmissionDuringFailCircuitMakesTheCircuitWantedAgain) {
   run(*leader, "BEGIN; SELECT fail_circuit(7, 'test/2', 'internal', 'why', now())");
   const Submission late = submission("test/2");
   std::jthread submitting([&] { ok(store->tasks().submit(late, kNoLimit)); });
-  EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+  EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   run(*leader, "COMMIT");
   submitting.join();
   EXPECT_EQ(ok(store->tasks().find(late.id)).status, Status::pending);
@@ -272,7 +272,7 @@ TEST_F(PostgresTest, FailCircuitWaitsForSubmissionsAndFailsTheirTasks) {
   std::jthread giving_up([&] {
     EXPECT_EQ(ok(store->circuits().fail_circuit(kOld, {"test/2"}, {}, now_)).size(), 2U);
   });
-  EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+  EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   run(*gateway, "COMMIT");
 }
 
@@ -301,7 +301,7 @@ class LostAnswerTest : public PostgresTest {
     EXPECT_EQ(code_of(ask()), ErrorCode::unavailable);
     EXPECT_TRUE(somebody_waits());
     run(*outsider_, "COMMIT");
-    EXPECT_TRUE(eventually([&] {
+    EXPECT_TRUE(base::eventually([&] {
       return number(
                  "SELECT count(*) FROM pg_locks WHERE locktype = "
                  "'advisory' AND database = (SELECT oid FROM pg_database "

@@ -19,17 +19,6 @@ class PostgresTest : public testing::Test {
  protected:
   static constexpr std::size_t kNoLimit = 1'000'000;
 
-  // Waits until the condition is true. Returns false after base::kTestTimeout.
-  template <class Condition>
-  static bool eventually(Condition condition) {
-    const auto end = std::chrono::steady_clock::now() + base::kTestTimeout;
-    while (!condition()) {
-      if (std::chrono::steady_clock::now() > end) return false;
-      std::this_thread::yield();
-    }
-    return true;
-  }
-
   // Expects that a call succeeds, and returns its value.
   template <class T>
   static T ok(base::Result<T> result) {

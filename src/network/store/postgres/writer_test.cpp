@@ -37,14 +37,14 @@ class WriterTest : public PostgresTest {
   std::vector<base::Result<Rows>> run_together(const std::vector<Call>& calls) {
     run(*outsider_, "BEGIN; SELECT pg_advisory_xact_lock(1)");
     std::jthread first([&] { EXPECT_TRUE(writer_->run({&kGate, {}}).ok()); });
-    EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+    EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
     std::vector<std::optional<base::Result<Rows>>> results(calls.size());
     {
       std::vector<std::jthread> callers;
       for (std::size_t i = 0; i < calls.size(); ++i) {
         callers.emplace_back([&, i] { results[i].emplace(writer_->run(calls[i])); });
       }
-      EXPECT_TRUE(eventually([&] { return writer_->waiting() == calls.size(); }));
+      EXPECT_TRUE(base::eventually([&] { return writer_->waiting() == calls.size(); }));
       run(*outsider_, "COMMIT");
     }
     std::vector<base::Result<Rows>> done;
@@ -98,7 +98,7 @@ TEST_F(WriterTest, RetriesAfterADeadlock) {
       "BEGIN; SET LOCAL deadlock_timeout = '60s'; UPDATE numbers SET touched = 10 WHERE number = "
       "2");
   std::jthread batch([&] { EXPECT_TRUE(writer_->run({&kTouchBoth, {}}).ok()); });
-  EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+  EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   run(*outsider_, "UPDATE numbers SET touched = 10 WHERE number = 1; COMMIT");
   batch.join();
   EXPECT_EQ(number("SELECT sum(touched)::bigint FROM numbers"), 21);
@@ -108,7 +108,7 @@ TEST_F(WriterTest, Reconnects) {
   run(*outsider_, "BEGIN; SELECT pg_advisory_xact_lock(1)");
   std::optional<base::Result<Rows>> lost;
   std::jthread caller([&] { lost.emplace(writer_->run({&kGate, {}})); });
-  EXPECT_TRUE(eventually([&] { return somebody_waits(); }));
+  EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   EXPECT_EQ(cut("wait_event_type = 'Lock'"), 1);
   caller.join();
   EXPECT_EQ(lost->error().code, ErrorCode::unavailable);
