@@ -141,8 +141,9 @@ struct PrimeField {
     return PrimeField{divide_modulo(kRSquared, limb, kModulus, kInverse)};
   }
 
-  // Returns a * b / R mod p, fully reduced, by the CIOS method (Koc, Acar, Kaliski 1996, section 5).
-  // Since the top bit of p is 0, the method's extra word is always 0 and is left out (Botrel, gnark
+  // Returns a * b / R mod p, fully reduced, by the CIOS method (Koc, Acar, Kaliski 1996, section
+  // 5). Since the top bit of p is 0, the method's extra word is always 0 and is left out (Botrel,
+  // gnark
   // 2020). REQUIRES: a < p. b may be any integer.
   [[gnu::always_inline]] static constexpr Integer montgomery_multiply(const Integer& a,
                                                                       const Integer& b) {

@@ -39,8 +39,9 @@ auto run_on(unsigned max_threads, const Work& work) -> decltype(work()) {
 // affects every user of oneTBB in the process, so only main() may set it.
 void limit_total_threads(std::size_t cores_of_process);
 
-// Exempts the calling thread's computations from the count of limit_total_threads() for the lifetime of the
-// object. It is meant for single-threaded work that pauses whenever other work runs.
+// Exempts the calling thread's computations from the count of limit_total_threads() for the
+// lifetime of the object. It is meant for single-threaded work that pauses whenever other work
+// runs.
 class UncountedScope {
  public:
   UncountedScope();

@@ -83,9 +83,9 @@ struct KeyFiles {
   std::function<void(base::ByteView part)> evict = {};
 };
 
-// A proof system over one curve. Its setup and its ceremony are in tools/key_setup.h, so that libzkp
-// does not link them. It has no state, and is thread-safe. Unless a comment says otherwise, each
-// function fails with invalid_argument for a malformed file or one of another system or curve.
+// A proof system over one curve. Its setup and its ceremony are in tools/key_setup.h, so that
+// libzkp does not link them. It has no state, and is thread-safe. Unless a comment says otherwise,
+// each function fails with invalid_argument for a malformed file or one of another system or curve.
 class ProofSystem {
  public:
   virtual ~ProofSystem() = default;

@@ -85,8 +85,8 @@ base::Status Prover::add_b() {
   return add<G2Params>({b, key_.b2, values_.reveal()}, phase);
 }
 
-// C = (sum of a_i (beta u_i(x) + alpha v_i(x) + w_i(x)) + h(x) t(x)) / delta, in G1. The sum is over
-// the private wires, t vanishes on the domain, and h is the quotient of the constraints by t.
+// C = (sum of a_i (beta u_i(x) + alpha v_i(x) + w_i(x)) + h(x) t(x)) / delta, in G1. The sum is
+// over the private wires, t vanishes on the domain, and h is the quotient of the constraints by t.
 base::Status Prover::add_c() {
   curve::G1& c = sums_.reveal_mutable().c = curve::G1::infinity();
   const double wire_work = key_.wire_count, row_work = double(key_.domain_size());

@@ -208,8 +208,8 @@ TEST_F(VerifyTest, CheckKeyPointsNamesTheInvalidPoint) {
             "verifying key: has no points for public signals");
 }
 
-// This is the forgery that engine::find_flaws() warns of. With delta = gamma, C can cancel the public
-// part, so the verifying key is enough to forge a proof for any public signals.
+// This is the forgery that engine::find_flaws() warns of. With delta = gamma, C can cancel the
+// public part, so the verifying key is enough to forge a proof for any public signals.
 TEST_F(VerifyTest, AKeyWhoseDeltaIsGammaOrItsNegativeProvesAnything) {
   VerifyingKey weak = key.verifying;
   weak.delta2 = weak.gamma2;
