@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "base/hex.h"
+#include "prover/ceremony/transcript.h"
 
 namespace zkp::prover::ceremony {
 namespace {
