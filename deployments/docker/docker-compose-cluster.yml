@@ -245,8 +245,8 @@ services:
       ZKP_UPLOAD_DIR: /var/lib/zkp
       # The name that other containers use. Other clients use localhost.
       ZKP_PUBLIC_URL: http://zkp-api-gateway:8080
-      # Release 3 knows only this spelling. To change the value, set ZKP_MAX_MEMORY_MIB in .env or in the shell.
-      ZKP_MOST_MEMORY_MIB: ${ZKP_MAX_MEMORY_MIB:-368}
+      # Release 3 knows only this spelling. Use it to change the value too, and raise mem_limit with it.
+      ZKP_MOST_MEMORY_MIB: 368
     ports: ["127.0.0.1:8080:8080"]
     volumes: ["api-gateway:/var/lib/zkp", "secrets:/run/zkp:ro", "gateway-1-keys:/run/keys:ro"]
     mem_limit: 512m

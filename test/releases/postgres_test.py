@@ -173,7 +173,7 @@ def test_the_conversion_respects_others_in_the_database(cluster):
     # An administrator converts it, in a schema of its own. Then it is like a new one, with the same owner and grants.
     cluster.sql('DROP VIEW report; CREATE ROLE "A reader"; CREATE DATABASE new OWNER zkp_user', "user=postgres")
     run(*convert, f"{cluster.database} dbname=new")
-    migrations = "".join(file.read_text() for file in (TOP / "api/sql/postgres").glob("*.sql"))
+    migrations = "".join(file.read_text() for file in (TOP / "api/sql/postgres").glob("[0-9]*.sql"))
     like_tasks = ", ".join(re.findall(r"grant_like_tasks\('(\w+)'\)", migrations))
     cluster.sql(f'GRANT SELECT ON {like_tasks} TO "A reader"', "dbname=new")
     for name in ("zkp_network", "new"):

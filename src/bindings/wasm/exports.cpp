@@ -5,6 +5,7 @@
 #include <new>
 
 #include "bindings/c/handles.h"
+#include "prover/per_curve/circom_program.h"
 
 // NOLINTBEGIN(cppcoreguidelines-no-malloc): the host owns these blocks
 void* zkp_wasm_allocate(std::size_t size) { return std::malloc(size); }
@@ -39,7 +40,7 @@ const char* zkp_wasm_kernels() {
 void zkp_wasm_translate(const zkp_program* program) {
   constexpr std::uint64_t kMemoryBytes = std::uint64_t{256} << 20;
   static_cast<void>(zkp::bindings::without_exceptions([program]() -> zkp::base::Status {
-    program->program.unroll(kMemoryBytes, {});
+    static_cast<const zkp::prover::CircomProgram&>(*program->program).unroll(kMemoryBytes, {});
     return {};
   }));
 }

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "base/secret.h"
 #include "prover/field/limbs.h"
 
 namespace zkp::prover::field {
@@ -32,19 +31,17 @@ base::Status parse_decimal(std::string_view text, const char* field_name,
   return {};
 }
 
-std::string decimal_text(std::span<const std::uint64_t> value) {
+std::string decimal_text(std::span<std::uint64_t> value) {
   constexpr std::uint64_t kChunk = 10'000'000'000'000'000'000U;  // A limb can hold 19 digits.
-  auto copy = base::SecretVector<std::uint64_t>::copy_of(value);
-  const std::span<std::uint64_t> rest = copy.reveal_mutable();
   std::string text;
   while (true) {
     std::uint64_t remainder = 0;
-    for (std::size_t i = rest.size(); i-- > 0;) {
-      const Wide dividend = (Wide{remainder} << 64) | rest[i];
-      rest[i] = static_cast<std::uint64_t>(dividend / kChunk);
+    for (std::size_t i = value.size(); i-- > 0;) {
+      const Wide dividend = (Wide{remainder} << 64) | value[i];
+      value[i] = static_cast<std::uint64_t>(dividend / kChunk);
       remainder = static_cast<std::uint64_t>(dividend % kChunk);
     }
-    const bool is_last = std::ranges::all_of(rest, [](std::uint64_t limb) { return limb == 0; });
+    const bool is_last = std::ranges::all_of(value, [](std::uint64_t limb) { return limb == 0; });
     text.insert(0, is_last ? fmt::format("{}", remainder) : fmt::format("{:019}", remainder));
     if (is_last) return text;
   }

@@ -15,7 +15,8 @@ namespace zkp::prover::field {
 // digits, has no leading zero, and is no longer than the largest value. REQUIRES: `value` is 0.
 base::Status parse_decimal(std::string_view text, const char* field_name,
                            std::span<std::uint64_t> value);
-std::string decimal_text(std::span<const std::uint64_t> value);
+// Returns the digits of `value`, and sets it to 0.
+std::string decimal_text(std::span<std::uint64_t> value);
 
 base::Error not_below_modulus(const char* field_name);
 

@@ -279,11 +279,12 @@ TYPED_TEST(EachField, DecimalsThatAreNotANumberBelowTheModulusAreRefused) {
   using Field = TypeParam;
   typename Field::Integer ones;
   ones.fill(~std::uint64_t{0});
+  auto modulus = Field::kModulus;
   const std::string largest = decimal_text(ones);
   std::string overflow = largest;
   ++overflow.back();
   for (const std::string& text : std::vector<std::string>{
-           decimal_text(Field::kModulus), largest, overflow, std::string(largest.size(), '9'),
+           decimal_text(modulus), largest, overflow, std::string(largest.size(), '9'),
            "1" + std::string(largest.size(), '0'), "", "-1", "+1", " 1", "1 ", "0x1", "1e3", "1.0",
            "00", "01", "a"}) {
     const auto result = Field::from_decimal(text);

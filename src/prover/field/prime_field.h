@@ -64,7 +64,10 @@ struct PrimeField {
     ZKP_CHECK(parse_decimal(text, Params::kName, value));
     return from_unchecked(value);
   }
-  [[nodiscard]] std::string to_decimal() const { return decimal_text(to_standard()); }
+  [[nodiscard]] std::string to_decimal() const {
+    Integer value = to_standard();
+    return decimal_text(value);
+  }
 
   // Returns a uniformly distributed element, by rejection sampling.
   static PrimeField random(base::Random& random) {
@@ -141,10 +144,9 @@ struct PrimeField {
     return PrimeField{divide_modulo(kRSquared, limb, kModulus, kInverse)};
   }
 
-  // Returns a * b / R mod p, fully reduced, by the CIOS method (Koc, Acar, Kaliski 1996, section
-  // 5). Since the top bit of p is 0, the method's extra word is always 0 and is left out (Botrel,
-  // gnark
-  // 2020). REQUIRES: a < p. b may be any integer.
+  // Returns a * b / R mod p, fully reduced, by the CIOS method (Koc, Acar, Kaliski 1996). Since the
+  // top bit of p is 0, the method's extra word is always 0 and is left out (Botrel, gnark 2020).
+  // REQUIRES: a < p. b may be any integer.
   [[gnu::always_inline]] static constexpr Integer montgomery_multiply(const Integer& a,
                                                                       const Integer& b) {
 #if defined(__wasm__)

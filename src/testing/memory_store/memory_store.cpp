@@ -62,7 +62,7 @@ class MemoryDatabase final : public sqlite::Database {
   }
 
   const base::Clock* const clock_;
-  std::mutex mutex_;
+  std::recursive_mutex mutex_;  // A listener may read the store.
   const std::unique_ptr<Connection> connection_ = open_with_schema();
   Notifier notifier_;
 };

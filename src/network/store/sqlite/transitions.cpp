@@ -78,12 +78,17 @@ base::Result<Outcome> change_task(Connection& connection, Notifications& notific
   ZKP_TRY(const auto old_attempts, attempts_of(connection, id));
   record.attempts = old_attempts;
 
+  task::Task before = record.task;
   ZKP_TRY(const Outcome outcome, transition(record));
   if (outcome == Outcome::superseded) return outcome;
 
   const bool has_ended = is_terminal(record.task.status);
   if (has_ended) ZKP_CHECK(take_size_of_upload(connection, record.task));
-  ZKP_CHECK(save_task(connection, record.task));
+  // Progress is the most frequent change. Saved alone, it touches no index and fires no trigger.
+  before.progress = record.task.progress;
+  ZKP_CHECK(record.task == before ? connection.run("UPDATE tasks SET progress = ? WHERE id = ?",
+                                                   before.progress, id.to_string())
+                                  : save_task(connection, record.task));
   for (std::size_t i = 0; i < record.attempts.size(); ++i) {
     const bool is_unchanged = i < old_attempts.size() && record.attempts[i] == old_attempts[i];
     if (!is_unchanged) ZKP_CHECK(save_attempt(connection, id, record.attempts[i]));
