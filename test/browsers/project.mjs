@@ -11,7 +11,9 @@ import { Site } from "./site.mjs";
 
 export const top = fileURLToPath(new URL("../..", import.meta.url));
 export const testdata = join(top, "src/prover/testdata");
-export const published = join(top, "test/browsers/node_modules/@zk-kit/semaphore-artifacts");
+/** Semaphore's library and its published circuits are installed here. */
+export const libraries = join(top, "test/projects/libraries/node_modules");
+export const published = join(libraries, "@zk-kit/semaphore-artifacts");
 const snarkjs = createRequire(join(top, "test/interop/package.json"))("snarkjs");
 
 const scratch = mkdtempSync(join(tmpdir(), "zkp browsers "));

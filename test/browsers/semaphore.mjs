@@ -1,10 +1,11 @@
 // Semaphore's packages, as they are published, with our package under the name snarkjs.
 import assert from "node:assert/strict";
 import { cpSync, existsSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 
 import { loadVite, tools, whyNoVite } from "./bundlers.mjs";
-import { assertSnarkjsAccepts, project, published, startSite, top, write } from "./project.mjs";
+import { assertSnarkjsAccepts, libraries, project, published, startSite, write } from "./project.mjs";
 
 const DEPTH = 20;
 const APPLICATION = `
@@ -39,7 +40,7 @@ async function bundle(name) {
   const folder = join(root, name);
   if (existsSync(folder)) return folder;
   if (!existsSync(root)) {
-    cpSync(join(top, "test/browsers/node_modules"), join(root, "node_modules"), { recursive: true, filter: (path) => path !== published });
+    cpSync(libraries, join(root, "node_modules"), { recursive: true, filter: (path) => path !== published });
     write({ "semaphore/main.js": APPLICATION });
   }
   const packages = (await BUILDS[name](folder)).map((path) => path.split("node_modules/").at(-1).split("/")[0]);
@@ -49,8 +50,8 @@ async function bundle(name) {
 }
 
 /** Semaphore's proof as snarkjs has it. */
-async function unpack({ points: p, merkleTreeRoot, nullifier, message, scope }) {
-  const { keccak256, toBeHex } = await import("ethers");
+function unpack({ points: p, merkleTreeRoot, nullifier, message, scope }) {
+  const { keccak256, toBeHex } = createRequire(libraries)("ethers");
   const hash = (value) => String(BigInt(keccak256(toBeHex(value, 32))) >> 8n);
   const proof = { pi_a: [p[0], p[1], "1"], pi_b: [[p[3], p[2]], [p[5], p[4]], ["1", "0"]], pi_c: [p[6], p[7], "1"] };
   return { proof, publicSignals: [merkleTreeRoot, nullifier, hash(message), hash(scope)] };
@@ -65,7 +66,7 @@ export async function testSemaphore(test, browser) {
       const artifacts = { wasm: `/published/semaphore-${DEPTH}.wasm`, zkey: `/published/semaphore-${DEPTH}.zkey` };
       const { proof, verdicts } = await browser.run((artifacts) => globalThis.vote(artifacts), artifacts);
       assert.deepEqual(verdicts, [true, false]);
-      await assertSnarkjsAccepts(await unpack(proof), join(published, `semaphore-${DEPTH}.json`));
+      await assertSnarkjsAccepts(unpack(proof), join(published, `semaphore-${DEPTH}.json`));
     });
   }
 }

@@ -20,7 +20,7 @@ const CIRCUITS = {
   semaphore: {
     inputs: { secret: 3n ** 150n + "", merkleProofLength: 20, merkleProofIndex: 54321, merkleProofSiblings: hashes(20), message: 1, scope: 2 },
     make() {
-      const published = new URL("../browsers/node_modules/@zk-kit/semaphore-artifacts/", import.meta.url);
+      const published = new URL("../projects/libraries/node_modules/@zk-kit/semaphore-artifacts/", import.meta.url);
       for (const ending of ["wasm", "zkey"]) copyFileSync(new URL(`semaphore-20.${ending}`, published), file(`circuit.${ending}`));
     },
   },

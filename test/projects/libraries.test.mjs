@@ -18,7 +18,7 @@ for (const manager of (process.env.ZKP_MANAGERS ?? "npm-11").split(" ")) {
   test(manager, async (t) => {
     const project = new Project(t, manager);
     const isNpm = project.manager.name === "npm";
-    const filter = (path) => isNpm || !path.endsWith("package-lock.json");
+    const filter = (path) => !path.endsWith("node_modules") && (isNpm || !path.endsWith("package-lock.json"));
     cpSync(join(top, "test/projects/libraries"), project.folder, { recursive: true, filter });
     project.copyCircuit();
     project.env.npm_config_ignore_scripts = project.env.pnpm_config_ignore_scripts = "true";
