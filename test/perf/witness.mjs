@@ -1,9 +1,9 @@
 // Compares the ways to calculate a witness: snarkjs' calculator in node, and zkp, interpreted and unrolled.
 //
-//   node test/perf/witness.mjs ZKP RUNS FOLDER... [--engine OTHER_ZKP]
+//   node test/perf/witness.mjs ZKP RUNS FOLDER...
 //
 // Each folder has a circuit.wasm and an input.json. "first" is the first witness in a new process, without the start of the
-// process; the others are medians of RUNS further ones. --engine: a zkp before decision 12, which used SpiderMonkey.
+// process; the others are medians of RUNS further ones.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -12,12 +12,9 @@ import path from "node:path";
 const require = createRequire(new URL("../interop/", import.meta.url));
 const buildCalculator = require("circom_runtime").WitnessCalculatorBuilder;
 
-const args = process.argv.slice(2);
-const engineAt = args.indexOf("--engine");
-const engine = engineAt < 0 ? null : args.splice(engineAt, 2)[1];
-const [zkp, runs, ...folders] = args;
+const [zkp, runs, ...folders] = process.argv.slice(2);
 if (folders.length === 0) {
-  console.error("usage: node test/perf/witness.mjs ZKP RUNS FOLDER... [--engine OTHER_ZKP]");
+  console.error("usage: node test/perf/witness.mjs ZKP RUNS FOLDER...");
   process.exit(2);
 }
 
@@ -35,27 +32,16 @@ async function measureNode(wasm, input) {
   return { first: times[0], warm: median(times.slice(1)) };
 }
 
-const bench = (program, count, files) =>
-  JSON.parse(execFileSync(program, ["bench", "witness", ...files, "--runs", String(count), "--json"]));
-
-console.log("| circuit | wires | node first / warm | engine first / warm | interpreted | unrolled | warm engine / unrolled |");
-console.log("|---|---|---|---|---|---|---|");
+console.log("| circuit | wires | node first / warm | interpreted | unrolled | warm node / unrolled |");
+console.log("|---|---|---|---|---|---|");
 for (const folder of folders) {
   const files = ["circuit.wasm", "input.json"].map((file) => path.join(folder, file));
   const node = await measureNode(readFileSync(files[0]), JSON.parse(readFileSync(files[1], "utf8")));
-  const own = bench(zkp, runs, files);
-  let warm = node.warm;
-  let before = "-";
-  if (engine) {
-    const cold = bench(engine, 1, files);
-    const other = bench(engine, runs, files);
-    before = `${(cold.compile_ms + cold.run_ms).toFixed(0)} / ${other.run_ms.toFixed(1)}`;
-    warm = Math.min(warm, other.run_ms);
-  }
+  const own = JSON.parse(execFileSync(zkp, ["bench", "witness", ...files, "--runs", runs, "--json"]));
   const unrolled = own.unrolled_ms ?? NaN;
   console.log(
-    `| ${path.basename(folder)} | ${own.wires} | ${node.first.toFixed(0)} / ${node.warm.toFixed(1)} | ${before} | ` +
-      `${own.interpreted_ms.toFixed(1)} | ${unrolled.toFixed(2)} | ${(warm / unrolled).toFixed(0)} |`,
+    `| ${path.basename(folder)} | ${own.wires} | ${node.first.toFixed(0)} / ${node.warm.toFixed(1)} | ` +
+      `${own.interpreted_ms.toFixed(1)} | ${unrolled.toFixed(2)} | ${(node.warm / unrolled).toFixed(0)} |`,
   );
 }
 process.exit(0);
