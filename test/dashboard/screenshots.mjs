@@ -3,7 +3,7 @@
 //   scripts/ci dashboard --screenshots [MINUTES]
 import { setTimeout as wait } from "node:timers/promises";
 import { inScratchFolder } from "../interop/tools.mjs";
-import { desktop, logIn, look, openBrowser, openPage, phone, shows } from "./browser.mjs";
+import { desktop, logIn, look, openBrowser, openPage, shows } from "./browser.mjs";
 import { startCluster, submit, url } from "./cluster.mjs";
 
 const minutes = Number(process.argv[2] ?? 10);
@@ -48,7 +48,6 @@ await inScratchFolder("screenshots", async () => {
     await picture(page, "task", `tasks/${id}`, "#head", "completed");
     await picture(page, "circuit", "circuits/vote", "h1", "vote");
     await picture(page, "overview", "", "#latest", "vote", { ...desktop, height: 1032 });
-    await picture(page, "phone", "", "#latest", "vote", phone);
   } finally {
     await browser.close();
   }
