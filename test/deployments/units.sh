@@ -30,15 +30,7 @@ must() {
   check "$@"
   [[ $failures == 0 ]] || exit 1
 }
-# wait_for SECONDS COMMAND...: until it succeeds; false if it does not in time.
-wait_for() {
-  local end=$((SECONDS + $1))
-  shift
-  until "$@" >/dev/null 2>&1; do
-    ((SECONDS < end)) || return 1
-    sleep 0.1
-  done
-}
+source "$top/scripts/lib/wait.sh"
 
 cgroups=$(findmnt -t cgroup2 -no TARGET | head -n 1)
 own_namespaces=(unshare --mount --pid --fork --kill-child --net --uts --ipc --cgroup)
@@ -71,7 +63,7 @@ finish() {
     kill -KILL "$machine" 2>/dev/null || true
   fi
   wait 2>/dev/null || true
-  wait_for 10 group_is_empty || true
+  succeeds_within 10 group_is_empty || true
   find "$group" -depth -type d -exec rmdir {} + 2>/dev/null || true
   rm -rf "$work"
 }
@@ -116,8 +108,8 @@ bash -c 'echo $BASHPID >"$1/cgroup.procs"; shift; exec "$@"' - "$group" \
   "${own_namespaces[@]}" "$0" boot </dev/null >"$work/boot" 2>&1 &
 unshared=$!
 first_child() { machine=$(pgrep -P "$unshared"); }
-wait_for 10 first_child
-must "a systemd of its own boots" wait_for 30 inside systemctl is-active --quiet zkp-units.target
+succeeds_within 10 first_child
+must "a systemd of its own boots" succeeds_within 30 inside systemctl is-active --quiet zkp-units.target
 
 # --- as the guide says ---------------------------------------------------------------------------
 
@@ -164,7 +156,7 @@ confined() {
 }
 comes_back() {
   inside kill -KILL "$2"
-  wait_for 20 runs_again "$1" "$2"
+  succeeds_within 20 runs_again "$1" "$2"
 }
 stops_well() {
   inside systemctl stop "$1"
@@ -190,8 +182,8 @@ restarts_refuse_nobody() {
 must "an API key is created" create_key
 check "coordinator, worker and the gateway's socket start" inside systemctl start zkp-coordinator.service \
   zkp-worker.service zkp-api-gateway.socket
-check "the first request starts the gateway; a leader and the database are reached" wait_for 30 ready
-check "a proof is made" wait_for 60 proof
+check "the first request starts the gateway; a leader and the database are reached" succeeds_within 30 ready
+check "a proof is made" succeeds_within 60 proof
 
 for unit in coordinator worker api-gateway; do
   pid=$(property "zkp-$unit" MainPID)
@@ -199,7 +191,7 @@ for unit in coordinator worker api-gateway; do
   check "$unit comes back when it is killed" comes_back "zkp-$unit" "$pid"
 done
 check "a restart fails if the new program does not start, and works with the old one" worker_goes_back
-check "a proof is made after that" wait_for 60 proof
+check "a proof is made after that" succeeds_within 60 proof
 check "restarts of the gateway refuse no connection" restarts_refuse_nobody
 
 # --- a compromised worker --------------------------------------------------------------------------
@@ -229,7 +221,7 @@ attack() { # [VARIABLE=VALUE ...]
 another_machine_listens() {
   inside ip address add 10.99.0.1/32 dev lo
   inside python3 -m http.server --bind 10.99.0.1 9090 >/dev/null 2>&1 &
-  wait_for 10 inside curl -s http://10.99.0.1:9090/
+  succeeds_within 10 inside curl -s http://10.99.0.1:9090/
 }
 attacker_reaches_nothing() { attack | tee /dev/stderr | grep -qx 'escape: 0 attempts succeeded'; }
 # As on a kernel without Landlock.

@@ -37,15 +37,9 @@ leader() {
   done
   return 1
 }
+source "$top/scripts/lib/wait.sh"
 # wait_for SECONDS WHAT COMMAND...
-wait_for() {
-  local end=$(($(now_ms) + $1 * 1000)) what=$2
-  shift 2
-  until "$@" >/dev/null 2>&1; do
-    (($(now_ms) < end)) || fail "$what: not in time"
-    sleep 0.05
-  done
-}
+wait_for() { succeeds_within "$1" "${@:3}" || fail "$2: not in time"; }
 all_is_well() {
   curl -fsS --max-time 3 "$api/api/v1/cluster" | jq -e '(.leader_id | length > 0)
     and ([.workers[] | select(.state == "active")] | length == 2)
