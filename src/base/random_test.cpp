@@ -9,7 +9,7 @@ namespace zkp::base {
 namespace {
 
 TEST(SeededRandom, IsSplitMix64) {
-  // These are the published outputs for the seed 1234567 (Rosetta Code, "SplitMix64").
+  // The published outputs for the seed 1234567 (Rosetta Code, "SplitMix64").
   SeededRandom random(1234567);
   EXPECT_EQ(random.next_u64(), 6457827717110365317U);
   EXPECT_EQ(random.next_u64(), 3203168211198807973U);

@@ -11,15 +11,15 @@ namespace zkp::base {
 // Says what is wrong.
 enum class Reason : std::uint8_t {
   none,
-  // These mean that a file cannot be read.
+  // The reasons why a file cannot be read.
   missing_file,
   io_error,
-  wrong_file,    // It is another kind of file, such as a web page.
-  damaged_file,  // It ends too early, or cannot be unpacked.
+  wrong_file,    // The file is of another kind, such as a web page.
+  damaged_file,  // The file ends too early, or cannot be unpacked.
   unsupported_curve,
-  // These mean that the content is rejected.
+  // The reasons why the content is rejected.
   malformed,
-  mismatch,  // It belongs to another circuit, ceremony or proof system than the other files.
+  mismatch,  // The file and the others differ in circuit, ceremony or proof system.
   wrong_input,
   unsatisfied,
   program_failed,  // The witness program has stopped, for example at a division by zero.
@@ -30,7 +30,7 @@ enum class Reason : std::uint8_t {
   unprepared_powers,
   truncated_powers,
   unusable_cache,
-  // These concern commands and the network.
+  // The reasons that concern commands and the network.
   wrong_arguments,
   unknown_route,
   upload_lost,

@@ -47,7 +47,7 @@ struct Error {
   std::string for_clients = {};
   Reason reason = Reason::none;
   Subject subject = Subject::none;
-  // This is true if the message begins with the path of a file.
+  // Whether the message begins with the path of a file.
   bool names_file = false;
 
   // Returns a copy with this reason, and with this subject unless that is `none`.

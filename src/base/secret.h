@@ -85,7 +85,7 @@ class GrowingSecret {
 
  private:
   SecretVector<T> memory_;
-  std::size_t size_ = 0;  // This many elements are in use.
+  std::size_t size_ = 0;  // The number of elements in use.
 };
 
 // Holds a single secret value, such as a field element, under the rules of SecretVector.

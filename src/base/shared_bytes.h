@@ -7,7 +7,7 @@
 
 namespace zkp::base {
 
-// Keeps bytes, such as those of a mapped file, valid and unchanged while any copy of it exists.
+// Keeps bytes, such as a mapped file's content, valid and unchanged while any copy of it exists.
 struct SharedBytes {
   ByteView bytes;
   std::shared_ptr<const void> owner;

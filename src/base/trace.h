@@ -14,7 +14,7 @@ namespace zkp::base {
 // so it passes the client's header on unchanged.
 class Trace {
  public:
-  Trace() = default;  // This means that there is no trace.
+  Trace() = default;  // A default Trace means "no trace".
   static Trace make(Random& random);
   // Returns nullopt for a malformed text. The specification then requires a new trace.
   static std::optional<Trace> parse(std::string_view traceparent);

@@ -19,8 +19,7 @@ namespace {
 
 using Buffer = std::span<std::uint8_t>;
 
-// This allows twice the window of `zstd --ultra -22` or `zstd --long`, and four times that of xz
-// -9.
+// The limit is twice the window of `zstd --ultra -22` or `zstd --long`, and four times xz -9's.
 constexpr int kMaxWindowLog = 28;
 static_assert(std::uint64_t{1} << kMaxWindowLog == kMaxWindowBytes);
 
@@ -164,7 +163,7 @@ base::Status decode(base::ByteView file, const Sink& sink) {
     }
     if (state == State::finished) {
       decoder.reset();
-      while (!file.empty() && file.front() == 0) file = file.subspan(1);  // This skips padding.
+      while (!file.empty() && file.front() == 0) file = file.subspan(1);  // Zeros are padding.
     }
   }
   return sink(piece.reveal().first(kPieceBytes - output.size()));

@@ -13,8 +13,8 @@ namespace zkp::files {
 
 // Holds the content of a file, unpacked and in UTF-8, for the library. Unlike UserFile, it keeps
 // the content in memory, so it needs no temporary folder, and truncating the file cannot kill the
-// process. Moving the object does not move the bytes. This class is thread-safe. Its errors are
-// those of base/os/file.h and unpack.h, and resource_exhausted if memory runs out.
+// process. Moving the object does not move the bytes. This class is thread-safe. It fails like
+// base/os/file.h and unpack.h, and with resource_exhausted if memory runs out.
 class HeldFile {
  public:
   // Reads a regular file. Errors name the file.

@@ -34,10 +34,10 @@ constexpr auto kSignatures = std::to_array<Signature>({
     {"7z\xbc\xaf", Kind::seven_zip},
     {"version https://git-lfs", Kind::lfs_pointer},
     {"\177ELF", Kind::executable},
-    {"\xcf\xfa\xed\xfe", Kind::executable},  // This is Mach-O.
+    {"\xcf\xfa\xed\xfe", Kind::executable},  // macOS uses Mach-O.
     {"-----BEGIN ", Kind::pem},
     {"zky", Kind::zkey_chunk},  // The letter of the section follows.
-    // These are ptau, zkey, r1cs, wtns and wasm in base64.
+    // The magic bytes of ptau, zkey, r1cs, wtns and wasm in base64.
     {"cHRhd", Kind::base64},
     {"emtle", Kind::base64},
     {"cjFjc", Kind::base64},

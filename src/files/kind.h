@@ -12,7 +12,6 @@ namespace zkp::files {
 enum class Kind : std::uint8_t {
   unknown,
   empty,
-  // These are the files of a circom project.
   ptau,
   zkey,
   r1cs,
@@ -22,8 +21,8 @@ enum class Kind : std::uint8_t {
   sym,
   circom_source,
   solidity,
-  cache,  // This is the cache of a prepared key.
-  // These are wrappings around a file, which unpack.h removes.
+  cache,  // The cache of a prepared key.
+  // The wrappings around a file, which unpack.h removes.
   gzip,
   zstd,
   xz,

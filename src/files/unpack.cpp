@@ -9,7 +9,7 @@
 namespace zkp::files {
 namespace {
 
-// This allows encoded text that is compressed by its author, and again by a web server.
+// The limit allows encoded text that is compressed by its author, and again by a web server.
 constexpr int kMaxWrappings = 3;
 
 bool is_wrapping(Kind kind) { return is_compressed(kind) || kind == Kind::encoded_text; }
@@ -71,9 +71,9 @@ Kind kind_of_content(base::ByteView file) {
 
 std::uint64_t max_bytes_of(Kind kind) {
   constexpr std::uint64_t kMiB = 1 << 20, kGiB = 1 << 30;
-  // This is Node's limit for a string, so snarkjs reads no more.
+  // Node allows no longer string, so snarkjs reads no more.
   if (kind == Kind::json) return 512 * kMiB;
-  if (kind == Kind::wasm) return kGiB;  // This is Node's limit for a module.
+  if (kind == Kind::wasm) return kGiB;  // Node accepts no larger module.
   if (kind == Kind::wtns) return 4 * kGiB;
   return 64 * kGiB;
 }

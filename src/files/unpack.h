@@ -13,7 +13,7 @@ namespace zkp::files {
 
 struct Wanted {
   Kind kind;
-  std::uint64_t max_bytes;  // This limits the unpacked size. A plain file has no limit.
+  std::uint64_t max_bytes;  // The maximum unpacked size. A plain file has no limit.
 };
 
 // An xz or zstd decoder may use this much memory, but never needs more than it has unpacked.

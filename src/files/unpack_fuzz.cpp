@@ -3,7 +3,7 @@
 
 using namespace zkp;  // NOLINT: the entry point stands outside of it
 
-// Checks that no content exceeds the limit, and that accepted content has no wrapping left.
+// Unpacks any file. The content must stay within the limit, and have no wrapping left if accepted.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   constexpr std::size_t kMaxBytes = 3 * files::kPieceBytes;
   base::Bytes file(data, data + size);

@@ -94,7 +94,7 @@ base::Result<UserFile> UserFile::open(const fs::path& path, Kind wanted) {
   const base::Status unpacked = unpack(file.bytes(), {wanted, max_bytes_of(wanted)}, keep);
   if (unpacked.ok()) return file;
   base::Error error = about(subject_of(wanted), unpacked.error());
-  error.names_file = false;  // It may name a temporary file.
+  error.names_file = false;  // The message may name a temporary file.
   return about_file(name_of_file(path), std::move(error));
 }
 

@@ -18,8 +18,8 @@ namespace zkp::files {
 // memory is wiped. Moving the object does not move the bytes. This class is thread-safe.
 class UserFile {
  public:
-  // `path` may be a pipe, or "-" for standard input. The errors are those of base/os/file.h and
-  // unpack.h, and they name the file.
+  // Opens a file, a pipe, or standard input for "-". Errors come from base/os/file.h and unpack.h,
+  // and name the file.
   static base::Result<UserFile> open(const std::filesystem::path& path, Kind wanted);
   // Opens a JSON file. Its errors are about `subject`.
   static base::Result<UserFile> open_json(const std::filesystem::path& path, base::Subject subject);
@@ -40,7 +40,7 @@ class UserFile {
 };
 
 // Returns the kind of the regular file at `path`, or of its content if it is compressed. Reads only
-// the start of the file. The errors are those of base::File::open().
+// the start of the file. Fails like base::File::open().
 base::Result<Kind> kind_of_file(const std::filesystem::path& path);
 
 }  // namespace zkp::files

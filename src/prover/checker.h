@@ -34,7 +34,7 @@ using statement::Shape;
 // The complete files of a circuit.
 struct CircuitFiles {
   std::optional<base::ByteView> constraints;  // A registered circuit may lack its .r1cs.
-  base::ByteView key;                         // This is the .zkey.
+  base::ByteView key;                         // The .zkey file.
   std::optional<base::ByteView> program;      // Only a registered circuit has a .wasm.
   // The .sym file and example inputs as JSON, which can tell the names of the program's inputs.
   std::optional<base::ByteView> symbols = {};
@@ -59,13 +59,13 @@ struct CheckedKey {
   std::size_t public_signal_count = 0;
   statement::SetupKind setup_kind = statement::SetupKind::insecure;
   std::string forgeable;  // If the key is `insecure`, this says why anybody can forge proofs.
-  statement::InputSignals inputs = {};  // These are the inputs of the program.
+  statement::InputSignals inputs = {};  // The inputs of the witness program.
 };
 
 // What check_inputs() found out.
 struct CheckedInputs {
-  statement::InputSignals signals;               // They have the names that the inputs use.
-  std::vector<base::ErrorDetail> warnings = {};  // They point out values that may be mistakes.
+  statement::InputSignals signals;               // The signals have the names that the inputs use.
+  std::vector<base::ErrorDetail> warnings = {};  // The warnings about suspicious values.
 };
 
 struct CheckOptions {
@@ -77,7 +77,7 @@ struct CheckOptions {
 // A family of circuits that comes with the network.
 struct Family {
   statement::CatalogueEntry entry;
-  std::uint64_t example_constraint_count = 0;  // It is that of entry.example_shape.
+  std::uint64_t example_constraint_count = 0;  // The size of entry.example_shape.
 };
 
 // The files that a worker makes for a circuit of a family.
@@ -88,7 +88,7 @@ struct FamilyFiles {
 
 struct FamilySize {
   std::uint64_t wire_count = 0;
-  std::uint64_t file_bytes = 0;  // This is an estimate for the .r1cs and the .zkey together.
+  std::uint64_t file_bytes = 0;  // The estimated size of the .r1cs and the .zkey together.
 };
 
 // A request for a circuit of a family. `inputs` are of kind `signals`.
@@ -104,10 +104,10 @@ class Checker {
 
   [[nodiscard]] virtual std::span<const Family> families() const = 0;
   // Fails with invalid_argument if the family has no circuit of these sizes, and with not_found if
-  // there is no such family. The next two functions fail in the same way.
+  // there is no such family. size_of() and files_of() fail in the same way.
   virtual base::Status check_shape(const Shape& shape) const = 0;
   virtual base::Result<FamilyFiles> files_of(const Shape& shape) const = 0;
-  // Takes about as long as the calculation of a witness, which is far less than files_of().
+  // Returns a circuit's size, in about the time of calculating a witness, far less than files_of().
   virtual base::Result<FamilySize> size_of(const Shape& shape) const = 0;
 
   // Finds out which circuit of the family the inputs are for. `body` has either the members
@@ -115,8 +115,7 @@ class Checker {
   // invalid_argument and a pointer for each error that shows without computing the witness.
   virtual base::Result<FamilyRequest> read_request(std::string_view family,
                                                    const nlohmann::json& body) const = 0;
-  // Returns the inputs of a program without their names. Fails with invalid_argument for another
-  // file.
+  // Returns a program's inputs without their names. Fails with invalid_argument for another file.
   virtual base::Result<statement::InputSignals> inputs_of(base::ByteView program) const = 0;
   // Checks inputs for a registered circuit, as far as possible without running its program.
   // `signals` comes from CheckedKey. Fails with invalid_argument and pointers into the inputs.
@@ -126,7 +125,7 @@ class Checker {
   // inputs of kind `signals`, only the public inputs are known, because its program does not run.
   // Takes as long as the calculation of the witness. Fails with invalid_argument for an unreadable
   // witness or one of another size, and with data_loss for a damaged verification key. REQUIRES:
-  // The inputs have been checked.
+  // the inputs have been checked.
   virtual base::Result<statement::ExpectedSignals> expected_signals(
       const statement::Statement& statement, base::ByteView inputs,
       const RegisteredKey& key) const = 0;
@@ -143,7 +142,7 @@ class Checker {
   // invalid_argument and the pointer /r1cs, /wasm, /zkey, /sym or /input.
   virtual base::Result<CheckedKey> check_key(const CircuitFiles& files,
                                              const CheckOptions& options) const = 0;
-  // Fails with data_loss if the key is malformed. REQUIRES: The checker outlives the verifier.
+  // Returns a verifier, or data_loss for a malformed key. REQUIRES: the checker outlives it.
   virtual base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json) const = 0;
   // Returns the flaws of a key that check_key() has accepted.
@@ -160,9 +159,9 @@ class Checker {
   virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;
 
   struct Counts {
-    std::size_t waiting = 0;   // These proofs are being verified.
-    std::size_t verified = 0;  // These proofs, valid or not, have been verified by the process.
-    std::size_t batches = 0;   // They were verified in this many batches.
+    std::size_t waiting = 0;   // The number of proofs that are being verified.
+    std::size_t verified = 0;  // The number of proofs, valid or not, that the process has verified.
+    std::size_t batches = 0;   // The number of batches in which it has verified them.
   };
   [[nodiscard]] virtual Counts counts() const = 0;
 };

@@ -29,7 +29,7 @@ enum class FileKind : std::uint8_t {
 class LoadedFile {
  public:
   virtual ~LoadedFile() = default;
-  // The result includes a key's cache, and mapped pages, which the kernel frees if memory is short.
+  // Returns the memory in use, with a key's cache and mapped pages, which the kernel can reclaim.
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
   // Returns whether the proof system of this key has caches.
   [[nodiscard]] virtual bool can_have_cache() const { return true; }
@@ -86,7 +86,7 @@ class Prover {
   // Returns the proof systems whose keys it can load.
   [[nodiscard]] virtual statement::ProofSystems proof_systems() const = 0;
 
-  // The result may keep `file`, and use it in place. Fails with invalid_argument or
+  // Loads a file. The result may keep `file`, and use it in place. Fails with invalid_argument or
   // failed_precondition for an unusable file, and with resource_exhausted if memory is short.
   virtual base::Result<LoadedFileRef> load(FileKind kind, base::MappedFile file) const = 0;
 

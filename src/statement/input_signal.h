@@ -19,8 +19,8 @@ using Dimensions = std::vector<std::uint32_t>;
 // task, so a later registration replaces a name that came from a task.
 struct InputSignal {
   std::uint64_t name_hash = 0;           // The hash function is 64-bit FNV-1a.
-  std::uint32_t value_count = 0;         // This counts the values of all dimensions.
-  std::string name;                      // It is empty while it is unknown.
+  std::uint32_t value_count = 0;         // The number of values in all dimensions.
+  std::string name;                      // The name is empty while it is unknown.
   std::optional<Dimensions> dimensions;  // Only a registration provides them.
   // The number of the signal's first value, or 0 if it is unknown. circom numbers the outputs from
   // 1, then the public inputs, and then the private inputs. The public signals come first.

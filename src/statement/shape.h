@@ -12,7 +12,7 @@ namespace zkp::statement {
 // Identifies a built-in circuit by its family and its sizes, such as the numbers of public and
 // private leaves of a tree. All projects use the same built-in circuits.
 struct Shape {
-  std::string circuit_type;  // This is the family's name.
+  std::string circuit_type;  // The family's name.
   std::vector<std::uint32_t> sizes;
 
   // Returns a text such as "merkle_tree/3,2", or "addition" for a family with only one circuit.

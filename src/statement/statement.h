@@ -54,7 +54,7 @@ struct RegisteredCircuit {
 // Identifies exactly one circuit, built-in or registered. It has one key pair, and never changes.
 class CircuitId {
  public:
-  CircuitId() = default;  // This id names no circuit.
+  CircuitId() = default;  // A default id names no circuit.
   CircuitId(Shape shape) : circuit_(std::move(shape)) {}
   CircuitId(RegisteredCircuit circuit) : circuit_(std::move(circuit)) {}
   // REQUIRES: the literal is an id as to_string() writes it.

@@ -16,10 +16,10 @@ using network::store::ApiKey;
 struct KeysOptions : StoreOptions {
   std::string project = statement::kDefaultProject.value, role = "submit", label;
   std::uint64_t max_requests_per_second = 0;
-  std::uint64_t max_pending_tasks = 1'000;  // This is a tenth of a gateway's default limit.
+  std::uint64_t max_pending_tasks = 1'000;  // A gateway's default is ten times as much.
   bool all_metrics = false;
-  std::string id;    // This is the key to revoke.
-  PageOptions page;  // This is the page of the audit log to show.
+  std::string id;    // The id of the key to revoke.
+  PageOptions page;  // The page of the audit log to show.
   AnswerFormat format;
 };
 

@@ -1,5 +1,4 @@
-// Implements `zkp projects`, which shows and sets each project's weight and quota of workers'
-// slots.
+// Implements `zkp projects`, which shows and sets each project's weight and quota of slots.
 #include <optional>
 
 #include <fmt/format.h>

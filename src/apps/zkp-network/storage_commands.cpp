@@ -38,7 +38,7 @@ base::Result<std::unique_ptr<StorageWork>> open_work(const StorageOptions& optio
   }
   const network::store::PostgresOptions database{.connection = options.database};
   ZKP_CHECK(network::store::check_is_used(database));  // A mistyped name must not make it wait.
-  ZKP_CHECK(open_database(options.database, environment.stop));  // This migrates the database.
+  ZKP_CHECK(open_database(options.database, environment.stop));  // Opening migrates the database.
   return std::make_unique<StorageWork>(database, bucket, environment.stop, adopts);
 }
 

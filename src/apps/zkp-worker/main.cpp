@@ -218,8 +218,8 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
 
 int main(int argc, char** argv) {
   zkp::apps::Settings settings;
-  zkp::apps::ReadyNotification ready;  // It opens a socket, which the sandbox would forbid.
-  zkp::apps::Storage storage;          // It loads libcurl, which the sandbox would forbid too.
+  zkp::apps::ReadyNotification ready;  // The constructor opens a socket, which the sandbox bans.
+  zkp::apps::Storage storage;          // The constructor loads libcurl, which the sandbox bans too.
   return zkp::apps::run_service(
       argc, argv, "zkp-worker", "Computes proofs for the leading coordinator",
       [&](CLI::App& app) { zkp::apps::declare(app, settings); },

@@ -14,7 +14,6 @@ using Blake2bDigest = std::array<std::uint8_t, 64>;
 class Blake2bStream {
  public:
   Blake2bStream();
-  // The copy continues from the current state of `other`.
   Blake2bStream(const Blake2bStream& other);
   Blake2bStream& operator=(const Blake2bStream&) = delete;
   ~Blake2bStream();

@@ -10,17 +10,18 @@
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
 
+// Implements HPKE (RFC 9180) in base mode. Section numbers refer to that RFC.
 namespace zkp::base {
 namespace {
 
 constexpr std::size_t kHashBytes = 32;
 constexpr std::size_t kAeadNonceBytes = 12;
 constexpr std::size_t kAeadTagBytes = 16;
-// This is the larger of the AEAD's key size and nonce size.
+// The larger of the AEAD's key size and nonce size.
 constexpr std::size_t kReplyNonceBytes = 32;
 
-// These are the suite_id of sections 4.1 and 5.1, with the numbers of section 7: DHKEM(X25519,
-// HKDF-SHA256) is 0x0020, HKDF-SHA256 is 0x0001, and ChaCha20-Poly1305 is 0x0003.
+// The suite_id values of sections 4.1 and 5.1, with the numbers of section 7:
+// DHKEM(X25519, HKDF-SHA256) is 0x0020, HKDF-SHA256 is 0x0001, and ChaCha20-Poly1305 is 0x0003.
 constexpr std::string_view kKemSuite("KEM\x00\x20", 5);
 constexpr std::string_view kSuite("HPKE\x00\x20\x00\x01\x00\x03", 10);
 constexpr std::string_view kBaseMode("\x00", 1);
@@ -108,7 +109,7 @@ struct AeadKey {
 };
 
 // Implements ExtractAndExpand (section 4.1) and KeySchedule (5.1) in base mode. Each message has
-// its own key, so the nonce is that of sequence number 0. Sets `reply_key` unless it is null.
+// its own key, so the nonce belongs to sequence number 0. Sets `reply_key` unless it is null.
 AeadKey derive_message_key(const SecretBytes& agreed, const HpkePublicKey& encapsulated,
                            const HpkePublicKey& recipient, const HpkeContext& context,
                            HpkeReplyKey* reply_key) {
@@ -122,7 +123,7 @@ AeadKey derive_message_key(const SecretBytes& agreed, const HpkePublicKey& encap
       concatenate({as_bytes(kBaseMode), kHpke.extract(none, "psk_id_hash", none).reveal(),
                    kHpke.extract(none, "info_hash", as_bytes(context.info)).reveal()});
   const SecretBytes secret = kHpke.extract(shared.reveal(), "secret", none);
-  if (reply_key != nullptr) {  // This is Context.Export of section 5.3.
+  if (reply_key != nullptr) {  // Section 5.3 calls this step Context.Export.
     const SecretBytes exporter = kHpke.expand(secret, "exp", schedule.reveal(), kHashBytes);
     *reply_key = {encapsulated,
                   kHpke.expand(exporter, "sec", as_bytes(context.reply), kReplyNonceBytes)};

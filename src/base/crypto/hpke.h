@@ -22,15 +22,15 @@ HpkePublicKey hpke_public_key(const SecretBytes& private_key);
 
 // Both sides need the same context. It is authenticated, but is not part of the sealed bytes.
 struct HpkeContext {
-  std::string_view info;        // This names the application.
-  std::string_view associated;  // This names what the message belongs to.
-  std::string_view reply = {};  // This is the exporter_context (section 5.3) for replies.
+  std::string_view info;        // The name of the application.
+  std::string_view associated;  // The data that names the message's owner.
+  std::string_view reply = {};  // The exporter_context (section 5.3) for replies.
 };
 
 // Only the two sides of one message have this key. It encrypts any number of replies.
 struct HpkeReplyKey {
-  HpkePublicKey encapsulated{};  // This is the message's `enc`.
-  SecretBytes secret;            // These 32 bytes are exported from the message's context.
+  HpkePublicKey encapsulated{};  // The message's `enc`.
+  SecretBytes secret;            // The 32 bytes exported from the message's context.
 };
 
 // Encrypts `plain`, and returns the encapsulated key (32 bytes), the ciphertext and the tag (16

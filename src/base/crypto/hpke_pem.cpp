@@ -75,7 +75,7 @@ SecretBytes write_hpke_private_key(const SecretBytes& private_key) {
   ZKP_ASSERT(private_key.size() == kHpkeKeyBytes);
   const PemKey key(EVP_PKEY_new_raw_private_key(EVP_PKEY_X25519, nullptr,
                                                 private_key.reveal().data(), private_key.size()));
-  const PemFile file(BIO_new(BIO_s_secmem()));  // This kind of BIO wipes its memory.
+  const PemFile file(BIO_new(BIO_s_secmem()));  // A secmem BIO wipes its memory.
   ZKP_ASSERT(key != nullptr && file != nullptr);
   ZKP_ASSERT(
       PEM_write_bio_PrivateKey(file.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) == 1);

@@ -13,6 +13,7 @@ TrustedCas trusted_cas() {
   TrustedCas cas{.file = file != nullptr ? file : X509_get_default_cert_file(),
                  .folder = folder != nullptr ? folder : X509_get_default_cert_dir()};
   if (file == nullptr && !std::ifstream(cas.file).is_open()) {
+    // OpenSSL's default file can be missing. Debian keeps its bundle in the folder, by this name.
     cas.file = cas.folder + "/ca-certificates.crt";
   }
   return cas;

@@ -13,7 +13,7 @@
 namespace zkp::base {
 
 struct JsonLimits {
-  std::size_t max_depth = 32;  // This limits the nesting of objects and lists.
+  std::size_t max_depth = 32;  // The maximum nesting of objects and lists.
 };
 
 // Parses a text. An integer of more than 64 bits becomes a `binary` value with its characters, so

@@ -9,12 +9,12 @@ namespace zkp::base {
 
 // Holds what nlohmann's parser tells a SAX handler about a syntax error.
 struct JsonFault {
-  std::size_t read_bytes;  // This includes the byte at which the parser stopped.
+  std::size_t read_bytes;  // The count includes the byte at which the parser stopped.
   int exception_id;
 };
 
 // Returns invalid_argument with the line, the column and the likely cause, such as a trailing
-// comma. Unlike the parser's own message, this one never quotes the text, which may be secret.
+// comma. Unlike the parser's own message, the error never quotes the text, which may be secret.
 Error json_syntax_error(std::string_view text, JsonFault fault);
 
 }  // namespace zkp::base

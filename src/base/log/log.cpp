@@ -57,7 +57,7 @@ std::string json_members(std::string_view message, const LogFields& fields) {
   return members;
 }
 
-bool json_lines = false;  // It is set before other threads start.
+bool json_lines = false;  // The flag is set before other threads start.
 
 }  // namespace
 

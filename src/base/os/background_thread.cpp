@@ -15,14 +15,14 @@ namespace zkp::base {
 
 struct BackgroundThread::State {
   void run(const std::stop_token& stop);
-  // This is true in the child of a fork(), where using the other members could block forever.
+  // Returns true in the child of a fork(), where using the other members could block forever.
   [[nodiscard]] bool has_lost_thread() const { return process != 0 && process != ::getpid(); }
 
-  std::atomic<pid_t> process = 0;  // This is the process in which the thread runs.
+  std::atomic<pid_t> process = 0;  // The process in which the thread runs.
   std::mutex mutex;
   std::condition_variable_any changed;
   std::queue<Job> jobs;
-  std::jthread thread;  // It is the last member, so that it is destroyed first.
+  std::jthread thread;  // The thread is declared last, so it is destroyed first.
 };
 
 BackgroundThread::BackgroundThread() : state_(std::make_unique<State>()) {}

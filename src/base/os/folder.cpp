@@ -30,7 +30,7 @@ std::string read_process_id(int file) {
 }  // namespace
 
 Status make_folder(const std::filesystem::path& folder) {
-  // This removes a trailing slash.
+  // parent_path() removes a trailing slash.
   const auto place = std::filesystem::absolute(folder / "").parent_path();
   std::error_code error, ignored;
   std::filesystem::create_directories(place.parent_path(), error);

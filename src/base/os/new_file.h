@@ -36,11 +36,11 @@ Status remove_file(const std::filesystem::path& path);
 void touch(const std::filesystem::path& path);
 
 // Writes a file piece by piece, under a temporary name in the same folder. The file gets its final
-// name only when it is complete. This class is not thread-safe. Its errors are those of file.h.
+// name only when it is complete. This class is not thread-safe. It fails as file.h describes.
 class NewFile {
  public:
-  // The destructor removes the file unless it was saved. If the process is killed, a later call of
-  // remove_unfinished_files() (folder.h) removes it.
+  // Creates the temporary file, which the destructor removes unless it was saved. If the process is
+  // killed, a later call of remove_unfinished_files() (folder.h) removes it.
   static Result<NewFile> create(const std::filesystem::path& path, unsigned mode = kPublicFileMode);
   // Works like create(), for folders that nobody cleans up. The file has no name until it is saved,
   // so a killed process leaves nothing behind. Without O_TMPFILE or /proc, it calls create().
@@ -78,8 +78,8 @@ class NewFile {
   Status rename_to(const std::filesystem::path& path);
 
   Descriptor file_;
-  std::filesystem::path path_;       // This is the final name, which errors show.
-  std::filesystem::path temporary_;  // It is empty if the file is unnamed or was renamed.
+  std::filesystem::path path_;       // The final name, which errors show.
+  std::filesystem::path temporary_;  // The path is empty if the file is unnamed or was renamed.
   std::uint64_t size_bytes_ = 0;
   bool keeps_unsaved_file_ = false;  // If set, the destructor keeps an unsaved file.
 };

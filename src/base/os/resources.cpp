@@ -50,8 +50,7 @@ Resources within_cgroups(Resources machine, const std::filesystem::path& root) {
     if (!controllers.empty() && !controllers.starts_with("cpu") && controllers != "memory") {
       continue;
     }
-    // In a container, the root folder can be the process's own group, whatever that group is
-    // called.
+    // In a container, the root folder can be the process's own group, whatever its name.
     std::filesystem::path folder = root / "sys/fs/cgroup" / controllers;
     apply_cgroup(folder, machine);
     for (const auto& part : std::filesystem::path(group).relative_path()) {

@@ -8,7 +8,7 @@
 namespace zkp::base {
 
 void SystemRandom::fill(std::span<std::uint8_t> out) {
-  constexpr std::size_t kMaxBytes = 65536;  // This is the limit of crypto.getRandomValues().
+  constexpr std::size_t kMaxBytes = 65536;  // The limit of crypto.getRandomValues().
   while (!out.empty()) {
     const std::size_t size = std::min(out.size(), kMaxBytes);
     const bool is_filled = host::fill_randomly(out.first(size));

@@ -29,7 +29,7 @@ class Reloaded {
         new Reloaded(std::move(files), std::move(read), std::move(stamp), std::move(first)));
   }
 
-  // If the files have changed but `read` fails, logs that once and returns the previous value.
+  // Returns the value. If changed files cannot be read, logs that once and keeps the old value.
   std::shared_ptr<const T> current() {
     const std::lock_guard lock(mutex_);
     std::string stamp = stamp_of(files_);
@@ -56,7 +56,7 @@ class Reloaded {
   const std::vector<std::filesystem::path> files_;
   const Read read_;
   std::mutex mutex_;
-  std::string stamp_;  // It identifies the files that were read last, even if that failed.
+  std::string stamp_;  // The stamp identifies the files that were read last, even if that failed.
   std::shared_ptr<const T> value_;
 };
 

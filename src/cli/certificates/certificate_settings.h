@@ -16,7 +16,7 @@ namespace zkp::apps {
 struct CertificateSettings {
   std::string folder;  // If it is empty, connections are not encrypted.
   bool allows_plaintext = false;
-  bool insecure = false;  // This allows plaintext too, and turns off other protections.
+  bool insecure = false;  // The flag allows plaintext too, and turns off other protections.
 };
 
 void add_certificates_setting(CLI::App& app, std::string& folder);

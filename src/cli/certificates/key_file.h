@@ -21,7 +21,7 @@ inline constexpr const char* kSharedKeyFile = "inputs.key";              // Rele
 // Describes a setting whose value is the file of a key.
 struct KeySetting {
   std::string name;          // An example is "inputs-public-key".
-  std::string default_file;  // This name is relative to the folder of certificates.
+  std::string default_file;  // The name is relative to the folder of certificates.
   std::string file = {};
 };
 

@@ -17,8 +17,8 @@ namespace zkp::apps {
 struct ApiOptions {
   std::string url = "http://127.0.0.1:8080";
   std::string key_file;         // If it is empty, the key is in ZKP_API_KEY, or is not needed.
-  bool allow_http = false;      // This allows sending the key unencrypted to other machines.
-  bool use_environment = true;  // This allows reading ZKP_API_KEY.
+  bool allow_http = false;      // If true, the key may go to other machines unencrypted.
+  bool use_environment = true;  // If true, ZKP_API_KEY may be read.
 };
 void declare_api(CLI::App& command, ApiOptions& options);
 

@@ -283,7 +283,7 @@ class Exchange {
   curl_mime* mime_ = nullptr;
   curl_slist* headers_ = nullptr;
   std::deque<PartReader> readers_;
-  double sent_ = 0;  // This fraction of the body has been sent.
+  double sent_ = 0;  // The fraction of the body that has been sent.
   steady_clock::time_point progressed_at_ = steady_clock::now();
   HttpResponse response_;
 };

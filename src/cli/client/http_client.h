@@ -18,9 +18,9 @@ struct HttpServer {
   // Fails with invalid_argument unless `url` is http[s]://HOST[:PORT][/PATH].
   static base::Result<HttpServer> parse(const std::string& url);
 
-  std::string url;  // It has no trailing slash.
+  std::string url;  // The URL has no trailing slash.
   bool https = false, is_this_machine = false;
-  std::string key = {};  // This is the API key, if there is one.
+  std::string key = {};  // The API key, if there is one.
 };
 
 // Describes a part of a multipart/form-data body. REQUIRES: the content outlives the request.
@@ -33,23 +33,23 @@ struct Part {
 // Holds what a response reveals about the server, apart from the answer.
 struct ServerFacts {
   std::optional<base::Time> clock;            // The server's time has a resolution of 1 s.
-  std::optional<base::Time> certificate_end;  // It is only set with HTTPS.
+  std::optional<base::Time> certificate_end;  // Only HTTPS sets this time.
 };
 
 struct HttpRequest {
   std::string method = "GET";
-  std::string target = {};       // This is the path and the query.
-  std::string body = {};         // This is JSON, or empty.
+  std::string target = {};       // The path and the query.
+  std::string body = {};         // The body is JSON, or empty.
   std::vector<Part> parts = {};  // If set, they replace `body`, as multipart/form-data.
   std::string_view bytes = {};   // If set, they replace `body`, as application/octet-stream.
   std::string idempotency_key = {};
-  bool can_repeat = false;  // This allows retries even without GET or an idempotency key.
-  int timeout_s = 30;       // This limits the time without progress.
+  bool can_repeat = false;  // If true, even a POST without an idempotency key is retried.
+  int timeout_s = 30;       // The maximum time without progress.
   std::stop_token stop = {};
   // If set, a stop request still waits up to 5 s for the answer to a request that was sent
   // completely. This suits requests that create something whose name is in the answer.
   bool needs_answer = false;
-  std::function<void(double sent)> progress = {};  // It gets the fraction of the body sent.
+  std::function<void(double sent)> progress = {};  // `sent` is a fraction of the body.
   ServerFacts* facts = nullptr;                    // If set, a response fills it in.
 };
 

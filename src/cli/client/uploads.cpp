@@ -191,7 +191,7 @@ class Uploader {
   std::deque<std::string> ids_;
   bool is_unsupported_ = false;
 
-  std::mutex mutex_;  // It guards the members below while parts are sent.
+  std::mutex mutex_;  // The mutex guards the members below while parts are sent.
   std::deque<HttpRequest> missing_;
   base::Status status_;
   double sent_bytes_ = 0;

@@ -36,7 +36,7 @@ CLI::App* add_command_group(CLI::App& parent, const std::string& name,
                             const std::string& description);
 
 // Adds a subcommand. `declare` adds its options to an Options object, and `action`
-// runs with the parsed values, unless a subcommand of this one was selected.
+// runs with the parsed values, unless one of its own subcommands was selected.
 template <class Options, class Declare, class Action>
 void add_command(CLI::App& parent, Chosen& chosen, const std::string& name,
                  const std::string& description, Declare declare, Action action) {

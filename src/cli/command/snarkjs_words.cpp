@@ -19,10 +19,10 @@ using Words = std::vector<std::string>;
 // command or an option. zkp uses the first alias.
 struct SnarkjsCommand {
   std::string_view names;
-  std::string_view options = {};  // These take a value.
-  std::string_view flags = {};    // These take no value.
+  std::string_view options = {};  // The options that take a value.
+  std::string_view flags = {};    // The options that take no value.
   std::string_view files = {};    // Early versions had these options for the arguments, in order.
-  std::string_view lists = {};    // These take a value, and may be repeated.
+  std::string_view lists = {};    // The repeatable options that take a value.
 };
 
 // snarkjs accepts a key without contributions. Scripts rely on `zkp zkey verify` to refuse it.
@@ -112,7 +112,7 @@ std::string first_alias(std::string_view names) {
 struct Match {
   const SnarkjsCommand* command = nullptr;
   std::size_t length = 0;  // The command's name has this many words.
-  Words rest = {};         // These are all other words.
+  Words rest = {};         // All other words.
 };
 
 // Finds the command with the longest name that the words begin with, ignoring options.

@@ -9,8 +9,8 @@ namespace zkp::apps {
 
 struct Translation {
   std::vector<std::string> words;
-  std::vector<std::string> ignored = {};  // These options have no effect. Values are omitted.
-  bool is_snarkjs_command = false;        // This is true if the words are a command of snarkjs.
+  std::vector<std::string> ignored = {};  // The options without effect, minus their values.
+  bool is_snarkjs_command = false;
 };
 
 // Translates the words after the program's name, if they are a command of snarkjs. Under the name

@@ -11,10 +11,10 @@ namespace zkp::apps {
 struct Finding {
   enum class Level { ok, skipped, warning, error };
 
-  std::string check;  // This names the check in one or two words.
+  std::string check;  // The name of the check, in one or two words.
   Level level = Level::ok;
-  std::string message;      // This says what was found.
-  std::string advice = {};  // This says how to fix it.
+  std::string message;      // A description of what was found.
+  std::string advice = {};  // The way to fix the problem.
 };
 using Findings = std::vector<Finding>;
 

@@ -15,7 +15,7 @@ namespace {
 struct Answer {
   std::int32_t is_complete = 0;
   std::int32_t number = 0;
-  char error[24] = {};  // This is Node's name for the error, such as "ENOENT".
+  char error[24] = {};  // Node's name for the error, such as "ENOENT".
 };
 
 int errno_of(std::string_view error) {

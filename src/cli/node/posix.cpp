@@ -1,5 +1,5 @@
-// Implements the POSIX functions that the commands use, by calling Node. They replace those of
-// emscripten, whose file system does not handle pipes, terminals and Windows paths well enough.
+// Implements the POSIX functions that the commands use, by calling Node. They replace the versions
+// in emscripten, whose file system does not handle pipes, terminals and Windows paths well enough.
 #include <algorithm>
 #include <cerrno>
 #include <cstdarg>

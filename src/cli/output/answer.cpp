@@ -12,7 +12,7 @@
 namespace zkp::apps {
 namespace {
 
-// This is true if --json was given, and no answer has been printed yet.
+// Whether --json was given, and no answer has been printed yet.
 bool owes_json = false;
 
 }  // namespace

@@ -20,7 +20,7 @@ struct AnswerFormat {
 };
 // Declares --json.
 void add_answer_format(CLI::App& command, AnswerFormat& format);
-// Also declares --compatibility, for a command that always printed JSON in release 1.
+// Declares the format and --compatibility, for a command that always printed JSON in release 1.
 void add_api_answer_format(CLI::App& command, AnswerFormat& format);
 
 // Returns the text for people, with lines of at most `width` characters unless that is kAnyWidth.

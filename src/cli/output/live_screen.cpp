@@ -15,8 +15,7 @@
 namespace zkp::apps {
 namespace {
 
-// These are control sequences of ECMA-48 and xterm.
-// It selects a second screen, without cursor.
+// Control sequences of ECMA-48 and xterm. kBegin selects a second screen, without cursor.
 constexpr const char* kBegin = "\x1b[?1049h\x1b[?25l";
 constexpr const char* kEnd = "\x1b[?25h\x1b[?1049l";
 constexpr const char* kTop = "\x1b[H";

@@ -9,7 +9,7 @@ namespace zkp::apps {
 
 struct PageOptions {
   std::size_t limit = 50;  // The gateway allows up to 200.
-  std::string cursor;      // This is `next_cursor` of the previous page, if there is one.
+  std::string cursor;      // The previous page's `next_cursor`, if there is one.
 };
 // Declares --limit and --cursor.
 void declare_page(CLI::App& command, PageOptions& options);

@@ -68,7 +68,7 @@ void Table::add_value(std::string name, const std::string& value) {
 }
 
 std::string Table::text(std::size_t width) const {
-  // This holds the width of each column, or 0 if the column has no values.
+  // The width of each column, or 0 if the column has no values.
   std::vector<std::size_t> widths;
   for (const auto& row : rows_) {
     widths.resize(std::max(widths.size(), row.size()));

@@ -25,8 +25,7 @@ const SnarkjsStreams* snarkjs_voice();
 
 enum class EntryLevel { info, warn, error };
 
-// Returns an entry of snarkjs' log with its line feed. As in snarkjs, it is coloured even in a
-// pipe.
+// Returns a snarkjs log entry with its line feed. As in snarkjs, it is coloured even in a pipe.
 std::string snarkjs_entry(EntryLevel level, std::string_view text);
 
 using Entries = std::vector<std::string>;

@@ -34,7 +34,7 @@ base::Result<OutputFiles::Target> OutputFiles::open_target(const Output& output)
   if (output.path == "/dev/stdout") return Target{.path = output.path, .descriptor = STDOUT_FILENO};
   fs::path path = output.path;
   std::error_code error;
-  // This fails for a loop of links, and for a link that the system forbids following.
+  // The call fails for a loop of links, and for a link that the system forbids following.
   const fs::file_status status = fs::status(path, error);
   if (error && error.value() != ENOENT) return base::file_error(path, "create", error.value());
   while (fs::is_symlink(path, error)) {

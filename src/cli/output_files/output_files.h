@@ -35,8 +35,8 @@ class OutputFiles {
  private:
   struct Target {
     std::filesystem::path path;              // Symbolic links are already resolved.
-    std::optional<int> descriptor = {};      // It is set for an open stream, such as /dev/stdout.
-    std::optional<base::NewFile> file = {};  // It is set for a regular file.
+    std::optional<int> descriptor = {};      // Only an open stream, like /dev/stdout, has one.
+    std::optional<base::NewFile> file = {};  // Only a regular file has one.
   };
   static base::Result<Target> open_target(const Output& output);
 

@@ -17,8 +17,7 @@ struct KnownKey {
   const prover::PrivateProving& client;
 };
 
-// Computes an honest operator's answer. Fails with invalid_argument if the share does not fit
-// `key`.
+// Computes an honest operator's answer. A share that does not fit `key` gives invalid_argument.
 base::Result<base::SecretBytes> right_answer(const KnownKey& key, base::ByteView share,
                                              const prover::backend::Kernels& kernels,
                                              base::Random& random);

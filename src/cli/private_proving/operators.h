@@ -26,7 +26,7 @@ struct Operator {
   std::string name;
   ApiClient api;
   services::InputSeal seal;
-  std::string receipts_ca;  // This is the workers' CA as PEM. Without it, receipts are ignored.
+  std::string receipts_ca;  // The workers' CA as PEM. Without it, receipts are ignored.
 };
 
 // Holds the paths of a circuit's files, and the digest of the .zkey that all operators use.

@@ -122,7 +122,7 @@ class TestOperator {
     };
     state();
     if (behaviour == Behaviour::wrong_answer || behaviour == Behaviour::wrong_receipt) {
-      points = right(SecretBytes(opened->share.size()).reveal());  // This answers another share.
+      points = right(SecretBytes(opened->share.size()).reveal());  // The share is wrong.
     }
     if (behaviour == Behaviour::wrong_answer) state();
     base::Bytes plain(points.reveal().begin(), points.reveal().end());

@@ -5,7 +5,7 @@
 namespace zkp::apps {
 
 struct PrivateProof {
-  statement::Proof proof;  // It has the format of snarkjs.
+  statement::Proof proof;  // The proof in snarkjs' format.
   // The receipt of each operator, as in OperatorAnswer.
   std::vector<base::Result<std::string>> receipts;
 };

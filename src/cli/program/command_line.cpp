@@ -121,7 +121,7 @@ bool is_option(const std::string& word) {
 
 Place find_place(const CLI::App& program, std::span<const std::string> words) {
   Place place{.command = &program};
-  const CLI::Option* list = nullptr;  // This option takes any number of values.
+  const CLI::Option* list = nullptr;  // An option that takes any number of values.
   for (const std::string& word : words) {
     if (place.option != nullptr) {
       list = place.option->get_items_expected_max() > 1 ? place.option : nullptr;

@@ -10,18 +10,18 @@
 // Interprets the words of a command line, even an incomplete or wrong one, which CLI11 cannot do.
 namespace zkp::apps {
 
-inline constexpr int kWrongCommandLine = 2;  // This is an exit status.
+inline constexpr int kWrongCommandLine = 2;  // The exit status for wrong usage.
 
 // "-1" and "-" are values, not options.
 bool is_option(const std::string& word);
 
 // Says where a sequence of words leads in the tree of commands.
 struct Place {
-  const CLI::App* command;  // This is the innermost command.
-  // It is set if the last word is an option that needs a value.
+  const CLI::App* command;  // The innermost command.
+  // The last word, if it is an option that needs a value.
   const CLI::Option* option = nullptr;
   std::size_t arguments = 0;  // `command` has received this many positional arguments.
-  std::string unknown = {};   // This is the first word that `command` does not accept.
+  std::string unknown = {};   // The first word that `command` does not accept.
 };
 Place find_place(const CLI::App& program, std::span<const std::string> words);
 

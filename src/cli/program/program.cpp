@@ -33,8 +33,7 @@ void serve_until(const std::stop_token& stop, ReadyNotification ready) {
   changed.wait(lock, stop, [] { return false; });
 }
 
-// This fixes the threshold, which the C library would raise to the size of freed blocks, up to 32
-// MiB.
+// Fixes the threshold, which the C library would raise to the size of freed blocks, up to 32 MiB.
 void return_freed_memory(int kept_bytes) {
   constexpr int kLargeBlock = 512 << 10;
   mallopt(M_MMAP_THRESHOLD, kLargeBlock);

@@ -81,7 +81,7 @@ void add_insecure_switch(CLI::App& app, bool& insecure);
 struct ApiSettings {
   bool as_release_1 = false;
   bool allows_http = false, no_api_keys = false;
-  bool insecure = false;  // This implies both, and turns off other protections.
+  bool insecure = false;  // The flag implies both flags above, and turns off other protections.
   std::vector<std::string> public_urls, cors_origins;
 
   [[nodiscard]] bool is_without_keys() const { return no_api_keys || insecure; }

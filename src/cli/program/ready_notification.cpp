@@ -27,7 +27,7 @@ void ReadyNotification::send() {
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
   name.copy(address.sun_path, sizeof address.sun_path);
-  if (name.starts_with('@')) address.sun_path[0] = '\0';  // This is an abstract socket.
+  if (name.starts_with('@')) address.sun_path[0] = '\0';  // "@" marks an abstract socket.
   const auto size = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + name.size());
   if (::sendto(socket_.get(), kReady.data(), kReady.size(), MSG_NOSIGNAL,
                reinterpret_cast<const sockaddr*>(&address), size) < 0) {

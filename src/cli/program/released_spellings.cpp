@@ -23,7 +23,7 @@ enum class Source { none, variable, file, flag };
 struct Spelling {
   const CLI::App* command;
   CLI::Option* option;
-  std::string variable;  // It is empty if the option has no variable.
+  std::string variable;  // The name is empty if the option has no variable.
 
   [[nodiscard]] const std::string& value() const { return option->results().front(); }
 

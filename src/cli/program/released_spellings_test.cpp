@@ -17,8 +17,8 @@ using testing::Not;
 struct Given {
   std::vector<std::string> words = {};
   std::string file = {};
-  const char* max = "";   // This is the value of ZKP_MAX_PENDING.
-  const char* most = "";  // This is the value of ZKP_MOST_PENDING.
+  const char* max = "";   // The value of ZKP_MAX_PENDING.
+  const char* most = "";  // The value of ZKP_MOST_PENDING.
 };
 
 // Runs a service, and returns the value of its setting, or else what it has printed.

@@ -13,7 +13,7 @@ namespace {
 void explain_lost_file(int signal, siginfo_t* info, void* /*context*/) {
   if (info->si_code != BUS_ADRERR) {
     std::signal(signal, SIG_DFL);
-    std::raise(signal);  // It takes effect when the handler returns.
+    std::raise(signal);  // The signal takes effect when the handler returns.
     return;
   }
   constexpr std::string_view kMessage =

@@ -14,7 +14,7 @@ namespace {
 
 // These definitions are from linux/landlock.h of Linux 6.7. Debian bookworm's header lacks them.
 struct Ruleset {
-  std::uint64_t files, ports;  // These are the rights that need a rule from now on.
+  std::uint64_t files, ports;  // The rights that need a rule from now on.
 };
 struct PortRule {
   std::uint64_t allowed, port;

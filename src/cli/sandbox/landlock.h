@@ -8,16 +8,16 @@
 namespace zkp::apps {
 
 struct Access {
-  std::filesystem::path writable;               // This must be a folder.
-  std::vector<std::filesystem::path> readable;  // These may be files or folders.
+  std::filesystem::path writable;               // The path must be a folder.
+  std::vector<std::filesystem::path> readable;  // The paths may be files or folders.
   std::vector<std::uint16_t> connect_ports;
   std::uint16_t listen_port = 0;
 };
 
 // Says which restrictions the kernel enforces.
 struct Restrictions {
-  bool files = false;  // This needs Linux 5.13.
-  bool ports = false;  // This needs Linux 6.7.
+  bool files = false;  // Restricting files needs Linux 5.13.
+  bool ports = false;  // Restricting ports needs Linux 6.7.
 };
 
 // Limits this thread, and the threads that it starts, to the given access and to listening on a

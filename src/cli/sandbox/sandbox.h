@@ -15,10 +15,10 @@ namespace zkp::apps {
 
 // Lists everything that a process may do on its machine, apart from using memory and time.
 struct Needs {
-  std::filesystem::path folder;                 // It may read and write this folder.
-  std::vector<std::filesystem::path> readable;  // It may read these files and folders.
-  std::vector<std::string> peers;               // It may connect to each HOST:PORT.
-  std::string listen;                           // It may accept connections at this HOST:PORT.
+  std::filesystem::path folder;                 // The folder that it may read and write.
+  std::vector<std::filesystem::path> readable;  // The files and folders that it may read.
+  std::vector<std::string> peers;               // Each HOST:PORT that it may connect to.
+  std::string listen;                           // The HOST:PORT at which it may listen.
 };
 
 // Confines the process permanently, and logs a warning for each part that the kernel does not

@@ -100,7 +100,7 @@ class SandboxTest : public testing::Test {
   const base::TemporaryFolder folder_;
   const std::filesystem::path worker_ = folder_.path() / "worker", file_ = folder_.path() / "file",
                               readable_ = folder_.path() / "certificates";
-  Restrictions landlock_;  // This says what this kernel can restrict.
+  Restrictions landlock_;  // The restrictions that this kernel supports.
 };
 
 TEST_F(SandboxTest, NothingElseIsWithinReach) {
@@ -153,7 +153,7 @@ TEST_F(SandboxTest, WhatTheProcessNeedsIsWithinReach) {
     EXPECT_FALSE(base::write_file(readable_ / "node.crt", {}).ok());
     EXPECT_TRUE(coordinator_.accepts_connections());
     EXPECT_FALSE(server_.accepts_connections() && landlock_.ports);
-    const Server own;  // Its constructor checks that listening works.
+    const Server own;  // The constructor checks that listening works.
     std::thread([&] { EXPECT_EQ(base::read_file(readable_ / "node.crt").value(), "old"); }).join();
   });
 }
@@ -163,7 +163,7 @@ TEST_F(SandboxTest, KnowsWhichAddressesItAllows) {
   EXPECT_TRUE(allows(needs(), "10.0.0.1" + port));
   EXPECT_TRUE(allows(needs(), "[::1]" + port));
   EXPECT_FALSE(allows(needs(), server_.address()));
-  EXPECT_FALSE(allows(needs(), "coordinator-2" + port));  // It cannot reach name servers.
+  EXPECT_FALSE(allows(needs(), "coordinator-2" + port));  // Name servers are unreachable.
   EXPECT_TRUE(allows({.peers = {"coordinator-1:9090"}}, "coordinator-2:9090"));
 }
 

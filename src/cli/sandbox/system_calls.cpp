@@ -103,8 +103,8 @@ bool restrict_system_calls(const SystemCalls& allowed) {
                arg_equals(1, 0));  // 0 is the calling thread.
   filter.allow(SCMP_SYS(prctl), arg_equals(0, PR_SET_NAME));
   filter.allow(SCMP_SYS(prlimit64), arg_equals(0, 0),
-               arg_equals(2, 0));                       // This only reads a limit.
-  filter.allow(SCMP_SYS(utimensat), arg_equals(1, 0));  // This only affects an open file.
+               arg_equals(2, 0));                       // A limit may be read, but not set.
+  filter.allow(SCMP_SYS(utimensat), arg_equals(1, 0));  // Only an open file may be touched.
   // F_SETOWN, which can send signals, and TIOCSTI, which types into a terminal, stay forbidden.
   for (const int command : {F_DUPFD, F_DUPFD_CLOEXEC, F_GETFD, F_SETFD, F_GETFL, F_SETFL}) {
     filter.allow(SCMP_SYS(fcntl), arg_equals(1, command));

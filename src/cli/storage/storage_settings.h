@@ -18,7 +18,7 @@ namespace zkp::apps {
 struct StorageSettings {
   std::string url, ca_file;
   unsigned timeout_s = 10;
-  bool allows_http = false;  // This allows http:// for another machine.
+  bool allows_http = false;  // If true, another machine may be reached by http://.
   std::string region, style = "auto", credentials_file;
 };
 

@@ -12,7 +12,7 @@ std::string count_at(const Json& object, const char* name) {
   return count ? count_text(*count) : "";
 }
 
-// Explains who could forge proofs with a key. The values are those of `setup` in api/openapi.yaml.
+// Explains who could forge proofs with a key. api/openapi.yaml lists the values of `setup`.
 std::string meaning_of(const std::string& setup) {
   if (setup == "development") return "development: whoever made the key can forge proofs";
   if (setup == "insecure") return "insecure: everybody can forge proofs";

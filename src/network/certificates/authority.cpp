@@ -195,7 +195,7 @@ base::Status Authority::certify_receipts(const Identity& worker, const path& fol
   PrivateKey key;
   if (std::filesystem::exists(file, unknown)) {
     ZKP_TRY(const Certificate old, read_own(file));
-    key.reset(X509_get_pubkey(old.get()));  // This is only the public key, which is enough here.
+    key.reset(X509_get_pubkey(old.get()));  // The public key is enough here.
   } else {
     key.reset(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"));
     ZKP_CHECK(write_key(folder / kReceiptKeyFile, *key));

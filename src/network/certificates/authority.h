@@ -34,7 +34,7 @@ Validity valid_for(std::chrono::days lifetime);
 
 // The CA of a cluster. It issues the certificates of the nodes. Keys are ECDSA keys on P-256.
 //
-// ca.crt can have further CAs after this one. Nodes trust all of them, so a CA can be replaced
+// ca.crt can have further CAs after the first. Nodes trust all of them, so a CA can be replaced
 // without downtime.
 class Authority {
  public:
@@ -63,8 +63,8 @@ class Authority {
   // Reads a certificate. Returns `permission_denied` if no CA in ca.crt has signed it.
   [[nodiscard]] base::Result<Certificate> read_own(const std::filesystem::path& file) const;
 
-  std::string ca_pem_;                // This is the content of ca.crt.
-  std::vector<Certificate> trusted_;  // These are its certificates. The first one is this CA's.
+  std::string ca_pem_;                // The content of ca.crt.
+  std::vector<Certificate> trusted_;  // The certificates in ca.crt. This CA's comes first.
   PrivateKey key_;
 };
 

@@ -15,7 +15,7 @@
 
 namespace zkp::network::certificates {
 
-// The certificates and the key with which a node proves its identity and checks those of others.
+// The certificates and the key with which a node proves its identity and verifies its peers.
 struct Credentials {
   Identity identity;
   base::Time expires;

@@ -12,7 +12,7 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::string_view kScheme = "zkp://";
-constexpr std::size_t kMaxIdBytes = 64;  // This is ub-common-name in RFC 5280.
+constexpr std::size_t kMaxIdBytes = 64;  // RFC 5280 calls this limit ub-common-name.
 constexpr std::array kRoles{Role::coordinator, Role::gateway, Role::worker, Role::operator_};
 
 bool is_letter_or_digit(char c) {

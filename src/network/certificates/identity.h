@@ -11,7 +11,7 @@ namespace zkp::network::certificates {
 // A role decides what a certificate's holder may do. Operators run `zkp cluster` and `zkp worker`.
 enum class Role { coordinator, gateway, worker, operator_ };
 
-const char* name_of(Role role);  // It returns "worker", for example.
+const char* name_of(Role role);  // An example is "worker".
 base::Result<Role> parse_role(std::string_view name);
 
 // The holder of a certificate. The certificate has it as a URI, such as zkp://worker/worker-1.

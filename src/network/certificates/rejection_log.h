@@ -25,7 +25,7 @@ class RejectionLog {
   };
 
   std::mutex mutex_;
-  Clock::time_point since_;  // This is when the current ten seconds began.
+  Clock::time_point since_;  // The start of the current ten seconds.
   int logged_ = 0, omitted_ = 0;
   std::vector<Rejection> latest_;  // The latest one comes first.
 };

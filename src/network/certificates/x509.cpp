@@ -111,7 +111,7 @@ base::Result<Certificate> parse_der(base::ByteView der) {
 }
 
 base::SecretBytes to_pem(const EVP_PKEY& key) {
-  const Bio bio(BIO_new(BIO_s_secmem()));  // Its memory is wiped when it is freed.
+  const Bio bio(BIO_new(BIO_s_secmem()));  // A secmem BIO is wiped when it is freed.
   ZKP_ASSERT(PEM_write_bio_PrivateKey(bio.get(), &key, nullptr, nullptr, 0, nullptr, nullptr) == 1);
   return base::SecretBytes::copy_of(content_of(bio));
 }

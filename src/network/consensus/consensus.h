@@ -53,7 +53,7 @@ struct Member {
   std::string id;
   std::string raft_address;
   std::string worker_address;  // Workers, gateways and operators use it. It may be empty.
-  std::string http_address;    // It may be empty.
+  std::string http_address;    // The address may be empty.
   bool voter = false;  // If false, this is a standby, which replicates the log but has no vote.
 
   bool operator==(const Member&) const = default;
@@ -62,7 +62,7 @@ struct Member {
 // The replicated state as this node has applied it, which may lag behind the leader's.
 struct Agreement {
   std::map<std::string, WorkerRecord> workers;
-  std::vector<Member> members;  // They are sorted by id.
+  std::vector<Member> members;  // The members are sorted by id.
 };
 
 // Sets or deletes a worker's record. Commands are idempotent.

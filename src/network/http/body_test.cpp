@@ -147,7 +147,7 @@ long peak_kilobytes() {
 }
 
 TEST_F(BodyTest, StreamsALargeBodyInBoundedMemory) {
-  constexpr std::size_t kPieces = 1600;  // They make 100 MiB.
+  constexpr std::size_t kPieces = 1600;  // The pieces make 100 MiB.
   start();
   auto client = this->client();
   const std::string piece(kPiece + 3, 'x');

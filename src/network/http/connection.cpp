@@ -26,7 +26,7 @@ using boost::system::error_code;
 constexpr std::chrono::milliseconds kEndTimeout{1'000}, kDrainTimeout{5'000};
 constexpr std::size_t kMaxDrainedBytes = 64 << 20;
 constexpr std::size_t kFirstRead = 4096;
-constexpr std::uint64_t kMaxUnusedBytes = 4096;  // It limits the body of a GET or DELETE request.
+constexpr std::uint64_t kMaxUnusedBytes = 4096;  // The maximum body of a GET or DELETE request.
 
 bool is_sane_id(std::string_view id) {
   return !id.empty() && id.size() <= 64 && std::all_of(id.begin(), id.end(), [](char c) {
@@ -165,7 +165,7 @@ void log_exchange(base::LogLevel level, const Exchange& exchange, const Request&
 // What is needed to send and log a response, besides its content.
 struct Connection::ResponseInfo {
   std::string request_id;
-  std::string_view route;  // This is the pattern, or empty if none matched.
+  std::string_view route;  // The pattern, or empty if none matched.
   unsigned version = 11;
   bool head = false;
   bool keep_alive = false;

@@ -62,7 +62,7 @@ class Connection {
   // The connection counts towards the quota of the latest request's owner.
   Budget::Reservation reservation_{context_.connections};
   ReadBuffer buffer_;
-  bool serving_ = false;  // It is true from a request's first byte to its response's last.
+  bool serving_ = false;  // The flag is true from a request's first byte to its response's last.
   bool has_served_ = false;
   bool closing_ = false;  // The connection accepts no further request.
 };

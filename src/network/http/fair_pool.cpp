@@ -58,7 +58,7 @@ class FairPool::Threads {
  private:
   using Clock = std::chrono::steady_clock;
   using Seconds = std::chrono::duration<double>;
-  // This caps the debt, so that an owner is not throttled for long after its load has ended.
+  // The debt is capped, so that an owner is not throttled for long after its load has ended.
   static constexpr Seconds kMaxDebt{2};
 
   struct Use {
@@ -67,7 +67,7 @@ class FairPool::Threads {
   };
   struct Owner {
     std::vector<Use> lanes;
-    Clock::time_point paid_at{};  // By this time, its quota will have paid for its calls.
+    Clock::time_point paid_at{};  // By this time, the owner's quota will cover its calls.
   };
   struct Queue {
     // These owners have waiting calls. The one that was served last is at the end.
@@ -165,9 +165,9 @@ class FairPool::Threads {
   std::mutex mutex_;
   std::vector<Queue> queues_;  // Each lane has one queue.
   std::map<std::string, Owner> owners_;
-  Activity latest_, before_latest_;  // They belong to two different owners.
+  Activity latest_, before_latest_;  // The two belong to two different owners.
   bool is_ending_ = false;
-  std::vector<std::jthread> threads_;  // They come last, because they use everything above.
+  std::vector<std::jthread> threads_;  // The threads use all other members, so they come last.
 };
 
 FairPool::FairPool(Options options) : threads_(std::make_unique<Threads>(std::move(options))) {}

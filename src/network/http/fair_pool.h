@@ -28,7 +28,7 @@ class FairPool {
   };
   struct Options {
     std::vector<Lane> lanes;
-    double cores_per_owner = 0.5;  // This is an owner's quota of processor time.
+    double cores_per_owner = 0.5;  // An owner's quota of processor time.
     // An owner may exceed its quota by this much at once.
     std::chrono::milliseconds burst{100};
     // An owner counts as active for this long after its last call.

@@ -24,20 +24,20 @@ using Task = boost::asio::awaitable<T>;
 
 // A request. It lives until its handler has returned.
 struct Request {
-  std::string method;  // It is as sent. The handler of GET also serves HEAD.
-  std::string path;    // It is as sent, percent-encoded, and without the query.
-  std::vector<std::pair<std::string, std::string>> query;  // It is decoded, and in order.
+  std::string method;  // The method as sent. The handler of GET also serves HEAD.
+  std::string path;    // The path as sent, percent-encoded, and without the query.
+  std::vector<std::pair<std::string, std::string>> query;  // The decoded parameters, in order.
   // The decoded values of the parameters in the route's pattern.
   std::map<std::string, std::string, std::less<>> parameters;
-  std::vector<std::pair<std::string, std::string>> headers;  // They are in order.
+  std::vector<std::pair<std::string, std::string>> headers;  // The headers in the order sent.
   // The whole body, which is empty for a StreamedHandler. It may contain secrets, so its memory is
   // wiped when the request ends.
   std::string_view body;
   std::string request_id;
-  base::Trace trace;             // It comes from the client's `traceparent`, or is new.
+  base::Trace trace;             // The trace comes from the client's `traceparent`, or is new.
   bool is_cross_origin = false;  // See Sites.
-  // Server::Options::admit sets these two.
-  std::any sender;    // This tells the handlers who sent the request.
+  // Server::Options::admit sets `sender` and `owner`.
+  std::any sender;    // The identity of the sender, for the handlers.
   std::string owner;  // Memory and the connection count towards this owner's quota (Budget).
 
   // These return the first header or query parameter with this name. Header names ignore case.
@@ -63,7 +63,7 @@ class BodySource {
   virtual Task<base::Result<std::string_view>> next() = 0;
   // Reserves memory for the part of the body that the handler keeps, until the handler returns.
   // Returns `unavailable` if all requests together would exceed Server::Options::max_memory_bytes,
-  // and `too_large` if this one alone would.
+  // and `too_large` if this request alone would.
   virtual base::Status keep(std::size_t bytes) = 0;
 };
 
@@ -85,7 +85,7 @@ struct Response {
   std::string content_type = "application/json";
   std::vector<std::pair<std::string, std::string>> headers;
   std::string body;
-  std::string log_error;   // This says what went wrong, for the log only.
+  std::string log_error;   // A description of what went wrong, for the log only.
   bool is_logged = false;  // If the handler has logged it, the server does so only for debugging.
   // If set, this writes the body and ends the response by returning. It must not use the request.
   std::function<Task<void>(StreamWriter&)> stream;

@@ -20,13 +20,13 @@ namespace zkp::network::http {
 // too_large above a limit. After an error, the parser cannot be used any more.
 class MultipartParser {
  public:
-  static constexpr std::size_t kMaxHeaderBytes = 8 << 10;  // It limits the header of one part.
+  static constexpr std::size_t kMaxHeaderBytes = 8 << 10;  // The limit is per part.
   static constexpr std::size_t kMaxParts = 32;
 
   struct NeedMore {};  // The piece has been consumed.
   struct PartBegin {
     std::string name;
-    std::optional<std::string> filename;  // It comes from the client. Do not use it as a path.
+    std::optional<std::string> filename;  // The client chooses the name. Do not use it as a path.
   };
   // The bytes are never empty. They lie in the piece or the parser, and last until the next call.
   struct Data {
@@ -55,16 +55,16 @@ class MultipartParser {
   base::Result<std::optional<Event>> end_line();
   base::Result<std::optional<Event>> end_header_line();
 
-  std::string delimiter_;  // It is CRLF, "--" and the boundary.
+  std::string delimiter_;  // The delimiter is CRLF, "--" and the boundary.
   State state_ = State::preamble;
-  std::string_view rest_;  // This is the unread rest of the piece.
-  // The length of the delimiter's prefix that was just read. It starts as that of CRLF, because the
-  // first boundary has no line before it.
+  std::string_view rest_;  // The unread rest of the piece.
+  // The length of the delimiter's prefix that was just read. At first CRLF counts as read, because
+  // the first boundary has no line before it.
   std::size_t matched_ = 2;
-  std::string line_;  // This is the current line of a header, or the rest of a boundary's line.
-  std::size_t header_bytes_ = 0;  // It counts the current part only.
+  std::string line_;              // The current line of a header, or the rest of a boundary's line.
+  std::size_t header_bytes_ = 0;  // The size of the current part's header so far.
   std::size_t parts_ = 0;
-  std::optional<PartBegin> part_;  // This is what the part's header has said so far.
+  std::optional<PartBegin> part_;  // The values that the part's header has given so far.
 };
 
 }  // namespace zkp::network::http

@@ -65,14 +65,14 @@ class RequestBody final : public BodySource {
  public:
   struct Limits {
     std::uint64_t max_bytes = 0;
-    std::chrono::milliseconds timeout{};  // This is the longest allowed pause.
+    std::chrono::milliseconds timeout{};  // The longest allowed pause.
     std::uint64_t min_bytes_per_second = 1;
   };
 
   // REQUIRES: the arguments outlive this object, and nothing else reads from the stream.
   RequestBody(Transport& stream, ReadBuffer& buffer, RequestParser& parser, Budget& memory,
               const Limits& limits);
-  ~RequestBody() override;  // It shrinks the buffer to what was received after the body.
+  ~RequestBody() override;  // The destructor shrinks the buffer to the bytes after the body.
 
   // Sets the limit before the first next(). Returns `too_large` if Content-Length exceeds it.
   base::Status limit(std::uint64_t max_bytes);

@@ -14,9 +14,9 @@ class Router {
     std::string method, pattern;
     Handler handler;  // Exactly one of `handler` and `streamed` is set.
     StreamedHandler streamed;
-    std::uint64_t max_body_bytes = 0;  // It applies to `streamed`. Others use the server's limit.
+    std::uint64_t max_body_bytes = 0;  // Only `streamed` routes have a limit of their own.
     bool is_probe = false;
-    std::vector<std::string> segments;  // This is the pattern, split at slashes.
+    std::vector<std::string> segments;  // The pattern, split at slashes.
   };
 
   // REQUIRES: there is no route with the same method and pattern.
@@ -29,9 +29,9 @@ class Router {
   void add_probe(std::string pattern, Handler handler);
 
   struct Found {
-    const Route* route = nullptr;  // It points into the router, or is null if none matches.
+    const Route* route = nullptr;  // The router's matching route, or null if there is none.
     std::map<std::string, std::string, std::less<>> parameters;
-    std::string allow;  // This is the Allow header, if the path exists but not for this method.
+    std::string allow;  // The Allow header, if the path exists but not for this method.
   };
   // HEAD finds the route of GET. Returns `invalid_argument` if the path has an incomplete escape.
   [[nodiscard]] base::Result<Found> find(std::string_view method, std::string_view path) const;

@@ -219,17 +219,17 @@ class AsioServer final : public Server {
   }
 
   ServerContext context_;
-  std::mutex mutex_;  // It protects connections_ and accepting_.
+  std::mutex mutex_;  // The mutex protects connections_ and accepting_.
   std::set<std::shared_ptr<Connection>> connections_;
   bool accepting_ = false;
   std::condition_variable all_closed_;
   // Only the acceptor's strand uses these counters.
   std::size_t connection_count_ = 0, probe_connection_count_ = 0;
   std::string address_;
-  // This comes last so that suspended coroutines, which use everything above, are destroyed first.
+  // Suspended coroutines use everything above, so io_ comes last and is destroyed first.
   asio::io_context io_;
   tcp::acceptor acceptor_;
-  asio::steady_timer accept_timer_;  // It wakes accept() when a connection ends.
+  asio::steady_timer accept_timer_;  // The timer wakes accept() when a connection ends.
   std::vector<std::thread> threads_;
 };
 

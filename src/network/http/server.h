@@ -41,9 +41,9 @@ class Server {
     // The number of extra connections, which serve one probe (such as /health) each and answer 503
     // to other requests. Clients beyond these wait in the kernel's queue.
     std::size_t probe_connections = 64;
-    std::chrono::milliseconds probe_timeout{2'000};  // It replaces header_timeout for them.
+    std::chrono::milliseconds probe_timeout{2'000};  // The header_timeout of those connections.
     std::uint32_t max_header_bytes = 16 << 10;
-    std::uint64_t max_body_bytes = 5 << 20;  // It applies to routes that are not streamed.
+    std::uint64_t max_body_bytes = 5 << 20;  // Streamed routes have their own limits.
     // The memory for all request bodies and what handlers keep of them. Above it, requests get 503.
     std::uint64_t max_memory_bytes = 384 << 20;
     std::chrono::milliseconds header_timeout{30'000};
@@ -54,7 +54,7 @@ class Server {
     // min_bytes_per_second bytes.
     std::chrono::milliseconds body_timeout{60'000};
     std::uint64_t min_bytes_per_second = 32 << 10;
-    std::chrono::milliseconds write_timeout{30'000};  // It limits a response or a stream's piece.
+    std::chrono::milliseconds write_timeout{30'000};  // The limit per response or piece.
     // stop() keeps idle connections open for idle_grace, because a request may be on its way. Then
     // requests have stop_timeout to finish.
     std::chrono::milliseconds idle_grace{0};
@@ -71,7 +71,7 @@ class Server {
   // be bound. REQUIRES: `random` outlives the server.
   static base::Result<std::unique_ptr<Server>> start(Options options, Router router,
                                                      base::Random& random);
-  virtual ~Server() = default;  // It calls stop().
+  virtual ~Server() = default;  // The destructor calls stop().
 
   // Returns HOST:PORT, with the actual port.
   [[nodiscard]] virtual std::string address() const = 0;

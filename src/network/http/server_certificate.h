@@ -12,8 +12,8 @@ namespace zkp::network::http {
 
 // The PEM files of an HTTPS server. A browser must trust one of the CAs in the chain.
 struct CertificateFiles {
-  std::filesystem::path certificate;  // It has the server's, and then any intermediate CAs'.
-  std::filesystem::path key;          // It must be readable only by its owner.
+  std::filesystem::path certificate;  // The server's certificate, then any intermediate ones.
+  std::filesystem::path key;          // The file must be readable only by its owner.
 };
 
 // Holds an HTTPS server's certificate, and reloads it when the files change. It is thread-safe.

@@ -525,7 +525,7 @@ class SharedSocketTest : public ServerTest {
 };
 
 TEST_F(SharedSocketTest, TheNextServerTakesOverWithoutAConnectionRefusedOrReset) {
-  auto waiting = std::make_unique<TestClient>(address());  // It waits in the kernel's queue.
+  auto waiting = std::make_unique<TestClient>(address());  // The kernel queues this client.
   waiting->send("GET /name HTTP/1.1\r\nHost: localhost\r\n\r\n");
   auto old = serve("old");
   EXPECT_EQ(old->address(), address());
@@ -539,7 +539,7 @@ TEST_F(SharedSocketTest, TheNextServerTakesOverWithoutAConnectionRefusedOrReset)
     clients.push_back(std::async(std::launch::async, [&, keeps] {
       auto client = std::make_unique<TestClient>(address());
       while (!over) {
-        const auto reply = client->get("/name");  // This throws if the connection is cut.
+        const auto reply = client->get("/name");  // get() throws if the connection is cut.
         ++(reply.body == "old" ? by_old : by_new);
         if (!keeps || reply.header("Connection") == "close") {
           client = std::make_unique<TestClient>(address());
@@ -615,7 +615,7 @@ TEST_F(ServerTest, LogsTheCallOfEachRequest) {
       client().post("/broken/7", "{}",
                     {{"X-Request-Id", "r-1"},
                      {"traceparent", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"}});
-  server_.reset();  // This waits for the log line.
+  server_.reset();  // The destructor waits for the log line.
   base::log_to_stream(std::cerr);
   EXPECT_EQ(reply.status, 500U);
   EXPECT_THAT(reply.body, testing::Not(testing::HasSubstr("cause")));

@@ -49,8 +49,8 @@ bool only_reads(std::string_view method) {
 }
 
 struct Origin {
-  std::string text;  // This is the origin as browsers send it.
-  std::string host;  // It is empty if the URL is not http://HOST[:PORT] or https://HOST[:PORT].
+  std::string text;  // The origin as browsers send it.
+  std::string host;  // The host, or empty unless the URL is http[s]://HOST[:PORT].
 };
 Origin parse_origin(const std::string& url) {
   std::string origin = lower_case(url);

@@ -27,7 +27,7 @@ namespace zkp::network::http {
 // and thread-safe.
 class Sites {
  public:
-  Sites() = default;  // It has no public URLs.
+  Sites() = default;  // By default there are no public URLs.
   // Each URL must be http://HOST[:PORT] or https://HOST[:PORT], and each origin must be written as
   // browsers send it: in lower case and without the default port. Anything else gives
   // `invalid_argument`. `only_https` says that the server uses TLS.
@@ -52,8 +52,8 @@ class Sites {
   [[nodiscard]] bool knows_host(std::string_view authority) const;
   [[nodiscard]] bool is_own_page(const Request& request) const;
 
-  std::vector<std::string> origins_;  // They are the public URLs as browsers write them.
-  std::vector<std::string> hosts_;    // They are in lower case, without a port.
+  std::vector<std::string> origins_;  // The public URLs as browsers write them.
+  std::vector<std::string> hosts_;    // The host names in lower case, without a port.
   std::vector<std::string> cors_origins_;
   bool only_https_ = false;
 };

@@ -33,7 +33,7 @@ class AdministrationHandler {
 // The facts about this process that the service adds to a ClusterDescription, besides the time.
 struct ProcessDetails {
   std::string version;
-  Certificates certificates;  // It may be null.
+  Certificates certificates;  // The pointer may be null.
   std::shared_ptr<certificates::RejectionLog> rejections =
       std::make_shared<certificates::RejectionLog>();
 };

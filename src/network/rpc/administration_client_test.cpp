@@ -37,7 +37,7 @@ class NameServer {
     thread_ = std::thread([this] { serve(); });
   }
   ~NameServer() {
-    ::shutdown(socket_, SHUT_RDWR);  // This wakes recvfrom().
+    ::shutdown(socket_, SHUT_RDWR);  // The shutdown wakes recvfrom().
     thread_.join();
     ::close(socket_);
   }

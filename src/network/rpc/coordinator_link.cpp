@@ -127,7 +127,7 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
   std::mutex mutex_;
   std::condition_variable changed_;
   std::deque<v1::WorkerEvent> queue_;  // While writing_, the first element is being written.
-  bool writing_ = true;                // It is initially true, because start() writes.
+  bool writing_ = true;                // start() does the first write.
   bool ended_ = false;                 // The stream accepts no more events.
   bool done_ = false;
   grpc::Status status_;
@@ -275,9 +275,9 @@ class GrpcLink final : public CoordinatorLink {
   }
 
   void run(const std::stop_token& stop) {
-    auto left_at = Clock::now();  // This is when the connection to the last leader ended.
+    auto left_at = Clock::now();  // The time when the last leader's connection ended.
     std::size_t next = 0;
-    int refusals = 0;  // It counts consecutive refusals.
+    int refusals = 0;  // The number of consecutive refusals.
     while (!stop.stop_requested()) {
       std::string address;
       {

@@ -27,7 +27,7 @@ class LinkHandler {
   virtual ~LinkHandler() = default;
   // Returns the first message of a new stream.
   virtual v1::Hello hello() = 0;
-  virtual void on_instruction(v1::Instruction instruction) = 0;  // It never gets a Redirect.
+  virtual void on_instruction(v1::Instruction instruction) = 0;  // The link handles Redirects.
   // `reason` says why the stream failed or could not be opened. It is empty after a normal end.
   virtual void on_disconnected(const std::string& reason) = 0;
 };
@@ -35,7 +35,7 @@ class LinkHandler {
 class CoordinatorLink {
  public:
   struct Options {
-    std::vector<std::string> coordinators;  // They are tried in turn, unless a Redirect comes.
+    std::vector<std::string> coordinators;  // The addresses to try in turn, unless redirected.
     ChannelFactory make_channel;
     // If set, files have their own connection, and do not delay heartbeats and instructions.
     ChannelFactory make_file_channel = {};
@@ -58,7 +58,7 @@ class CoordinatorLink {
   };
   // REQUIRES: the handler outlives the link.
   static std::unique_ptr<CoordinatorLink> start(Options options, LinkHandler& handler);
-  virtual ~CoordinatorLink() = default;  // It calls stop().
+  virtual ~CoordinatorLink() = default;  // The destructor calls stop().
 
   // Queues an event for the current stream, after its Hello. Without a stream, the event is
   // dropped: the next hello() must include what it reports. It is thread-safe, and never blocks.

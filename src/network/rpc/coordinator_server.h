@@ -40,7 +40,7 @@ class SessionHandler {
 class CoordinatorServer {
  public:
   struct Options {
-    std::string listen;  // It is HOST:PORT, or empty for only the in-process channel.
+    std::string listen;  // A HOST:PORT, or empty for only the in-process channel.
     Certificates certificates = nullptr;
     // The version of this program and the reasons for rejected connections, which both appear in
     // ClusterDescription. The server adds its own rejections to the log.

@@ -19,7 +19,7 @@
 namespace zkp::network::rpc {
 namespace {
 
-// This exceeds the size of the largest key that workers make.
+// The limit exceeds the size of the largest key that workers make.
 constexpr std::uint64_t kMaxPublishedBytes = std::uint64_t{1} << 30;
 constexpr std::size_t kMaxReportBytes = 1000;
 

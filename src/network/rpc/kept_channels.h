@@ -38,7 +38,7 @@ class KeptChannels {
   using Clock = std::chrono::steady_clock;
   struct Kept {
     std::shared_ptr<grpc::Channel> channel;
-    std::optional<Clock::time_point> replace_at;  // It is empty once the channel is confirmed.
+    std::optional<Clock::time_point> replace_at;  // A confirmed channel has no such time.
     Clock::duration grace{};
   };
   std::shared_ptr<grpc::Channel> open_or_reuse(const std::string& address);

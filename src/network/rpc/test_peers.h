@@ -80,7 +80,7 @@ class Worker final : public LinkHandler {
   struct Seen {
     std::vector<v1::Instruction> instructions;
     int hellos = 0, disconnects = 0;
-    std::string reason;  // It belongs to the last disconnect.
+    std::string reason;  // The reason for the last disconnect.
   };
   Watched<Seen> seen;
 

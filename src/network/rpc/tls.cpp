@@ -27,7 +27,7 @@ constexpr unsigned kReadFilesEverySeconds = 1;
 std::string_view view(grpc::string_ref text) { return {text.data(), text.size()}; }
 
 // gRPC has no setting for the oldest version of TLS that it accepts, but one for the cipher suites
-// of TLS 1.2. This one needs a pre-shared key, and there is none. So only TLS 1.3 works.
+// of TLS 1.2. This suite needs a pre-shared key, and there is none. So only TLS 1.3 works.
 void require_tls_1_3() {
   static std::once_flag once;
   std::call_once(once, [] { ::setenv("GRPC_SSL_CIPHER_SUITES", "PSK-AES256-GCM-SHA384", 1); });

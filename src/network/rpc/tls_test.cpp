@@ -48,7 +48,7 @@ std::shared_ptr<grpc::Channel> unverified_channel(const path& folder, const std:
 class Tls : public testing::Test {
  protected:
   Tls() {
-    testing::internal::CaptureStdout();  // This captures the log.
+    testing::internal::CaptureStdout();  // The log goes to stdout.
     administrators_.description.set_coordinator_id("coordinator-1");
     administrators_.description.set_role("leader");
     server_ = start(server_folder_);
@@ -117,7 +117,7 @@ TEST_F(Tls, EachRoleMayMakeOnlyItsOwnCalls) {
   const auto may_describe = [&](const Identity& identity) {
     return client(channels(identity)).describe_each()[0].ok();
   };
-  // This avoids AdministrationClient, which would first ask for the leader.
+  // The test avoids AdministrationClient, which would first ask for the leader.
   const auto may_drain = [&](const Identity& identity) {
     const auto stub = v1::Administration::NewStub(channels(identity)(address()));
     grpc::ClientContext context;

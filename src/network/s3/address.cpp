@@ -69,7 +69,7 @@ std::string Address::origin() const { return (https ? "https://" : "http://") + 
 
 bool Address::seems_virtual_host() const {
   if (path.empty()) return true;
-  if (host.starts_with("bucket.vpce-")) return false;  // This is Amazon's shared private endpoint.
+  if (host.starts_with("bucket.vpce-")) return false;  // Amazon's private endpoint is shared.
   const auto has_labels_before = [&](std::string_view domain, std::ptrdiff_t labels) {
     return host.ends_with(domain) &&
            std::ranges::count(host, '.') - std::ranges::count(domain, '.') + 1 >= labels;

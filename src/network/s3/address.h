@@ -11,16 +11,16 @@ namespace zkp::network::s3 {
 // https://BUCKET.HOST[/PREFIX]. Requests for objects are the same in both styles.
 struct Address {
   bool https = false;
-  std::string host;  // It is in lower case, and an IPv6 address has brackets.
+  std::string host;  // The host is in lower case, and an IPv6 address has brackets.
   unsigned port = 0;
-  std::string path;  // It is "/NAME" zero or more times, and needs no escapes.
+  std::string path;  // The path is "/NAME" zero or more times, and needs no escapes.
 
   // Returns `invalid_argument` for a bad URL, without quoting it, as it can contain a password.
   static base::Result<Address> parse(std::string_view url);
 
   [[nodiscard]] std::string host_and_port() const;
-  [[nodiscard]] std::string host_header() const;  // It omits the scheme's default port.
-  [[nodiscard]] std::string origin() const;       // It is the URL without its path.
+  [[nodiscard]] std::string host_header() const;  // The scheme's default port is omitted.
+  [[nodiscard]] std::string origin() const;       // The origin is the URL without its path.
   [[nodiscard]] std::string url() const { return origin() + path; }
 
   // These guess the style and the region from the URL, for when no setting gives them.

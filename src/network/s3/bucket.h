@@ -53,7 +53,7 @@ class Bucket {
   base::Result<std::optional<std::uint64_t>> size_bytes(const std::string& key);
 
   base::Status put(const std::string& key, base::ByteView bytes);
-  // Also succeeds if there is no such object.
+  // Removes an object. A missing object is not an error.
   base::Status remove(const std::string& key);
 
   // The marker is a small text object that list() does not show. A missing one reads as empty.
@@ -87,7 +87,7 @@ class Bucket {
     std::string path;
     Fields query = {};
     base::ByteView body = {};
-    const char* answer = nullptr;        // This is the root element of a successful answer's XML.
+    const char* answer = nullptr;        // The root element of a successful answer's XML.
     const char* ignored_code = nullptr;  // A refusal with this S3 code counts as a success.
     unsigned timeout_factor = 1;
   };
@@ -96,7 +96,7 @@ class Bucket {
     Element xml;
   };
   struct Layout {
-    std::string bucket_path;  // It is "/BUCKET" or "/".
+    std::string bucket_path;  // The path is "/BUCKET" or "/".
     std::string prefix;       // All keys begin with it. It is empty or ends with '/'.
   };
   [[nodiscard]] Layout layout_for(bool is_virtual_host) const;

@@ -54,8 +54,8 @@ class CheckedBlocks {
 
   const Download& wanted_;
   const Sink& sink_;
-  base::ByteView digests_;  // They start with the digest of block_.
-  std::uint64_t offset_;    // This is the position of block_ in the object.
+  base::ByteView digests_;  // The digests start at block_.
+  std::uint64_t offset_;    // The position of block_ in the object.
   const std::uint64_t end_;
   base::Bytes block_;
 };

@@ -17,7 +17,7 @@ inline constexpr std::size_t kBlockBytes = 1 << 20;  // The last block can be sh
 class BlockDigests {
  public:
   void update(base::ByteView piece);
-  base::Bytes finish();  // It may be called only once.
+  base::Bytes finish();  // Call this function only once.
 
  private:
   void end_block();
@@ -31,8 +31,8 @@ struct Download {
   std::string key, signed_query;
   // The download runs from `begin` to the end of the last block that has a digest here.
   std::uint64_t begin = 0;
-  std::uint64_t size_bytes = 0;  // This is the size of the whole object.
-  base::ByteView block_digests;  // They start with the block that contains `begin`.
+  std::uint64_t size_bytes = 0;  // The size of the whole object.
+  base::ByteView block_digests;  // The digests start with the block that contains `begin`.
   std::stop_token stop = {};
 };
 // Returns the part of an object's digests that a download from `begin` to its end needs.

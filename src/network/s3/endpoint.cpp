@@ -162,7 +162,7 @@ class Endpoint::Exchange {
   curl_slist* headers_ = nullptr;
   curl_off_t marked_bytes_ = 0;
   Clock::time_point marked_at_ = Clock::now();
-  base::Status ended_;  // This says why a callback has ended the transfer.
+  base::Status ended_;  // The reason why a callback has ended the transfer.
   Response response_;
 };
 

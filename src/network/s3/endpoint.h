@@ -27,7 +27,7 @@ class Endpoint {
     std::string ca_file = {};  // If empty, the CAs that this machine trusts are used.
     // The timeout for connecting, for an answer, and for each MiB in either direction.
     std::chrono::milliseconds timeout{10'000};
-    // This limits a body that goes to no sink. A page of 1,000 of the longest keys is shorter.
+    // The limit for a body that goes to no sink. A page of 1,000 of the longest keys is shorter.
     std::size_t max_answer_bytes = 8 << 20;
     std::string error_start = {};  // Errors begin with this if the server is not the storage.
   };
@@ -45,7 +45,7 @@ class Endpoint {
 
   struct Request {
     std::string method;
-    std::string target;  // This is the path and the query.
+    std::string target;  // The path and the query.
     Fields headers = {};
     base::ByteView body = {};
     Sink sink = {};               // If set, it gets the body of a successful response.
@@ -65,7 +65,7 @@ class Endpoint {
   const Options options_;
   const std::string cas_;  // The trusted CAs are in PEM format.
   std::mutex mutex_;
-  std::vector<void*> idle_;  // These are libcurl's handles, each with its connection.
+  std::vector<void*> idle_;  // libcurl's idle handles, each with its connection.
 };
 
 }  // namespace zkp::network::s3

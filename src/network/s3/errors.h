@@ -13,23 +13,23 @@
 namespace zkp::network::s3 {
 
 base::Error storage_error(std::string_view cause);
-// Also recognises an error that came through gRPC.
+// Returns whether the object storage caused the error, even if it came through gRPC.
 bool is_storage_error(const base::Error& error);
 
 struct Response {
   long status = 0;
   std::string body;
-  std::string etag, region;  // These are the headers ETag and x-amz-bucket-region.
+  std::string etag, region;  // The values of the headers ETag and x-amz-bucket-region.
   std::optional<base::Time> date;
   std::int64_t content_length = -1;
 };
 
 // An answer that reports a failure. S3 sends some of them with status 200.
 struct Refusal {
-  std::string code;  // This is S3's code, such as "NoSuchKey", or empty.
+  std::string code;  // S3's code, such as "NoSuchKey", or empty.
   bool is_transient = false;
   bool may_be_expiry = false;  // Some servers answer like this when a session has expired.
-  std::string cause;           // This text is for people.
+  std::string cause;           // An explanation for people.
 };
 std::optional<Refusal> find_refusal(const Response& response, base::Time now);
 

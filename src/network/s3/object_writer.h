@@ -19,7 +19,7 @@ class ObjectWriter {
   // REQUIRES: the bucket outlives the writer.
   ObjectWriter(Bucket& bucket, std::string key) : bucket_(bucket), key_(std::move(key)) {}
 
-  base::Status append(base::ByteView piece);  // It can also return `too_large`.
+  base::Status append(base::ByteView piece);  // One possible error is `too_large`.
   // Appends the last piece, and returns the digests of the blocks when the object exists. An object
   // that comes as this piece alone is not copied.
   base::Result<base::Bytes> finish(base::ByteView last = {});

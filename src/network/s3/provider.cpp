@@ -25,7 +25,7 @@ constexpr std::string_view kEcsAgent = "169.254.170.2", kEksAgent = "169.254.170
                            kEksAgentIpv6 = "[fd00:ec2::23]";
 constexpr std::size_t kMaxTokenBytes = 64 << 10, kMaxSessionBytes = 128 << 10;
 
-// This maps the start of a region's name to its domain. All other regions are in amazonaws.com.
+// Maps the start of a region's name to its domain. All other regions are in amazonaws.com.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kPartitions{{
     {"cn-", "amazonaws.com.cn"},
     {"eusc-", "amazonaws.eu"},
@@ -39,7 +39,7 @@ base::Error wrong_variable(std::string_view name, std::string_view problem) {
   return {base::ErrorCode::invalid_argument, fmt::format("{}: {}", name, problem)};
 }
 
-// Returns the name of the first variable if that is set, and otherwise that of the second.
+// Returns the name of the first variable if it is set, and otherwise the second name.
 const char* first_set(const Variables& variable, std::array<const char*, 2> names) {
   return variable(names[0]).empty() ? names[1] : names[0];
 }
@@ -59,8 +59,8 @@ base::Result<Provider> provider_at(const std::string& url, Provider::Kind kind, 
       .kind = kind, .address = *address, .target = target.starts_with('/') ? target : '/' + target};
 }
 
-// Amazon's roles are arn:PARTITION:iam::ACCOUNT:role/NAME with an account of 12 digits. Those of
-// MinIO and Ceph have no such account.
+// Amazon's roles are arn:PARTITION:iam::ACCOUNT:role/NAME with an account of 12 digits. The roles
+// of MinIO and Ceph have no such account.
 bool is_amazons_role(const std::string& role) {
   std::vector<std::string> parts;
   boost::algorithm::split(parts, role, [](char letter) { return letter == ':'; });

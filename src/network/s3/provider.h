@@ -37,7 +37,7 @@ struct Provider {
 
   Kind kind = Kind::web_identity;
   Address address;     // The address has no path.
-  std::string target;  // This is the path and the query, which can be a secret.
+  std::string target;  // The path and the query, which can be a secret.
   std::string token_file = {};
   base::SecretBytes token = {};  // This token is used only if there is no file.
   std::string role = {}, session_name = {};

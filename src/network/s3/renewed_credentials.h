@@ -33,7 +33,7 @@ class RenewedCredentials final : public CredentialSource {
   using Clock = std::chrono::steady_clock;
 
   void run(const std::stop_token& stop);
-  // REQUIRES: mutex_ is held for these three functions.
+  // REQUIRES: mutex_ is held for take(), note_failure() and await_renewal().
   void take(Session session);
   void note_failure(const base::Error& error, Clock::duration took);
   base::Status await_renewal(std::unique_lock<std::mutex>& lock, std::chrono::milliseconds max_wait,
@@ -44,7 +44,7 @@ class RenewedCredentials final : public CredentialSource {
   std::condition_variable_any changed_;
   SharedCredentials credentials_;
   Clock::time_point valid_until_;
-  Clock::time_point renew_at_;  // This is in the past while a renewal runs.
+  Clock::time_point renew_at_;  // The time is in the past while a renewal runs.
   // A rate limiter: each renewal after a refusal advances this time, which must stay close to now.
   Clock::time_point refusals_paid_at_;
   unsigned failures_ = 0, expired_sessions_ = 0;  // Both count consecutive events.

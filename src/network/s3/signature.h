@@ -15,7 +15,7 @@ namespace zkp::network::s3 {
 struct Credentials {
   std::string key_id;
   base::SecretBytes secret_key;
-  base::SecretBytes session_token;  // It may be empty.
+  base::SecretBytes session_token;  // The token may be empty.
 
   // Returns `invalid_argument` if a key is missing, or if a value would break a header.
   static base::Result<Credentials> make(std::string_view key_id, std::string_view secret_key,
@@ -39,7 +39,7 @@ struct Signer {
     std::string_view method;
     std::string path;  // REQUIRES: it needs no escapes.
     Fields query;
-    Fields headers;  // They must include `host`.
+    Fields headers;  // The headers must include `host`.
   };
   // Returns all headers of the request, including `authorization`.
   [[nodiscard]] Fields signed_headers(Request request, base::ByteView body) const;

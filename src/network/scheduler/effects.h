@@ -41,7 +41,7 @@ struct Verify {  // Completes the task if the proof is valid. ProofVerified then
 struct Release {  // Makes the task pending again. AttemptEnded answers.
   AttemptRef ref;
   base::Time not_before{};
-  std::optional<task::Failure> failure;  // See task::Release for this and the next fields.
+  std::optional<task::Failure> failure;  // task::Release describes the fields.
   std::uint64_t memory_floor_bytes = 0;
   bool is_loss = false;
 };
@@ -78,7 +78,7 @@ struct Welcome {
 struct SendAssign {
   WorkerId worker;
   AttemptRef ref;
-  std::shared_ptr<v1::Instruction> instruction;  // It comes from Claimed.
+  std::shared_ptr<v1::Instruction> instruction;  // The instruction that Claimed has brought.
 };
 struct SendCancel {
   WorkerId worker;

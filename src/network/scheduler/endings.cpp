@@ -185,7 +185,7 @@ void Scheduler::quarantine(const WorkerId& worker, const std::string& reason) {
     found->suspended_until = lease_now_ + suspension;
     emit(Quarantined{worker, reason, suspension});
   }
-  setups_.take_from(worker);  // Its next heartbeat is answered with a CancelSetup.
+  setups_.take_from(worker);  // The worker's next heartbeat gets a CancelSetup.
   for (const AttemptRef& ref : attempts_at(worker)) {
     Flight& flight = *find(ref);
     if (flight.phase != Phase::claiming) send_if_connected(worker, SendCancel{worker, ref});

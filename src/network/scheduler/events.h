@@ -30,7 +30,7 @@ using task::WorkerId;
 struct WorkerRecord {
   bool draining = false;     // An operator drained the worker, and it has not left yet.
   bool quarantined = false;  // The worker sent a wrong proof or key.
-  std::string reason;        // This explains the quarantine.
+  std::string reason;        // The reason for the quarantine.
   friend bool operator==(const WorkerRecord&, const WorkerRecord&) = default;
 };
 using WorkerRecords = std::map<WorkerId, WorkerRecord>;
@@ -40,7 +40,7 @@ using WorkerRecords = std::map<WorkerId, WorkerRecord>;
 struct TaskInFlight {
   task::Task task;
   std::string key_digest;
-  std::uint64_t key_memory_bytes = 0;  // This is a proof's predicted peak, or 0 if unknown.
+  std::uint64_t key_memory_bytes = 0;  // A proof's predicted peak memory, or 0 if unknown.
   std::string proof_system = statement::kGroth16;
 };
 
@@ -52,7 +52,7 @@ struct TookOver {
 };
 
 struct QueuesRead {
-  std::optional<std::vector<task::QueuedTask>> heads;  // It is empty if the store did not answer.
+  std::optional<std::vector<task::QueuedTask>> heads;  // Without an answer, `heads` is nullopt.
 };
 struct InFlightListed {
   std::vector<task::Task> in_flight;
@@ -89,8 +89,8 @@ struct Surveyed {
   bool ok = true;  // If false, the store did not answer, and the other fields mean nothing.
   std::optional<base::Time> next_due;
   std::vector<CircuitId> wanted;
-  std::optional<std::size_t> pending_count;  // It is set if Survey::count_pending was.
-  std::optional<base::Time> oldest_pending;  // It is set if at least one task was counted.
+  std::optional<std::size_t> pending_count;  // Survey::count_pending asks for this number.
+  std::optional<base::Time> oldest_pending;  // The time is set if at least one task was counted.
 };
 struct OverdueFailed {
   std::vector<TaskId> tasks;
@@ -98,7 +98,7 @@ struct OverdueFailed {
 struct SetupChecked {
   CircuitId circuit;
   WorkerId worker;
-  std::string problem;      // If empty, the circuit now has a key: this one or an earlier one.
+  std::string problem;      // If empty, the circuit now has a key, new or from before.
   bool is_missing = false;  // A file is missing, which may be the store's fault.
 };
 struct CircuitFailed {
@@ -108,7 +108,7 @@ struct FinishedRemoved {
   std::size_t count = 0;
 };
 
-// The next three events are the store's notifications. If one is lost, a poll finds the change.
+// TaskSubmitted, TaskEnded and CircuitChanged come from the store. A poll makes up for a lost one.
 struct TaskSubmitted {};
 struct TaskEnded {  // The task is in a terminal state.
   TaskId task;
@@ -140,7 +140,7 @@ struct Progress {
 };
 struct Heartbeat {
   WorkerId worker;
-  std::vector<Progress> progress;  // It lists every attempt that the worker has.
+  std::vector<Progress> progress;  // One entry for every attempt that the worker has.
   std::vector<CircuitId> setups;
 };
 struct AttemptStarted {
@@ -170,11 +170,11 @@ struct SetupFailed {
 
 // --- from operators -------------------------------------------------------------------------
 
-struct DrainRequested {  // It is ignored for an unknown worker.
+struct DrainRequested {  // The event is ignored for an unknown worker.
   WorkerId worker;
 };
 
-struct ReleaseRequested {  // It ends the quarantine of a known worker.
+struct ReleaseRequested {  // The event ends the quarantine of a known worker.
   WorkerId worker;
 };
 

@@ -39,9 +39,9 @@ class FairQueuing {
     task::Allowance allowance;
     bool is_waiting = false;
     std::size_t slots = 0;
-    double usage = 0;  // This is slot time in ms, divided by the weight. Only differences matter.
-    double attempt_ms = 0;   // This is a moving average of the attempts' durations.
-    std::uint64_t turn = 0;  // This is the value of turns_ when the project was last served.
+    double usage = 0;        // The slot time in ms, divided by the weight. Only differences matter.
+    double attempt_ms = 0;   // A moving average of the attempts' durations.
+    std::uint64_t turn = 0;  // The value of turns_ when the project was last served.
 
     [[nodiscard]] bool is_busy() const { return is_waiting || slots > 0; }
     [[nodiscard]] double usage_after(double ms) const {

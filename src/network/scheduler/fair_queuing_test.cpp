@@ -18,7 +18,7 @@ class BusyProjects {
   struct Use {
     double slot_ms = 0;
     std::size_t max_slots = 0;
-    base::Duration longest_pause{0};  // It is measured between two starts.
+    base::Duration longest_pause{0};  // The longest time between two starts.
     base::Time started_at{};
   };
 

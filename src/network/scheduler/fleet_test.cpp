@@ -17,7 +17,7 @@ std::ptrdiff_t count_calls(const TestWorld& world) {
       world.calls, [](const Effect& call) { return std::holds_alternative<Call>(call); });
 }
 
-// Carries out all calls of the store except those of type Call.
+// Carries out each call of the store unless it has the type Call.
 template <class Call>
 void settle_all_but(TestWorld& world) {
   for (std::size_t place = 0; place < world.calls.size();) {

@@ -7,7 +7,7 @@
 namespace zkp::network::scheduler {
 namespace {
 
-constexpr std::size_t kMaxOverdue = 256, kMaxRemoved = 512;  // These limit one call of the store.
+constexpr std::size_t kMaxOverdue = 256, kMaxRemoved = 512;  // The limits of one store call.
 constexpr base::Duration kRemoveInterval = std::chrono::minutes(10);
 // The pause leaves time for other calls of the store. Up to 5,000 tasks per second are removed.
 constexpr base::Duration kRemoveBatchPause = std::chrono::milliseconds(100);

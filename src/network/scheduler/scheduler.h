@@ -29,9 +29,9 @@ struct Options {
   // The limit on the inputs that are being read and sent to workers. Further tasks wait, so that a
   // few large witnesses cannot use up all memory or all threads.
   std::uint64_t max_input_bytes = std::uint64_t{256} << 20;
-  std::size_t max_setups = 2;  // This many key setups may run at once, on all workers together.
+  std::size_t max_setups = 2;  // The maximum number of concurrent key setups in the cluster.
   int max_setup_failures = 3;  // A circuit fails after this many failed setups.
-  std::uint64_t seed = 0;      // It seeds the jitter of backoffs.
+  std::uint64_t seed = 0;      // The seed for the jitter of backoffs.
 
   [[nodiscard]] base::Duration lease() const { return heartbeat * heartbeats_missed; }
   // Returns the first lease of an attempt or setup, which allows for sending `bytes` at 128 kbit/s.
@@ -46,7 +46,7 @@ struct Options {
 
 struct Counters {
   std::uint64_t tasks_assigned = 0;
-  std::uint64_t assignments_failed = 0;  // These attempts ended without a result.
+  std::uint64_t assignments_failed = 0;  // The number of attempts that ended without a result.
   std::uint64_t poll_cycles = 0;
   std::uint64_t queue_depth = 0;  // The last survey counted this many pending tasks.
   base::Duration oldest_pending_age{0};
@@ -55,7 +55,7 @@ struct Counters {
 struct WorkerView {
   WorkerId id;
   Health health = Health::active;
-  bool draining = false;  // It stays set after the worker has left for good.
+  bool draining = false;  // The flag stays set after the worker has left for good.
   std::string version, kernels;
   std::size_t slots = 0, used = 0;
   std::uint64_t memory_bytes = 0;
@@ -100,10 +100,10 @@ class Scheduler {
 
  private:
   enum class Phase {
-    claiming,  // A worker has been chosen, and the store is recording that.
-    given_up,  // It was given up while claiming. The release waits, or it could overtake the claim.
-    assigned,  // The attempt has been sent to the worker.
-    running,   // The worker has started the attempt.
+    claiming,   // A worker has been chosen, and the store is recording that.
+    given_up,   // The attempt was given up while claiming. Its release must wait for the claim.
+    assigned,   // The attempt has been sent to the worker.
+    running,    // The worker has started the attempt.
     verifying,  // The proof has arrived, and is being verified.
     ending,     // The store is recording the end of the attempt.
   };
@@ -217,7 +217,7 @@ class Scheduler {
   Effects effects_;
   Counters counters_;
 
-  std::size_t events_unchecked_ = 0;  // It counts events since the last check_invariants().
+  std::size_t events_unchecked_ = 0;  // The number of events since check_invariants() ran.
   base::Time now_{};
   LeaseTime lease_now_{};
   bool took_over_ = false;
@@ -228,13 +228,13 @@ class Scheduler {
   FairQueuing fair_queuing_;
   std::map<TaskId, Flight> flights_;
   std::uint64_t input_bytes_ = 0;                  // See invariant 7.
-  std::size_t open_claims_ = 0, open_proofs_ = 0;  // They count flights being claimed and verified.
+  std::size_t open_claims_ = 0, open_proofs_ = 0;  // The flights being claimed and verified.
   // The workers that get an acknowledgement once the store has recorded the end of the attempt.
   std::map<AttemptRef, WorkerId> acks_owed_;
-  std::map<WorkerId, std::set<AttemptRef>> verifying_;  // These proofs are being verified.
+  std::map<WorkerId, std::set<AttemptRef>> verifying_;  // The proofs that are being verified.
 
   bool queues_outdated_ = false, reading_ = false;
-  std::size_t read_limit_ = 0;  // This is the limit of the last ReadQueues.
+  std::size_t read_limit_ = 0;  // The limit of the last ReadQueues.
   base::Time read_at_{}, read_not_before_{};
 
   base::Time compare_at_{};

@@ -83,7 +83,7 @@ TEST_F(SchedulerTest, ThePollFindsATaskWithoutANotification) {
 TEST_F(SchedulerTest, ATaskThatBecomesDueDuringASurveyDoesNotWaitForThePoll) {
   start({hello("w1"), hello("w2")});
   world.submit();
-  world.pass(200ms);  // This lets the next survey begin at once.
+  world.pass(200ms);  // The next survey can now begin at once.
   world.feed(AttemptFailed{{"w1"}, ref(1, 1), {FailureCode::internal, "it broke"}});
   while (!std::holds_alternative<Survey>(world.calls.front())) world.answer(0);
   ASSERT_EQ(world.calls.size(), 1U);

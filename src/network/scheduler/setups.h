@@ -50,7 +50,7 @@ class Setups {
  private:
   struct Job {
     enum class State { waiting, running, checking, failing } state = State::waiting;
-    WorkerId worker;  // It is valid while the job is running.
+    WorkerId worker;  // The id is valid while the job is running.
     LeaseTime lease_until{};
     LeaseTime not_before{};
     int failures = 0, losses = 0;

@@ -69,9 +69,9 @@ class TestWorld {
   std::map<ProjectId, task::Allowance> allowances;
   std::size_t outdated = 0;  // Retention may remove this many finished tasks.
   std::deque<Effect> calls;
-  std::vector<std::string> trace;  // It lists every effect.
+  std::vector<std::string> trace;  // A list of all effects.
   std::map<WorkerId, std::vector<AttemptRef>> heartbeating;
-  Fault fault = Fault::none;  // It applies to the next answer only.
+  Fault fault = Fault::none;  // The fault applies to the next answer only.
 
  private:
   Scheduler scheduler_;

@@ -123,7 +123,7 @@ void Scheduler::handle(AttemptStarted& event) {
   emit(RecordStart{event.ref});
 }
 
-// Every proof is verified, even that of an old attempt, because any valid proof completes its task.
+// Every proof is verified, even from an old attempt, because any valid proof completes its task.
 void Scheduler::handle(AttemptSucceeded& event) {
   workers_.heard(event.worker, lease_now_, now_);
   std::set<AttemptRef>& verifying = verifying_[event.worker];

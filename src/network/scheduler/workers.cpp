@@ -8,7 +8,7 @@ namespace {
 
 constexpr base::Duration kDeadRetention = std::chrono::minutes(10);
 constexpr base::Duration kAvoidDuration = std::chrono::seconds(10);
-constexpr std::size_t kMaxKeys = 64;  // This many keys are remembered for each worker.
+constexpr std::size_t kMaxKeys = 64;  // The number of keys that are remembered for each worker.
 
 std::uint64_t free_bytes_of(const Worker& worker) {
   return worker.memory_bytes - std::min(worker.used_bytes, worker.memory_bytes);

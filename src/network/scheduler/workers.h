@@ -17,16 +17,16 @@ using LeaseTime = base::Duration;
 
 enum class Health {
   active,       // The worker gets tasks.
-  suspect,      // It is disconnected or silent, but its lease has not ended.
-  draining,     // It finishes its attempts, and gets no more.
-  quarantined,  // It sent a wrong proof or key, and gets no tasks for a time or until released.
-  dead,         // Its lease has ended. It is removed after a while.
+  suspect,      // The worker is disconnected or silent, but its lease has not ended.
+  draining,     // The worker finishes its attempts, and gets no more.
+  quarantined,  // The worker sent a wrong proof or key. It gets no tasks until time or release.
+  dead,         // The worker's lease has ended. It is removed after a while.
 };
 const char* name_of(Health health);
 
 struct Worker {
   std::string version, kernels;
-  std::size_t slots = 0, used = 0;                 // Only Workers changes these two and `alive`.
+  std::size_t slots = 0, used = 0;                 // Only Workers changes slots, used and alive.
   std::uint64_t memory_bytes = 0, used_bytes = 0;  // The use is predicted, for all proofs together.
   statement::ProofSystems proof_systems;
   std::vector<std::string> loaded_keys;  // The most recently used key comes last.
@@ -34,7 +34,7 @@ struct Worker {
   std::map<std::string, LeaseTime, std::less<>> avoided_until;
   LeaseTime heard{};
   base::Time last_heard{};
-  bool alive = false;  // Its lease has not ended.
+  bool alive = false;  // The worker's lease has not ended.
   bool connected = false, draining = false;
   WorkerRecord record;
   // A suspension is a timed quarantine, which is used when may_quarantine() allows no lasting one.
@@ -48,7 +48,7 @@ struct Need {
   std::uint64_t memory_bytes = 0;        // The worker must have at least this much.
   std::uint64_t memory_floor_bytes = 0;  // Unless this is 0, the worker must have more.
   std::string_view key_digest;           // A worker with this key in memory is preferred.
-  WorkerId previous_worker;              // Any other worker is preferred to this one.
+  WorkerId previous_worker;              // The task goes back to this worker only as a last resort.
   // Memory that must also be free unless the worker is idle, so it never keeps a task from running.
   std::uint64_t extra_memory_bytes = 0;
 };
@@ -99,7 +99,7 @@ class Workers {
   void reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
                const Reserved& spared = {}) const;
   // Records that `need.previous_worker` has declined a task. If another worker can run such tasks,
-  // this one gets none for a while. A declining worker is always free, and would get them all.
+  // the declining worker gets none for a while. It is always free, and would get them all.
   void avoid(const Need& need, LeaseTime lease_now);
   // Returns the best worker for a key setup that is not in `busy`, or null if there is none.
   [[nodiscard]] const WorkerId* choose_for_setup(const std::vector<WorkerId>& busy,

@@ -9,16 +9,15 @@
 #include "network/task/task.h"
 
 // A summary of what happened to the tasks of a project in an interval, for statistics. It stays
-// small however many tasks there are, because tasks with equal values are only counted. The
-// summaries of adjacent intervals add up to the summary of their union.
+// small however many tasks there are, because it holds only counters and histograms. The summaries
+// of adjacent intervals add up to the summary of their union.
 namespace zkp::network::store {
 
 // A histogram: it maps a duration in ms, rounded by to_three_digits(), to a number of tasks.
 using Durations = std::map<std::int64_t, std::uint64_t>;
 
-// Rounds down to three digits: 1234 to 1230, and 56789 to 56700. Numbers below 1000 stay as they
-// are, and numbers above 100,000 are rounded to thousands. Negative numbers, which differing clocks
-// can cause, become 0.
+// Rounds down to three significant digits, but at most to thousands: 56789 becomes 56700, and
+// 1234567 becomes 1234000. Negative numbers, which differing clocks can cause, become 0.
 std::int64_t to_three_digits(std::int64_t ms);
 
 // Returns the smallest duration that at least `percent` % of the tasks do not exceed (the
@@ -52,9 +51,9 @@ struct Activity {
   };
 
   std::uint64_t submitted = 0;
-  // The number of tasks that are now pending or assigned. It is 0 if the interval has an end.
+  // The number of tasks that now wait for an attempt to start, or 0 if the interval has an end.
   std::uint64_t waiting = 0;
-  // The remaining fields describe the tasks that ended in the interval. This one is keyed by
+  // `circuits` and `latency_ms` describe the tasks that ended in the interval. The map is keyed by
   // CircuitName::name, and leaves out the circuits that only had cancellations.
   std::map<std::string, Circuit> circuits;
   // The times from submission until completion.

@@ -11,8 +11,7 @@
 #include "base/time.h"
 #include "statement/statement.h"
 
-// The keys with which clients authenticate to the HTTP API. The store keeps only hashes of their
-// secrets.
+// The keys that authenticate clients of the HTTP API. The store keeps only hashes of their secrets.
 namespace zkp::network::store {
 
 // What the owner of a key may do. Each role includes the ones before it.
@@ -32,7 +31,7 @@ bool is_label(std::string_view text);
 
 // A key for the HTTP API. Except for its revocation, it never changes.
 struct ApiKey {
-  std::string id;  // It has 16 hexadecimal digits.
+  std::string id;  // The id has 16 hexadecimal digits.
   statement::ProjectId project;
   Role role = Role::read;
   // A slow hash, as for passwords, is not needed, because the secret has 160 random bits.
@@ -41,11 +40,10 @@ struct ApiKey {
   std::uint64_t max_requests_per_second = 0;
   // The key cannot submit while this many tasks of the project are pending. 0 means no limit.
   std::uint64_t max_pending_tasks = 0;
-  std::string label;  // It satisfies is_label().
+  std::string label;  // The label satisfies is_label().
   base::Time created_at{};
   std::optional<base::Time> revoked_at;
-  // The key reads the metrics of the network and of all projects. Only an operator can give this
-  // right.
+  // The key reads the metrics of the network and all projects. Only operators grant this right.
   bool sees_all_metrics = false;
 
   friend bool operator==(const ApiKey&, const ApiKey&) = default;
@@ -64,8 +62,7 @@ struct SentApiKey {
   std::string id;
   base::Sha256Digest secret_hash;
 
-  // Returns whether the id and the secret are those of the key. The secrets are compared in
-  // constant time.
+  // Returns whether the id and the secret match the key. The secrets are compared in constant time.
   [[nodiscard]] bool matches(const ApiKey& key) const;
 };
 // Returns nullopt unless the text has the form that issue_api_key() returns.

@@ -55,14 +55,13 @@ class ArtifactStore {
   // Removes all parts of the upload, including unfinished ones. It is idempotent.
   virtual base::Status remove_parts(const task::TaskId& upload) = 0;
 
-  // In these two, `name` is a digest or a part_name(). They fail with not_found if it does not
-  // exist.
+  // `name` is a digest or a part_name(). An unknown name gives not_found, also in read().
   virtual base::Result<std::uint64_t> size_bytes(const std::string& name) = 0;
   // Returns up to `max` bytes from `offset`: fewer at the end of the file, and none after it.
   virtual base::Result<base::Bytes> read(const std::string& name, std::uint64_t offset,
                                          std::size_t max) = 0;
 
-  // The remaining functions are for object storage (S3). A driver without it keeps their defaults.
+  // The functions below are for object storage (S3). A driver without it keeps their defaults.
 
   // Returns whether new files and parts go to object storage.
   [[nodiscard]] virtual bool is_object_storage() const { return false; }
@@ -75,11 +74,10 @@ class ArtifactStore {
   virtual base::Result<std::size_t> remove_lost_parts(const task::TaskId& upload,
                                                       std::optional<std::size_t> unreadable);
 
-  // A presigned request, with which a program without credentials can read an object for a few
-  // minutes.
+  // A presigned request, which lets a program without credentials read an object for a few minutes.
   struct Link {
     std::string key;
-    std::string signed_query;  // This is a secret.
+    std::string signed_query;  // The query is a secret.
     std::uint64_t size_bytes = 0;
     base::Bytes block_digests;  // network/s3/download.h describes them.
   };

@@ -31,7 +31,7 @@ struct AuditEntry {
   statement::ProjectId project;
   // A description of the change for people.
   std::string change;
-  std::int64_t id = 0;  // It is greater than the ids of earlier entries.
+  std::int64_t id = 0;  // Later entries have greater ids.
   friend bool operator==(const AuditEntry&, const AuditEntry&) = default;
 };
 

@@ -68,8 +68,7 @@ struct VersionChange {
 // A request to delete versions of a registered circuit.
 struct Deletion {
   CircuitName name;
-  // The versions, each with the size of its files in bytes, which the store keeps for usage
-  // reports.
+  // The versions, each with its files' size in bytes, which the store keeps for usage reports.
   // REQUIRES: there is at least one version.
   std::map<std::uint64_t, std::uint64_t> versions;
   Author author = {};
@@ -115,7 +114,7 @@ class CircuitStore {
   // the latest one if none is current. The list is sorted by name and begins after `after`.
   virtual base::Result<std::vector<Circuit>> registered_circuits(const CircuitName& after,
                                                                  std::size_t limit) = 0;
-  // Returns those of the names under which the project has registered a circuit.
+  // Returns the subset of the names under which the project has registered a circuit.
   virtual base::Result<std::set<std::string>> existing_names(
       const ProjectId& project, const std::vector<std::string>& names) = 0;
   // Returns the project's totals, and how each of these files is used.

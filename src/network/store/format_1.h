@@ -32,8 +32,7 @@ class Unconverted {
     base::Bytes sealed;
     statement::ExpectedSignals expected;
   };
-  // Replaces the inputs and lets the task be claimed, in one commit. Does nothing if it is not
-  // held.
+  // Replaces a held task's inputs and makes it claimable, in one commit. Ignores other tasks.
   virtual base::Status resume(const TaskId& id, const Inputs& inputs) = 0;
 };
 

@@ -35,8 +35,7 @@ struct VersionLimits {
 
   // Returns the size of the files that the project does not have yet.
   [[nodiscard]] std::uint64_t more_bytes(const Inventory& inventory) const;
-  // Fails with resource_exhausted unless there is room for a version with `more_bytes` of new
-  // files.
+  // Fails with resource_exhausted unless a version with `more_bytes` of new files fits.
   [[nodiscard]] base::Status check(const Inventory& inventory, std::uint64_t more_bytes) const;
 };
 

@@ -23,7 +23,7 @@ class Notifier {
   Notifier(const Notifier&) = delete;
   Notifier& operator=(const Notifier&) = delete;
 
-  // With Delivery::own_thread, this does not wait for the listeners.
+  // Notifies the listeners. With Delivery::own_thread, the call does not wait for them.
   void post(const std::vector<Notification>& notifications);
   // The subscription may outlive the notifier.
   [[nodiscard]] std::unique_ptr<Store::Subscription> subscribe(Store::Listener listener);
@@ -41,7 +41,7 @@ class Notifier {
   std::condition_variable_any changed_;
   std::deque<Notification> notifications_;
   Entries entries_;
-  // It runs only with Delivery::own_thread, and comes last because it uses the other members.
+  // The thread runs only with Delivery::own_thread. It uses the other members, so it comes last.
   std::jthread thread_;
 };
 

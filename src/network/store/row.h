@@ -31,7 +31,7 @@ class Row {
   [[nodiscard]] std::optional<base::Time> optional_time(int column) const;
 };
 
-// These two read the first column.
+// read_text() and read_id() read the first column.
 std::string read_text(const Row& row);
 base::Result<TaskId> read_id(const Row& row);
 

@@ -21,8 +21,7 @@
 // A call that takes a Term is made by the leader of that Raft term. If a newer term has taken over,
 // the call changes nothing and fails with failed_precondition.
 //
-// The duration of a call does not depend on the number of finished tasks, unless its comment says
-// so.
+// A call's duration does not depend on the number of finished tasks, unless its comment says so.
 namespace zkp::network::store {
 
 // A hint that a commit may have changed something. Notifications can be merged, late or lost, so a
@@ -53,8 +52,7 @@ class Store {
   virtual base::Result<std::optional<base::Time>> restored_at() {
     return std::optional<base::Time>();
   }
-  // Reads the database's clock. All coordinators schedule by it, because their own clocks can
-  // differ.
+  // Reads the database's clock. All coordinators schedule by it, as their own clocks can differ.
   virtual base::Result<base::Time> now() = 0;
 
   // Calls `listener` after commits, on a thread of the driver. The listener must be fast and must

@@ -35,7 +35,7 @@ struct Submission {
   // time can exceed it by a few tasks.
   std::uint64_t max_pending_of_project = 0;
   base::Time now;
-  // task::Task describes these two flags. A submission with an upload cannot be part of a Batch.
+  // task::Task describes is_from_visitor and has_upload. A Batch cannot contain uploads.
   bool is_from_visitor = false;
   bool has_upload = false;
 };
@@ -124,8 +124,7 @@ class TaskStore {
   virtual base::Result<task::Task> find(const TaskId& id) = 0;
   // Returns a task's attempts, oldest first. The list is empty if the task does not exist.
   virtual base::Result<std::vector<task::AttemptRecord>> attempts_of(const TaskId& id) = 0;
-  // Returns a task's encrypted inputs. They are deleted when it ends; then this fails with
-  // not_found.
+  // Returns a task's encrypted inputs. They are deleted when it ends, which gives not_found.
   virtual base::Result<base::Bytes> sealed_inputs(const TaskId& id) = 0;
   struct Unfinished {
     task::Task task;
@@ -152,8 +151,7 @@ class TaskStore {
   virtual base::Result<Counts> counts() = 0;
   // Returns when the oldest pending task was submitted, if there is one.
   virtual base::Result<std::optional<base::Time>> oldest_pending() = 0;
-  // Summarizes the project's tasks in this interval. It reads each task, so keep the interval
-  // short.
+  // Summarizes the project's tasks in an interval. It reads each task, so keep that short.
   virtual base::Result<Activity> activity(const ProjectId& project, const Interval& interval) = 0;
   // Returns the unfinished work, sorted by the memory that it needs. It reads each unfinished task.
   virtual base::Result<std::vector<Backlog>> backlog() = 0;

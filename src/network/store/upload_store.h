@@ -31,7 +31,7 @@ struct Upload {
   // A keyed hash of the file and its sender, or empty.
   std::string fingerprint;
   base::Time expires_at{};
-  statement::ExpectedSignals expected = {};  // It is empty until set_expected().
+  statement::ExpectedSignals expected = {};  // The value is empty until set_expected().
   friend bool operator==(const Upload&, const Upload&) = default;
 };
 
@@ -65,14 +65,14 @@ class UploadStore {
   // one with the same fingerprint, this extends the expiry of that upload and returns its id
   // instead. Fails if UploadLimits::check() does, and with `conflict` if the circuit was deleted.
   virtual base::Result<task::TaskId> add(const Upload& upload, const UploadLimits& limits = {}) = 0;
-  virtual base::Result<Upload> find(const task::TaskId& id) = 0;  // It can fail with not_found.
+  virtual base::Result<Upload> find(const task::TaskId& id) = 0;  // An unknown id gives not_found.
   // Returns the project's open uploads, oldest first, and without `expected`.
   virtual base::Result<std::vector<Upload>> list_open(const statement::ProjectId& project) = 0;
   // Returns the uploads that may have parts.
   virtual base::Result<std::set<task::TaskId>> ids() = 0;
 
-  // Raises the size and the expiry to those of `upload`. Fails with not_found if the upload has
-  // ended. If the size grows, it also fails if check_input_bytes() does.
+  // Raises the size and the expiry to the values in `upload`. Fails with not_found if the upload
+  // has ended. If the size grows, it also fails if check_input_bytes() does.
   virtual base::Status extend(const Upload& upload, std::uint64_t max_bytes = kNoLimit) = 0;
   // Stores the signals, unless the upload has some. Returns whether it exists and now has these.
   virtual base::Result<bool> set_expected(const task::TaskId& id,

@@ -14,8 +14,7 @@ double seconds_per_task(const UnfinishedTasks& tasks) {
     const double ms = static_cast<double>(tasks.worker_ms) / static_cast<double>(tasks.proofs);
     return std::max(ms, 1.0) / 1000;
   }
-  // These are orders of magnitude on two cores (docs/PERFORMANCE.md), for use until the first
-  // proof.
+  // Orders of magnitude on two cores (docs/PERFORMANCE.md), for use until the first proof.
   constexpr double kMinSeconds = 0.1;
   const double seconds_per_constraint = tasks.proof_system == statement::kGroth16 ? 1e-5 : 1e-4;
   return kMinSeconds + seconds_per_constraint * static_cast<double>(tasks.constraint_count);

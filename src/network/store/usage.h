@@ -38,7 +38,7 @@ Usage usage_of(const task::TaskRecord& record);
 // The key by which the rows of a UsagePage are sorted.
 struct UsageKey {
   Day day{};
-  std::string circuit;  // It is a CircuitId::to_string().
+  std::string circuit;  // The result of CircuitId::to_string().
   friend auto operator<=>(const UsageKey&, const UsageKey&) = default;
 };
 struct UsageFilter {
@@ -79,14 +79,14 @@ struct Holding {
 // The unfinished tasks that need the same memory, and the time that they will take. The time is
 // predicted from the usage of their circuits or, for a circuit without any, from its constraints.
 struct Backlog {
-  std::uint64_t memory_bytes = 0;  // It comes from task::min_memory_bytes().
+  std::uint64_t memory_bytes = 0;  // The result of task::min_memory_bytes().
   std::uint64_t tasks = 0;
-  double slot_seconds = 0;  // It is always positive.
+  double slot_seconds = 0;  // The time is always positive.
 };
 // Unfinished tasks with the same circuit and memory floor, as drivers find them.
 struct UnfinishedTasks {
   std::uint64_t count = 0, memory_floor_bytes = 0;
-  // The facts about the circuit. Its usage is that of all days and all projects.
+  // The facts about the circuit. Its usage covers all days and all projects.
   std::uint64_t memory_bytes = 0, constraint_count = 0, proofs = 0, worker_ms = 0;
   std::string proof_system;
 };

@@ -31,9 +31,9 @@ inline std::uint64_t min_memory_bytes(std::uint64_t predicted_bytes, std::uint64
   return std::max(predicted_bytes, floor_bytes == 0 ? 0 : floor_bytes + 1);
 }
 
-// Returns the memory that a worker needs for a task's inputs, in addition to that of the proof. The
-// worker holds the inputs encrypted, decrypted and parsed. An upload is not counted: the task does
-// not know its size, but its circuit limits that size.
+// Returns the memory that a worker needs for a task's inputs, in addition to the memory for the
+// proof. The worker holds the inputs encrypted, decrypted and parsed. An upload is not counted: the
+// task does not know its size, but its circuit limits that size.
 inline std::uint64_t memory_for_inputs(const Task& task) {
   constexpr std::uint64_t kPerJsonByte = 32, kPerWitnessByte = 3;
   const bool is_json = task.statement.inputs == statement::InputKind::signals;
@@ -58,8 +58,7 @@ struct Allowance {
   friend bool operator==(const Allowance&, const Allowance&) = default;
 };
 
-// A task at the head of its queue, with the facts that the leader needs about its circuit and its
-// project.
+// A task at the head of its queue, with what the leader must know of its circuit and project.
 struct QueuedTask {
   Task task;
   bool has_key = true;  // Without a key, the task cannot be proved yet.
@@ -68,8 +67,7 @@ struct QueuedTask {
   std::uint64_t memory_bytes = 0;
   Allowance allowance;
   std::string proof_system = statement::kGroth16;
-  // True if the project has so many queues that only its first tasks were read, from whichever
-  // queues.
+  // Whether the project has so many queues that only its first tasks were read, from any queue.
   bool is_partial = false;
 };
 

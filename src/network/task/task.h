@@ -18,8 +18,8 @@ namespace zkp::network::task {
 
 //   pending -> assigned -> running -> completed | failed | cancelled
 //
-// A task returns to pending when an attempt ends without a result. The last three states are
-// terminal: they never change. transitions.h defines the transitions.
+// A task returns to pending when an attempt ends without a result. Completed, failed and cancelled
+// are terminal: they never change. transitions.h defines the transitions.
 enum class Status : std::uint8_t { pending, assigned, running, completed, failed, cancelled };
 
 const char* name_of(Status status);
@@ -79,8 +79,7 @@ struct Task {
   TaskId id;
   ProjectId project;
   statement::Statement statement;
-  // The trace of the request that submitted the task. It is empty if an old gateway accepted the
-  // task.
+  // The trace of the request that submitted the task. An old gateway leaves it empty.
   base::Trace trace;
   bool is_from_visitor = false;  // A website's visitor has submitted the task with a token.
   bool has_upload = false;       // The inputs are the upload that has the task's id.
@@ -95,7 +94,7 @@ struct Task {
   int losses = 0;
   // The worker of the latest attempt, or empty before the first one.
   WorkerId worker;
-  double progress = 0;  // It runs from 0 to 1.
+  double progress = 0;  // A fraction from 0 to 1.
   base::Time created_at{};
   base::Time not_before{};  // A pending task is not claimed earlier.
   std::optional<base::Time> deadline_at, assigned_at, started_at, finished_at;

@@ -35,7 +35,7 @@ TEST(TaskId, SortsByTheTimeOfSubmission) {
 }
 
 TEST(TaskId, ParsesBothCases) {
-  // This is the example in RFC 9562, appendix A.6.
+  // The example in RFC 9562, appendix A.6.
   const std::string text = "017f22e2-79b0-7cc3-98c4-dc0c0c07398f";
   const auto id = TaskId::parse(text);
   ASSERT_TRUE(id.ok());

@@ -80,7 +80,7 @@ Outcome complete(TaskRecord& record, Attempt attempt, const Proof& proof, const 
   Task& task = record.task;
   if (is_terminal(task.status)) return Outcome::superseded;
   if (AttemptRecord* maker = find(record, attempt)) {
-    maker->ended_at = now;  // This holds even if the attempt was released before.
+    maker->ended_at = now;  // Even an attempt that was released before ends now.
     maker->outcome = name_of(Status::completed);
   }
   task.proof = proof;

@@ -19,15 +19,14 @@ struct AttemptRecord {
   Term term;
   base::Time assigned_at{};
   std::optional<base::Time> started_at, ended_at;
-  // How the attempt ended, such as "completed", "released" or a failure code. It is empty until
-  // then.
+  // How the attempt ended, such as "completed", "released" or a failure code, or else empty.
   std::string outcome;
   friend bool operator==(const AttemptRecord&, const AttemptRecord&) = default;
 };
 
 struct TaskRecord {
   Task task;
-  std::vector<AttemptRecord> attempts;  // They are numbered from 1 without gaps, oldest first.
+  std::vector<AttemptRecord> attempts;  // The attempts in order, numbered from 1 without gaps.
   friend bool operator==(const TaskRecord&, const TaskRecord&) = default;
 };
 

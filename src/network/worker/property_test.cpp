@@ -154,7 +154,7 @@ class RandomScenario {
   TestShell shell_{.options = {.id = {"w1"}, .slots = kSlots}};
   base::SeededRandom random_;
   std::set<std::string>& seen_;
-  std::set<AttemptRef> results_;  // These results have not been acknowledged.
+  std::set<AttemptRef> results_;  // The results that have not been acknowledged.
   std::size_t checked_ = 0;
 };
 

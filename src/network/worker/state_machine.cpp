@@ -7,7 +7,7 @@
 namespace zkp::network::worker {
 namespace {
 
-// A shorter heartbeat interval from the leader is raised to this one.
+// A shorter heartbeat interval from the leader is raised to this minimum.
 constexpr base::Duration kMinHeartbeat = std::chrono::milliseconds(10);
 
 }  // namespace

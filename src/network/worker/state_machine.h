@@ -66,7 +66,7 @@ struct SetupRequested {  // The worker is to make the key of a built-in circuit.
 struct SetupCancelled {
   CircuitId circuit;
 };
-struct DrainRequested {};  // It may also come from this machine's operator.
+struct DrainRequested {};  // The event may also come from this machine's operator.
 
 // These events come from the shell.
 struct AttemptEnded {
@@ -80,8 +80,8 @@ struct SetupEnded {
   CircuitId circuit;
   base::Result<KeyDigests> key;
 };
-using scheduler::Progress;  // It reports on a running attempt.
-struct Tick {};             // The time that next_tick() returned has come.
+using scheduler::Progress;
+struct Tick {};  // The time that next_tick() returned has come.
 
 using Event = std::variant<Welcomed, Disconnected, Assigned, Cancelled, Acknowledged,
                            SetupRequested, SetupCancelled, DrainRequested, AttemptEnded,
@@ -111,7 +111,7 @@ struct StoreResult {  // ResultStored answers it. Effects on the disk are carrie
   AttemptRef ref;
   AttemptResult result;
 };
-struct RemoveResult {  // It deletes the result from the disk.
+struct RemoveResult {  // The effect deletes the result from the disk.
   AttemptRef ref;
 };
 struct StartSetup {  // SetupEnded answers it. One setup runs at a time, and uses no slot.
@@ -130,18 +130,18 @@ using Effects = std::vector<Effect>;
 struct Options {
   WorkerId id;
   std::string version, kernels;
-  std::size_t slots = 1;  // This many attempts run at a time.
+  std::size_t slots = 1;  // The number of attempts that run at a time.
   std::uint64_t memory_bytes = 0;
   statement::ProofSystems proof_systems = {statement::kGroth16};
 };
 
 struct Summary {
   bool welcomed = false;  // The leader of the current connection has welcomed this worker.
-  task::Term term;        // This is the term of the last leader that welcomed it.
+  task::Term term;        // The term of the last leader that welcomed this worker.
   bool draining = false;
   std::size_t slots_used = 0;
-  std::size_t unacknowledged = 0;  // It counts results, including those not yet on disk.
-  std::size_t succeeded = 0, failed = 0, cancelled = 0;  // They count this process's attempts.
+  std::size_t unacknowledged = 0;  // The number of results, even if not yet on disk.
+  std::size_t succeeded = 0, failed = 0, cancelled = 0;  // The counts of this process's attempts.
 };
 
 // The same options, results and events give the same effects. It is not thread-safe.
@@ -171,8 +171,8 @@ class StateMachine {
   enum class Phase { queued, running, stopping, storing, unacknowledged };
   struct Attempt {
     Phase phase = Phase::queued;
-    double fraction = 0;                  // This is the progress of the proof.
-    std::optional<AttemptResult> result;  // It is set when storing or unacknowledged.
+    double fraction = 0;                  // The progress of the proof.
+    std::optional<AttemptResult> result;  // The result is set when storing or unacknowledged.
   };
   struct Setup {
     CircuitId circuit;
@@ -211,7 +211,7 @@ class StateMachine {
   bool draining_ = false;
 
   std::map<AttemptRef, Attempt> attempts_;
-  std::deque<AttemptRef> queue_;  // It holds the queued attempts, the oldest first.
+  std::deque<AttemptRef> queue_;  // The queued attempts, oldest first.
   std::deque<Setup> setups_;      // The first one is running.
   std::size_t succeeded_ = 0, failed_ = 0, cancelled_ = 0;
 };

@@ -65,7 +65,7 @@ struct TestShell {
 
   std::set<AttemptRef> inputs;  // The shell holds the inputs of these assignments.
   std::set<AttemptRef> in_slots;
-  std::set<AttemptRef> stopped;  // These attempts in slots were told to stop.
+  std::set<AttemptRef> stopped;  // The attempts in slots that were told to stop.
   std::deque<Effect> disk_queue;
   std::map<AttemptRef, AttemptResult> disk;
   std::optional<CircuitId> setup;

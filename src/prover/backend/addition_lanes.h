@@ -377,7 +377,7 @@ struct Adder {
     first_lane(canonical(product(all, rotated)), element);
     invert(element);  // The input 2^260 P = 2^256 (16 P) becomes 2^256 / (16 P) = 2^252 / P.
     const FqFactor<kProduct> inverse =
-        rare_product(broadcast_words<Fq>(element), power_of_two<266>());  // This is 2^258 / P.
+        rare_product(broadcast_words<Fq>(element), power_of_two<266>());  // The value is 2^258 / P.
     return rare_product(inverse, partners);
   }
   template <int Places>

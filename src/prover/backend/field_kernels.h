@@ -7,7 +7,7 @@
 // These kernels do arithmetic on arrays of field elements.
 //
 // A file that is compiled for a specific instruction set may only include headers that, like this
-// one, define no inline functions. Otherwise the linker could keep that file's copy of an inline
+// header, define no inline functions. Otherwise the linker could keep that file's copy of an inline
 // function, and a CPU without those instructions would run it.
 namespace zkp::prover::field {
 

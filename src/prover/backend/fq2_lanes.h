@@ -56,7 +56,7 @@ ZKP_LANES Fq2Uncarried<(A + B) << Shift> difference(const Fq2Form<FormA, A>& a,
 template <unsigned A, unsigned B>
 ZKP_LANES Fq2Uncarried<kReduced<A * B> + 1> product(const Fq2Lanes<A>& a, const Fq2Lanes<B>& b) {
   static_assert(4 * A * B <= 2 * kMaxBound);
-  constexpr unsigned kBound = kReduced<A * B> + 1;  // This is at least kReduced<2 * A * B>.
+  constexpr unsigned kBound = kReduced<A * B> + 1;  // The bound is at least kReduced<2 * A * B>.
   const Columns low = wide_product(a.c0, b.c0);
   const Columns high = wide_product(a.c1, b.c1);
   const Columns all = wide_product(factor_of(sum(a.c0, a.c1)), factor_of(sum(b.c0, b.c1)));

@@ -8,7 +8,7 @@ namespace {
 using field::Fq;
 using field::Fr;
 
-constexpr std::size_t kMax = 41;  // This exceeds the 32 elements that the kernels interleave.
+constexpr std::size_t kMax = 41;  // The kernels interleave up to 32 elements.
 
 template <class Field>
 struct Operands {

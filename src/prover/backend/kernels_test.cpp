@@ -17,14 +17,14 @@ using field::Fr;
 using field::Uint256;
 using testing::HasSubstr;
 
-constexpr std::size_t kMaxCount = 41;  // This exceeds the 32 elements that the kernels interleave.
+constexpr std::size_t kMaxCount = 41;  // The kernels interleave up to 32 elements.
 
 // Returns a mix of random elements and values that cause carries in every limb.
 template <class Field>
 std::vector<Field> values_for(std::size_t count, std::uint64_t seed) {
   std::vector<Field> edges = {Field::zero(), Field::one(), -Field::one(), Field{{1, 0, 0, 0}},
                               Field{Field::kRSquared}};
-  const Uint256 top = (-Field{{1, 0, 0, 0}}).limb;  // These are the limbs of p - 1.
+  const Uint256 top = (-Field{{1, 0, 0, 0}}).limb;  // The limbs of p - 1.
   edges.push_back(Field{top});
   edges.push_back(Field{{~0ULL, 0, 0, 0}});
   edges.push_back(Field{{~0ULL, ~0ULL, 0, 0}});

@@ -34,7 +34,7 @@ constexpr Constant split(const std::uint64_t (&words)[kWords]) {
            (words[2] >> 28 | words[3] << 36) & kLimbMask, words[3] >> 16}};
 }
 
-// Returns factor * value. REQUIRES: The result is less than 2^260.
+// Returns factor * value. REQUIRES: the result is less than 2^260.
 constexpr Constant times(const Constant& value, std::uint64_t factor) {
   Constant result{};
   unsigned __int128 carry = 0;
@@ -81,7 +81,7 @@ template <class Prime>
 struct Modulus {
   static_assert(sizeof(Prime::kModulus) == 8 * kWords && Prime::kModulus[kWords - 1] >> 62 == 0);
   static constexpr Constant kValue = split(Prime::kModulus);
-  // This is -p^-1 mod 2^52, computed by Newton's iteration.
+  // The value -p^-1 mod 2^52, computed by Newton's iteration.
   static constexpr std::uint64_t kInverse = [] {
     std::uint64_t inverse = 1;
     for (int i = 0; i < 6; ++i) inverse *= 2 - Prime::kModulus[0] * inverse;
@@ -100,7 +100,7 @@ struct Modulus {
     result.limb[kLimbs - 1] = static_cast<std::uint64_t>(carry);
     return result;
   }
-  // This is 2^-52 mod p. To remove the lowest limb, a reduction adds this multiple of it.
+  // The value 2^-52 mod p. To remove the lowest limb, a reduction adds this multiple of it.
   static constexpr Constant kFold = divided_by_limb({{1, 0, 0, 0, 0}});
   // Entry i is the greatest multiple of p that is at most i * 2^254, except that entry 15 is 0.
   // Each limb of the entries has its own table.
@@ -127,8 +127,8 @@ struct Modulus {
   }
 };
 
-// This is the largest N with N * p <= 2^260. It also limits the product of the bounds of two
-// factors, so that a * b / 2^260 is at most p.
+// The largest N with N * p <= 2^260. It also limits the product of the bounds of two factors, so
+// that a * b / 2^260 is at most p.
 constexpr unsigned kMaxBound = 84;
 
 }  // namespace

@@ -81,7 +81,7 @@ ZKP_LANES Lanes<Modulus, Bound> broadcast(const Constant& value) {
   return lanes;
 }
 
-// carried() and factor_of() propagate the carries. REQUIRES: The value is not negative.
+// carried() and factor_of() propagate the carries. REQUIRES: the value is not negative.
 template <class Modulus, unsigned Bound>
 ZKP_LANES Lanes<Modulus, Bound> carried(const Uncarried<Modulus, Bound>& value) {
   Lanes<Modulus, Bound> result;
@@ -114,7 +114,7 @@ ZKP_LANES Uncarried<Modulus, A + B> sum(const FormA<Modulus, A>& a, const FormB<
 }
 
 // Returns (a - b + k p) * 2^Shift, where k p makes it positive. No unsigned limb underflows.
-// REQUIRES: Neither a nor b is itself such a difference, whose limbs could exceed the loan. If
+// REQUIRES: neither a nor b is itself such a difference, whose limbs could exceed the loan. If
 // Shift > 2, the carries of both have been propagated.
 template <unsigned Shift = 0, class Modulus, unsigned A, unsigned B,
           template <class, unsigned> class FormA, template <class, unsigned> class FormB>
@@ -164,7 +164,7 @@ ZKP_LANES Mask equal(const Lanes<Modulus, 1>& a, const Lanes<Modulus, 1>& b) {
   return mask;
 }
 
-// test/bounds proves canonical() for each bound up to this one.
+// test/bounds proves canonical() for each bound up to this limit.
 inline constexpr unsigned kMaxCanonicalBound = 16;
 
 // Returns the value mod p. It subtracts Bound / 2 * p in the lanes that stay non-negative, then
@@ -267,7 +267,7 @@ ZKP_LANES Uncarried<Modulus, Bound> upper_half(const Columns& t) {
   return result;
 }
 
-// Returns t / 2^260 + Raise * p. REQUIRES: The result is in [0, Bound * p).
+// Returns t / 2^260 + Raise * p. REQUIRES: the result is in [0, Bound * p).
 template <class Modulus, unsigned Bound, unsigned Raise = 0>
 ZKP_LANES Uncarried<Modulus, Bound> reduced(Columns t) {
   constexpr Constant kRaise = times(Modulus::kValue, Raise);

@@ -12,8 +12,8 @@ namespace zkp::prover::backend {
 // z, y / z). Each step updates it and returns the line function, up to a factor in Fq2. The caller
 // multiplies `constant` by the y coordinate of the G1 point, and `slope` by its x coordinate.
 // The formulas are from Costello, Lange, Naehrig 2010, section 5. The doubling omits their
-// divisions by 2, so its coordinates are 4 times those of the paper. add_step() does not work for
-// equal or opposite points: z becomes 0 and stays 0.
+// divisions by 2, so its coordinates are 4 times as large as in the paper. add_step() does not work
+// for equal or opposite points: z becomes 0 and stays 0.
 template <class Fq2>
 struct MultipleOf {
   Fq2 x, y, z;
@@ -55,7 +55,7 @@ inline constexpr std::size_t kAddends = 4;
 // Returns the product of the Miller loops of all pairs (Vercauteren 2010, section IV.B, for BN
 // curves). `digits` are the signed digits of 6 x + 2, least significant first.
 // steps.double_all(value) and steps.add_all(value, addend) do one step of every pair, and multiply
-// `value` by the line functions. REQUIRES: The last digit is 1.
+// `value` by the line functions. REQUIRES: the last digit is 1.
 template <class Fq12, class Steps>
 Fq12 run_miller_loop(const signed char* digits, std::size_t digit_count, Steps& steps) {
   Fq12 value = Fq12::one();

@@ -234,8 +234,8 @@ void derivative_rows(const NttPlan& plan, ElementWords* values, std::size_t row,
                  static_cast<Value*>(scratch), multiply);
 }
 
-// The value d = 16 * a * b / 2^260 - c = a * b / 2^256 - c is the result in Montgomery form, and
-// 16 * d / 2^260 = d / 2^256 in standard form.
+// Computes a * b - c. The value d = 16 * a * b / 2^260 - c = a * b / 2^256 - c is the result in
+// Montgomery form, and 16 * d / 2^260 = d / 2^256 in standard form.
 void multiply_subtract(const ElementWords* a, const ElementWords* b, const ElementWords* c,
                        std::size_t count, ElementWords* out) {
   const ArithmeticMode mode;

@@ -16,7 +16,7 @@ struct Value {
   Vector limb[kLimbs];
 };
 
-// These are upper bounds, in multiples of p, for the results of the functions named beside them.
+// Upper bounds, in multiples of p, for the results of the functions named beside them.
 constexpr unsigned kReducedBound = 2;  // reduced(Value)
 constexpr unsigned kProductBound = 6;  // product(Value, Twiddle)
 constexpr unsigned kLaneProductBound =
@@ -24,10 +24,10 @@ constexpr unsigned kLaneProductBound =
 
 constexpr Constant kNegativeP = minus(Constant{}, Fr::kValue);
 
-// This is -p^-1 mod 2^260.
+// The value -p^-1 mod 2^260.
 constexpr Constant kNegativeInverse = [] {
   Constant inverse{};
-  std::uint64_t sum[2 * kLimbs + 1] = {1};  // This accumulates 1 + inverse * p.
+  std::uint64_t sum[2 * kLimbs + 1] = {1};  // The sum accumulates 1 + inverse * p.
   for (std::size_t i = 0; i < kLimbs; ++i) {
     inverse.limb[i] = (sum[i] * Fr::kInverse) & kLimbMask;
     unsigned __int128 carry = 0;
@@ -41,7 +41,7 @@ constexpr Constant kNegativeInverse = [] {
   return inverse;
 }();
 
-// This is floor(2^300 / p).
+// The value floor(2^300 / p).
 constexpr std::uint64_t kReciprocal = [] {
   std::uint64_t quotient = 0;
   Constant rest{{1, 0, 0, 0, 0}};

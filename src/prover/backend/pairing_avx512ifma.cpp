@@ -18,7 +18,7 @@ constexpr unsigned kMaxLoweredBound = 19;
 // Subtracts a multiple of p that depends only on the bits of weight 2^254 and above. The result is
 // less than 2.3 p. This costs less than canonical(), and the cost does not depend on the bound. The
 // carries that are not yet propagated change these bits by at most 1. That is harmless: apart from
-// entry 0, no entry of kMultiples is close to i * 2^254, and entry 15 stands for -1. REQUIRES: The
+// entry 0, no entry of kMultiples is close to i * 2^254, and entry 15 stands for -1. REQUIRES: the
 // value is not negative.
 template <class Modulus, unsigned Bound, template <class, unsigned> class Form>
 ZKP_LANES Lanes<Modulus, 3> lowered(const Form<Modulus, Bound>& value) {
@@ -175,7 +175,7 @@ struct Points {
   Element x, y, z;
 };
 
-Points doubled(const Points& p) {  // This is formula dbl-2009-l.
+Points doubled(const Points& p) {  // The formula is dbl-2009-l.
   const Element a = squared(p.x);
   const Element b = squared(p.y);
   const Element c = squared(b);

@@ -140,7 +140,7 @@ struct Reduction {
   FactorLimb limb[kFolded];
   FactorLimb quotient;
 
-  // REQUIRES: Columns 0 to 3 are complete.
+  // REQUIRES: columns 0 to 3 are complete.
   ZKP_LANES void take_limbs() {
     for (std::size_t i = 0; i < kFolded; ++i) {
       limb[i] = factor_limb(t.column[i]);
@@ -157,7 +157,7 @@ struct Reduction {
     add_product(low, high, limb[2], constant_factor<Factors::kFold2>(j));
     add_product(low, high, limb[3], constant_factor<Factors::kFold3>(j));
   }
-  // REQUIRES: Column 4 is complete, and fold(0) has run.
+  // REQUIRES: column 4 is complete, and fold(0) has run.
   ZKP_LANES void take_quotient() {
     quotient =
         low_half(before_last_product(t.column[kFolded]), broadcast_factor(Modulus::kInverse));

@@ -35,8 +35,8 @@ ZKP_LANES FactorLimb rotated(FactorLimb a) {
   return {wasm_i32x4_shuffle(a.halves, a.halves, 1, 0, 3, 2)};
 }
 
-// These two functions use assembly, because Clang would replace the intrinsics by extensions and
-// i64x2.mul, which takes seven instructions on x86-64.
+// low_times_low() and high_times_high() use assembly, because Clang would replace the intrinsics by
+// extensions and i64x2.mul, which takes seven instructions on x86-64.
 ZKP_LANES Vector low_times_low(v128_t a, v128_t b) {
   v128_t product;
   __asm__("local.get %1\nlocal.get %2\ni64x2.extmul_low_i32x4_u\nlocal.set %0"

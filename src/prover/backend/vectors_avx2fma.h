@@ -78,7 +78,7 @@ ZKP_LANES Vector where(Mask mask, Vector a) { return {_mm256_and_si256(mask.lane
 ZKP_LANES std::uint64_t first_lane(Vector a) {
   return static_cast<std::uint64_t>(_mm_cvtsi128_si64(_mm256_castsi256_si128(a.lanes)));
 }
-// REQUIRES: The address is a multiple of 32.
+// REQUIRES: the address is a multiple of 32.
 ZKP_LANES Vector load(const std::uint64_t* from) {
   return {_mm256_load_si256(reinterpret_cast<const __m256i*>(from))};
 }

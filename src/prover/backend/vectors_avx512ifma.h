@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t kLanes = 8;
 
-// Limbs may be negative, so subtractions need no loan, unlike those of vectors_avx2fma.h.
+// Limbs may be negative, so subtractions need no loan, unlike in vectors_avx2fma.h.
 constexpr bool kSignedCarries = true;
 constexpr Constant kLoan{};
 
@@ -88,7 +88,7 @@ ZKP_LANES Vector where(Mask mask, Vector a) {
 ZKP_LANES std::uint64_t first_lane(Vector a) {
   return static_cast<std::uint64_t>(_mm_cvtsi128_si64(_mm512_castsi512_si128(a.lanes)));
 }
-// REQUIRES: The address is a multiple of 64.
+// REQUIRES: the address is a multiple of 64.
 ZKP_LANES Vector load(const std::uint64_t* from) { return {_mm512_load_si512(from)}; }
 ZKP_LANES void store(Vector a, std::uint64_t* to) { _mm512_store_si512(to, a.lanes); }
 // Lane i gets the value of lane (i + Places) % 8.

@@ -9,9 +9,9 @@
 namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // The random generator of ceremonies: ChaCha20 (Bernstein 2008) with nonce 0 and a 128-bit counter.
-// Field elements and points equal those of ffjavascript bit for bit, because every verifier must
-// derive the same values from a seed.
-// The state is wiped on destruction, because the seed of a contribution is secret.
+// Field elements and points match ffjavascript's bit for bit, because every verifier must derive
+// the same values from a seed. The state is wiped on destruction, because the seed of a
+// contribution is secret.
 class ChaCha {
  public:
   static constexpr std::size_t kSeedBytes = 32;
@@ -35,7 +35,7 @@ class ChaCha {
   void refill();
 
   std::array<std::uint32_t, 16> state_, block_;
-  std::size_t used_ = 16;  // This many words of block_ have been returned.
+  std::size_t used_ = 16;  // The number of words of block_ that have been returned.
 };
 
 }  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -21,7 +21,7 @@ TEST(FirstChallenge, IsTheHashOfTheGenerators) {
       while (count-- > 0) transcript.add(bytes);
     };
     const std::uint64_t n = std::uint64_t{1} << power;
-    transcript.add(Transcript().finish());  // It stands for the previous response.
+    transcript.add(Transcript().finish());  // The hash stands for the previous response.
     repeat(curve::g1_generator(), 2 * n - 1);
     repeat(curve::g2_generator(), n);
     repeat(curve::g1_generator(), 2 * n);
@@ -30,7 +30,7 @@ TEST(FirstChallenge, IsTheHashOfTheGenerators) {
   }
 }
 
-// This is the published hash of that ceremony's file challenge_initial.
+// The published hash of that ceremony's file challenge_initial.
 TEST(FirstChallenge, IsThatOfThePerpetualPowersOfTau) {
   EXPECT_EQ(base::to_hex(first_challenge(28)),
             "93da91920d5a54a8a0fde55cd9dc3a10c4f3eef768b62c0948741370864254b4"

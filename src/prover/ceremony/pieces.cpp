@@ -32,7 +32,7 @@ base::Status PieceReader::read_bytes(
                     [&](base::ByteView piece, std::size_t) { return visit(piece); });
 }
 
-// This releases the whole file, because the system also maps the neighbours of a page.
+// Releases the whole file, because the system also maps the neighbours of a page.
 void PieceReader::release() const {
   if (pieces_.inputs_are_mapped) base::MappedFile::evict(file_);
 }

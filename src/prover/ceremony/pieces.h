@@ -17,8 +17,7 @@ class PieceReader {
   PieceReader(base::ByteView file, const Pieces& pieces, const Job& job)
       : file_(file), pieces_(pieces), job_(job) {}
 
-  // Returns the number of points in a piece, which is enough for all threads if the memory allows
-  // it.
+  // Returns the number of points in a piece: enough for all threads, if memory allows.
   [[nodiscard]] std::size_t piece_points(std::size_t point_bytes) const;
 
   // Calls `visit` with consecutive pieces of `part`, and the index of their first item. Each has
@@ -39,7 +38,7 @@ class PieceReader {
     formats::PointChecks checks = formats::PointChecks::subgroup;
   };
   // Calls visit(std::span<Point>, index of the first in the section) with checked copies of them.
-  // REQUIRES: The section has these points.
+  // REQUIRES: the section has these points.
   template <class Point, class Visit>
   base::Status read_points(const Points& points, const Visit& visit) const {
     const std::string name = "section " + std::to_string(points.section);

@@ -36,7 +36,7 @@ struct PowersContribution : PowersRecord {
   G1Affine tau_g1, alpha_g1, beta_g1;
   G2Affine tau_g2, beta_g2;
   KnowledgeProofs proofs;
-  SavedHash before_proofs{};  // This is the state of the hash `response` before the proofs.
+  SavedHash before_proofs{};  // The state of the hash `response` before the proofs.
 };
 
 // Checks the curve and subgroup of each point, but not the proofs of knowledge.
@@ -46,11 +46,10 @@ base::Result<std::vector<PowersContribution>> read_powers_contributions(
 // Returns the bytes of section 7.
 base::Bytes write_powers_contributions(std::span<const PowersContribution> contributions);
 
-// Returns what the first contribution continues from: the generators, and the hashes of a new
-// ceremony.
+// Returns what the first contribution continues from: the generators and a new ceremony's hashes.
 PowersContribution ceremony_start(std::uint32_t ceremony_power);
 
-// Encodes the proofs for a hash or for the end of a response: the points of G1, then those of G2.
+// Encodes the proofs for a hash or for the end of a response: the G1 points, then the G2 points.
 base::Bytes uncompressed_proofs(const KnowledgeProofs& proofs);
 
 struct ContributorKey {

@@ -26,7 +26,7 @@ struct PowersSection {
 
   [[nodiscard]] std::uint64_t size_bytes() const { return std::uint64_t{count} * sizeof(Point); }
 
-  // The section's Lagrange bases are for the domains of 2^0 to 2^largest_log() points.
+  // Returns whether the section has Lagrange bases, for domains of 2^0 to 2^largest_log() points.
   [[nodiscard]] bool has_bases() const { return id != ptau_section::kBetaG2; }
   [[nodiscard]] std::uint32_t bases_id() const { return id + 10; }
   [[nodiscard]] std::size_t largest_log() const {

@@ -100,7 +100,7 @@ bool is_saved_hash(std::span<const std::uint8_t, kSavedHashBytes> saved) {
 }
 
 SavedHash begin_hash() {
-  // They mean sequential mode, no key, and a digest of 64 bytes.
+  // BLAKE2b's parameters: sequential mode, no key, and a digest of 64 bytes.
   constexpr std::uint64_t kParameters = 0x01010040;
   Saved hash(SavedHash{});
   hash.state = kInitialValues;

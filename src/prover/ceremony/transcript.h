@@ -10,7 +10,7 @@
 
 namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
-// Incremental BLAKE2b-512 hash with the encoding of snarkjs:
+// Incremental BLAKE2b-512 hash with snarkjs' encoding:
 //   - Points are uncompressed, in standard form and big-endian. The u part of an Fq2 comes first.
 //     Infinity is all zeros.
 //   - The length of a list comes before its points, as a big-endian u32.

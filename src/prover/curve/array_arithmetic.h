@@ -35,7 +35,7 @@ class ArrayArithmetic<Fq> {
     kernels_.square(out.data(), a.data(), count);
   }
   // Inverts all elements, with one inversion in total and three multiplications per element.
-  // REQUIRES: No element is 0.
+  // REQUIRES: no element is 0.
   void invert(Array& values, std::size_t count) {
     invert_halves(values.data(), count, scratch_.data());
   }
@@ -76,7 +76,7 @@ class ArrayArithmetic<Fq2> {
   }
   void multiply(Array& out, const Array& a, const Array& b, std::size_t count);
   void square(Array& out, const Array& a, std::size_t count);
-  // REQUIRES: No element is 0.
+  // REQUIRES: no element is 0.
   void invert(Array& values, std::size_t count);
 
  private:

@@ -7,7 +7,7 @@
 //
 // The points need not be on the curve: through any two points with different x there is a curve
 // y^2 = x^3 + a x + b, and the formula for their sum contains neither a nor b. So the input can
-// choose all coordinates, or those of the sum.
+// choose all coordinates, or the sum's coordinates.
 namespace zkp::prover::curve {
 namespace {
 
@@ -40,7 +40,7 @@ struct Batch {
     while (!input.at_end() && a.size() < kMax) {
       const unsigned kind = input.byte();
       negate.push_back(kind & 3);
-      if ((kind >> 2 & 3) == 0) {  // This gives equal, opposite or infinite points.
+      if ((kind >> 2 & 3) == 0) {  // The points become equal, opposite or infinite.
         a.push_back(multiples[input.byte() % multiples.size()]);
         b.push_back(multiples[input.byte() % multiples.size()]);
       } else {

@@ -11,14 +11,14 @@
 namespace zkp::prover::curve {
 namespace {
 
-constexpr std::size_t kMaxCount = 40;  // This is more than four times the lanes of a vector.
+constexpr std::size_t kMaxCount = 40;  // The count exceeds four times the lanes of a vector.
 
 // A batch of additions, which owns its points.
 template <class Params>
 struct Sums {
   using Affine = AffinePoint<Params>;
 
-  std::vector<Affine> values;  // This holds all a, then all b, then room for the sums.
+  std::vector<Affine> values;  // The vector holds all a, then all b, then room for the sums.
   std::vector<const Affine*> a, b;
   std::vector<Affine*> out;
   std::vector<std::uint8_t> negate;

@@ -49,7 +49,7 @@ void BucketAdder<Params>::add_entries(std::span<const std::uint32_t> start,
 template <class Params>
 void BucketAdder<Params>::order_by_size(std::span<const std::uint32_t> start) {
   constexpr std::uint32_t kMaxSize = 64;
-  std::array<std::uint32_t, kMaxSize + 2> place{};  // This is the next position for each size.
+  std::array<std::uint32_t, kMaxSize + 2> place{};  // The next position for each size.
   const auto size_of = [&](std::size_t bucket) {
     return std::min(start[bucket + 1] - start[bucket], kMaxSize);
   };

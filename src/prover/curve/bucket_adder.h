@@ -40,7 +40,7 @@ class BucketAdder {
   base::SecretVector<std::uint32_t> order_;
   std::size_t bucket_count_ = 0;
   base::SecretVector<Affine> buffer_, next_;
-  std::size_t left_ = 0;  // This many points are in buffer_.
+  std::size_t left_ = 0;  // The number of points in buffer_.
   base::SecretVector<Unfinished> unfinished_;
   std::size_t unfinished_count_ = 0;
 };

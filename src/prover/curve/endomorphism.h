@@ -8,11 +8,11 @@
 // Vanstone 2001, "GLV"). Splitting a scalar accordingly halves the doublings of a multiplication.
 namespace zkp::prover::curve::inline ZKP_CURVE {
 
-// These are matching cube roots of 1 in Fq and Fr.
+// Matching cube roots of 1 in Fq and Fr.
 inline constexpr Fq kBeta = field::constant<Fq>(curve_constants::kBeta);
 inline constexpr Fr kLambda = field::constant<Fr>(curve_constants::kLambda);
 
-// On the twist, lambda corresponds to beta^2 instead. REQUIRES: The point is in G1 or G2.
+// On the twist, lambda corresponds to beta^2 instead. REQUIRES: the point is in G1 or G2.
 inline G1Affine times_lambda(const G1Affine& p) { return {p.x * kBeta, p.y}; }
 inline G2Affine times_lambda(const G2Affine& p) {
   constexpr Fq kOther = kBeta * kBeta;

@@ -5,7 +5,7 @@
 namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
-// The entries of one task: those of several consecutive buckets, or a part of one large bucket.
+// The entries of one task: several consecutive buckets, or a part of one large bucket.
 struct Group {
   std::uint32_t first_bucket, bucket_count, first_entry, entry_count;
 };

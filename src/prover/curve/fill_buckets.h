@@ -4,7 +4,7 @@
 
 #include "prover/curve/msm_buffers.h"
 
-// This is the parallel step of Pippenger's method that msm() and table_msm() have in common.
+// The parallel step of Pippenger's method that msm() and table_msm() have in common.
 namespace zkp::prover::curve::inline ZKP_CURVE {
 
 // One task adds at most this many entries: they fill batches, and their points fit in the L2 cache.

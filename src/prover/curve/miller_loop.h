@@ -17,7 +17,7 @@ using field::MonicLine;
 struct PrecomputedG2 {
   std::vector<MonicLine> lines;
 };
-// REQUIRES: The point is in G2.
+// REQUIRES: the point is in G2.
 PrecomputedG2 precompute(const G2Affine& point);
 
 struct PrecomputedPair {
@@ -26,15 +26,15 @@ struct PrecomputedPair {
 };
 
 struct MillerLoop {
-  // This is defined only up to factors that final_exponentiation() removes.
+  // The value is defined only up to factors that final_exponentiation() removes.
   Fq12 value;
-  // This is true if g2 is in G2 for every pair that does not contain infinity.
+  // Whether g2 is in G2 for every pair that does not contain infinity.
   bool g2_in_subgroup;
 };
 
 // Returns the product of the Miller loops of all pairs, squaring once for all of them. A pair that
 // contains infinity contributes 1. The subgroup check of `pairs` is a by-product.
-// REQUIRES: All points are on their curves.
+// REQUIRES: all points are on their curves.
 MillerLoop miller_loop(std::span<const PointPair> pairs,
                        std::span<const PrecomputedPair> precomputed = {});
 

@@ -144,7 +144,7 @@ class Msm {
   base::UnalignedSpan<Affine> points_;
   MsmScalars scalars_;
   MsmBuffers& buffers_;
-  base::LargeArray<Affine> chunk_;  // These are the points of the current chunk of terms.
+  base::LargeArray<Affine> chunk_;  // The points of the current chunk of terms.
   const MsmOptions& options_;
   std::size_t block_;  // A block has this many windows.
   base::LargeArray<Affine> buckets_;

@@ -34,14 +34,14 @@ base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field
                      const backend::Kernels& kernels, const MsmOptions& options = {});
 
 // Returns whether all points are in G2, with an error probability of at most 2^-130. This is much
-// faster than calling is_in_subgroup() for each point. REQUIRES: The points are on the twist.
+// faster than calling is_in_subgroup() for each point. REQUIRES: the points are on the twist.
 base::Result<bool> all_in_subgroup(std::span<const G2Affine> points, base::Random& random,
                                    const backend::Kernels& kernels, std::stop_token stop = {});
 
 // The window width that the cost model chooses and its predictions, which benchmarks report.
 struct MsmPlan {
   std::size_t window_bits;
-  double additions;  // This counts point additions.
+  double additions;  // The number of point additions.
   double cost;       // The total time is in units of one addition.
 };
 MsmPlan plan_msm(std::span<const field::Uint256> scalars, std::size_t window_bits = 0);

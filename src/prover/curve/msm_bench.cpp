@@ -3,6 +3,7 @@
 
 #include "prover/curve/msm.h"
 
+// Benchmarks of multi-scalar multiplication (MSM).
 namespace zkp::prover::curve {
 namespace {
 

@@ -60,7 +60,7 @@ struct Length {
 // The totals over the scalars of one task. Units are the scalars 1 and -1; longs are longer.
 struct TaskTotals {
   std::size_t longs = 0, units = 0, total_bits = 0, max_bits = 0;
-  std::size_t first_long = 0, first_unit = 0;  // These offsets follow the terms of earlier tasks.
+  std::size_t first_long = 0, first_unit = 0;  // Earlier tasks' terms precede these offsets.
 
   void add(std::size_t bits) {
     if (bits == 1) ++units;

@@ -19,7 +19,7 @@ inline constexpr Entry kNegative = 0x8000'0000;
 // Window i has the digits of weight 2^(i * bits), which are between -2^(bits-1) and 2^(bits-1).
 struct Windows {
   std::size_t bits = 0, count = 0;
-  field::Uint256 offset{};  // This has the digit 2^(bits-1) in every window but the last.
+  field::Uint256 offset{};  // The offset has the digit 2^(bits-1) in every window but the last.
   [[nodiscard]] std::size_t buckets() const { return std::size_t{1} << (bits - 1); }
 };
 
@@ -70,7 +70,7 @@ inline constexpr std::size_t kMaxScalarBits = field::Fr::kBits - 1;
 
 // The predicted cost of an MSM, from which the window width is chosen.
 struct MsmCost {
-  double additions = 0;  // This counts additions to buckets and additions of buckets.
+  double additions = 0;  // The number of additions to buckets and of buckets.
   double total = 0;      // The total time is in units of one addition.
 };
 
@@ -110,7 +110,7 @@ class MsmScalars {
   base::SecretVector<Entry> terms_;
   std::size_t long_count_ = 0, unit_count_ = 0;  // A unit is a term that is 1 or -1.
   std::size_t chunk_long_count_ = 0, chunk_unit_count_ = 0;
-  base::SecretVector<std::int32_t> digits_;  // This has the chunk's long terms, window by window.
+  base::SecretVector<std::int32_t> digits_;  // The chunk's long terms, window by window.
   std::size_t max_bits_ = 1, total_bits_ = 0;
   Windows windows_;
   MsmCost cost_;

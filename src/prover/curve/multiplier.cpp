@@ -21,7 +21,7 @@ struct Parts<G1Params> {
     const HalfScalars halves = split(factor);
     return {halves.first, halves.second};
   }
-  // Derives the base point of `part` from that of the part whose number lacks the lowest set bit.
+  // Derives the base point of `part` from the part whose number lacks the lowest set bit.
   static G1Affine base(std::size_t /*part*/, const G1Affine& first) { return times_lambda(first); }
 };
 template <>

@@ -25,7 +25,7 @@ class Multiplier {
       : adder_(make_batch_adder<Params>(kernels, kCapacity)) {}
 
   // Sets points[i] = factors[i] * points[i].
-  // REQUIRES: There are as many factors as points, at most kCapacity. The points are in G1 or G2.
+  // REQUIRES: there are as many factors as points, at most kCapacity. The points are in G1 or G2.
   void multiply(std::span<Affine> points, std::span<const Fr> factors);
 
  private:

@@ -16,7 +16,7 @@ struct PointPair {
 
 // Returns the product of the optimal ate pairings e(g1, g2) of all pairs, using one final
 // exponentiation. A pair that contains infinity contributes 1.
-// REQUIRES: The points are in G1 and G2.
+// REQUIRES: the points are in G1 and G2.
 Fq12 pairing_product(std::span<const PointPair> pairs);
 
 }  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -5,6 +5,7 @@
 #include "prover/curve/pairing.h"
 #include "prover/curve/short_scalar.h"
 
+// Benchmarks of the pairing and its parts.
 namespace zkp::prover::curve {
 namespace {
 

@@ -48,7 +48,7 @@ Fq12 random_fq12(std::uint64_t seed) {
   return {fq6(), fq6()};
 }
 
-// This is the cofactor 2 q - r of BN254's twist.
+// The cofactor 2 q - r of BN254's twist.
 constexpr field::Uint256 kCofactor = {0x345f2299c0f9fa8d, 0x06ceecda572a2489, 0xb85045b68181585e,
                                       0x30644e72e131a029};
 

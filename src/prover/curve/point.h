@@ -36,7 +36,7 @@ struct alignas(std::gcd(2 * sizeof(typename Params::Coordinate), 64)) AffinePoin
   [[nodiscard]] constexpr bool is_infinity() const { return x.is_zero() && y.is_zero(); }
   friend constexpr bool operator==(const AffinePoint&, const AffinePoint&) = default;
   friend constexpr AffinePoint operator-(const AffinePoint& p) { return {p.x, -p.y}; }
-  [[nodiscard]] bool is_on_curve() const;  // This is true for infinity.
+  [[nodiscard]] bool is_on_curve() const;  // Infinity counts as on the curve.
 };
 
 // The point (x / z^2, y / z^3) in Jacobian coordinates. Infinity has z = 0. The formulas are named
@@ -52,7 +52,7 @@ struct JacobianPoint {
   }
   static JacobianPoint from_affine(const Affine& p);
   [[nodiscard]] bool is_infinity() const { return z.is_zero(); }
-  [[nodiscard]] Affine to_affine() const;       // This takes one inversion.
+  [[nodiscard]] Affine to_affine() const;       // The conversion takes one inversion.
   [[nodiscard]] JacobianPoint doubled() const;  // dbl-2009-l
   friend JacobianPoint operator+(const JacobianPoint& a, const JacobianPoint& b) {
     return a.plus(b);

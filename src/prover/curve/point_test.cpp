@@ -107,7 +107,7 @@ TYPED_TEST(PointTest, OffTheCurveIsNoticed) {
   EXPECT_FALSE(is_in_subgroup(point));
 }
 
-// This is 2^200 + 7.
+// The scalar is 2^200 + 7.
 const Fr kLongScalar = Fr::from_standard({7, 0, 0, 256});
 
 // The expected values are from G1.toObject(G1.toAffine(G1.timesScalar(G1.g, k))) of ffjavascript
@@ -159,8 +159,8 @@ TEST(SubgroupOfG2, CheckMatchesMultiplicationByR) {
   EXPECT_TRUE(rc::check([] {
     const G2 inside = generator<G2Params>() * random_scalar();
     const G2 twist_point = G2::from_affine(random_curve_point());
-    const G2 cleared = times_cofactor(twist_point);            // This has order r.
-    const G2 cofactor_part = twist_point.times(Fr::kModulus);  // Its order divides 2 q - r.
+    const G2 cleared = times_cofactor(twist_point);            // The point has order r.
+    const G2 cofactor_part = twist_point.times(Fr::kModulus);  // The order divides 2 q - r.
     for (const G2& point : {inside, twist_point, cleared, cofactor_part, inside + cofactor_part}) {
       RC_ASSERT(point.to_affine().is_on_curve());
       RC_ASSERT(is_in_subgroup(point.to_affine()) == point.times(Fr::kModulus).is_infinity());

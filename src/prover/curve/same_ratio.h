@@ -12,7 +12,7 @@ struct Multiplication {
 
 // Returns whether g1.to = s * g1.from and g2.to = s * g2.from for the same s, by checking that
 // e(g1.from, g2.to) = e(g1.to, g2.from). Returns false if any of the four points is infinity.
-// REQUIRES: The points are in G1 and G2.
+// REQUIRES: the points are in G1 and G2.
 bool same_ratio(const Multiplication<G1Affine>& g1, const Multiplication<G2Affine>& g2);
 
 }  // namespace zkp::prover::curve::inline ZKP_CURVE

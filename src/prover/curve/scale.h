@@ -11,7 +11,7 @@
 
 // These functions multiply many points, in variable time, on the threads of the calling oneTBB
 // arena. Soon after a stop request they return `cancelled`, and the results are then undefined.
-// REQUIRES: The points are in G1 or G2. They may be infinity, equal or opposite.
+// REQUIRES: the points are in G1 or G2. They may be infinity, equal or opposite.
 namespace zkp::prover::curve::inline ZKP_CURVE {
 
 struct ScaleOptions {

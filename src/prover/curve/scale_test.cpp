@@ -13,7 +13,7 @@ namespace zkp::prover::curve {
 namespace {
 
 constexpr Fr kQ =
-    Fr::from_u64(6) * Fr::from_u64(curve_constants::kParameter).squared();  // This is q mod r.
+    Fr::from_u64(6) * Fr::from_u64(curve_constants::kParameter).squared();  // The value is q mod r.
 
 std::vector<Fr> factors() {
   base::SeededRandom random(1);

@@ -24,7 +24,7 @@ G1 multiple(const G1Affine& point, const ShortScalar& scalar) {
   return result;
 }
 
-// REQUIRES: There are at most kPairingLanes points.
+// REQUIRES: there are at most kPairingLanes points.
 void multiply_in_lanes(std::span<const G1Affine> points, std::span<const ShortScalar> scalars,
                        const backend::PairingKernel& kernel, G1* results) {
   std::array<backend::LaneMultiplication, kPairingLanes> lanes;

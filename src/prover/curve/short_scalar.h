@@ -19,7 +19,7 @@ struct ShortScalar {
   [[nodiscard]] Fr value() const;
 };
 
-// Returns each scalars[i] * points[i]. REQUIRES: The sizes are equal, and no point is infinity.
+// Returns each scalars[i] * points[i]. REQUIRES: the sizes are equal, and no point is infinity.
 std::vector<G1> multiply_batch(std::span<const G1Affine> points,
                                std::span<const ShortScalar> scalars,
                                const backend::Kernels& kernels);

@@ -8,7 +8,7 @@ namespace zkp::prover::curve {
 
 // Returns the width-w non-adjacent form (NAF) of `value`, least significant digit first (Solinas
 // 2000, algorithm 1). Digits are 0 or odd, between -2^(w-1) and 2^(w-1), and at most one of w
-// consecutive digits is not 0. REQUIRES: The form has at most `Size` digits.
+// consecutive digits is not 0. REQUIRES: the form has at most `Size` digits.
 template <std::size_t Size, int Width = 2>
 constexpr std::array<signed char, Size> non_adjacent_form(field::Wide value) {
   constexpr int kPeriod = 1 << Width;

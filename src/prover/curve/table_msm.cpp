@@ -90,7 +90,7 @@ class DigitSorter {
   const Windows windows_;
   const std::size_t slices_;
   base::SecretVector<Uint256> recoded_;
-  base::SecretVector<std::uint32_t> places_;  // This holds counts, and then the next positions.
+  base::SecretVector<std::uint32_t> places_;  // The counts, and later the next positions.
 };
 
 // Returns the sum of (k + 1) * buckets[k]. Each task takes a row of the buckets, and the sums of

@@ -32,7 +32,7 @@ base::Status extend_to_table(std::vector<AffinePoint<Params>>& points, std::size
 
 // Returns the same as msm() over the first row, and calls msm() if that is faster, as it is for few
 // or short scalars. The table's width takes the place of options.window_bits.
-// REQUIRES: The table has fewer than 2^31 points, and one column for each scalar.
+// REQUIRES: the table has fewer than 2^31 points, and one column for each scalar.
 template <class Params>
 base::Result<JacobianPoint<Params>> table_msm(const PointTable<Params>& table,
                                               std::span<const field::Uint256> scalars,

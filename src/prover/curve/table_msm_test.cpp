@@ -48,7 +48,7 @@ const backend::Kernels& fastest() { return *backend::tested_kernels().back(); }
 
 TEST(TableMsm, IsTheSumOfMultiplesInBothGroups) {
   base::SeededRandom random(1);
-  const Fr half = Fr::from_u64(2).inverse();  // This has the largest magnitude.
+  const Fr half = Fr::from_u64(2).inverse();  // The scalar has the largest magnitude.
   const std::array edges = {Fr::zero(), Fr::one(), -Fr::one(), half, -half};
   const auto mixed = [&](std::size_t i) { return i % 8 < 5 ? edges[i % 8] : Fr::random(random); };
   for (const backend::Kernels* kernels : backend::tested_kernels()) {

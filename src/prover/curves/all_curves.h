@@ -8,8 +8,7 @@
 // Lets code that is compiled once reach the code that is compiled for each curve.
 namespace zkp::prover {
 
-// The build defines ZKP_CURVE_LIST from ZKP_CURVES in CMakeLists.txt. The first curve is the
-// default.
+// The build defines ZKP_CURVE_LIST from ZKP_CURVES in CMakeLists.txt. The default comes first.
 enum class CurveId : std::uint8_t { ZKP_CURVE_LIST, count };
 
 // Returns one curve's implementation of an interface, such as Curve or CurveTools. The sources in

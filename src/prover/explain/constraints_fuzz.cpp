@@ -7,6 +7,8 @@
 using namespace zkp;          // NOLINT: the entry point stands outside of it
 using namespace zkp::prover;  // NOLINT
 
+// Parses the input as a .r1cs, and explains failures with each test circuit that matches it. The
+// explanation of a witness must name its first unsatisfied constraint.
 namespace {
 
 void explain_witness_of(const circuit::ConstraintSystem& system,
@@ -36,7 +38,6 @@ void explain_inputs_of(const circuit::ConstraintSystem& system,
 
 }  // namespace
 
-// Parses the input as a .r1cs, and explains failures with each test circuit that matches it.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const explain::TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   static const explain::TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");

@@ -8,7 +8,8 @@
 using namespace zkp;          // NOLINT: the entry point stands outside of it
 using namespace zkp::prover;  // NOLINT
 
-// Uses the input as the source text of weigh.circom, and as its .sym file if it matches.
+// Uses the input as weigh.circom, and as its .sym file if it matches. The source line in an
+// explanation must have no control characters.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const explain::TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   const std::string_view text = base::as_text({data, size});

@@ -170,7 +170,7 @@ TEST(Flow, ALongRowIsReadOnce) {
 TEST(ExplainWitness, FollowsTheConstraintsBackToTheInputs) {
   const TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   circuit::Witness wires = witness::calculate(weigh.program, inputs_from(kRightInputs)).value();
-  wires.reveal_mutable()[11] = {1};  // This is partial[2].
+  wires.reveal_mutable()[11] = {1};  // Wire 11 is partial[2].
   Explanation found = explain_witness(wires, weigh.symbols, weigh.system);
   add_lines(found, weigh, "weigh.circom");
   EXPECT_THAT(shown(found.stack), ElementsAre(HasSubstr("main Weigh:28 partial[i + 1] <==")));
@@ -182,7 +182,7 @@ TEST(ExplainWitness, KnowsTheInputsOfCircom05) {
   TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");
   ASSERT_TRUE(fit_symbols(choose.symbols, choose.system).ok());
   circuit::Witness wires = witness::calculate(choose.program, inputs_from(kRightInputs)).value();
-  wires.reveal_mutable()[1] = {1};  // This is the product.
+  wires.reveal_mutable()[1] = {1};  // Wire 1 is the product.
   EXPECT_THAT(shown(explain_witness(wires, choose.symbols, choose.system).inputs),
               testing::UnorderedElementsAre("main.a[0][0] = 2", "main.a[2][1] = 6", "main.b = 7"));
 }
@@ -200,7 +200,7 @@ TEST(Text, ShowsFractionsAndCountsTerms) {
 }
 
 TEST(MatchStatement, ComparesEquations) {
-  BrokenConstraint constraint;  // It is a[1] * (x - 1) = 0, where x belongs to another instance.
+  BrokenConstraint constraint;  // In a[1] * (x - 1) = 0, x belongs to another instance.
   constraint.a.terms.items = {{Fr::one(), 1, "main.c.a[1]", {}}};
   constraint.b.terms.items = {{-Fr::one(), 0, "one", {}}, {Fr::one(), 2, "main.x", {}}};
   const auto match = [&](const std::string& statement) {

@@ -11,7 +11,7 @@
 // file of the first parameter.
 namespace zkp::prover::explain::inline ZKP_CURVE {
 
-// These two also clear the wires of removed signals, which circom 0.5 numbers beyond the last wire.
+// fit_symbols() also clears removed signals' wires, which circom 0.5 numbers beyond the last wire.
 base::Status fit_symbols(std::span<formats::Symbol> symbols, const witness::Image& program);
 base::Status fit_symbols(std::span<formats::Symbol> symbols,
                          const circuit::ConstraintSystem& system);

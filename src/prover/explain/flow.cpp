@@ -66,7 +66,7 @@ class Solver {
   };
   using Queue = std::priority_queue<std::uint32_t, std::vector<std::uint32_t>, std::greater<>>;
   struct State {
-    // These count the terms whose wires are not assigned yet.
+    // The numbers of terms whose wires are not assigned yet.
     std::uint32_t unknown = 0, unknown_without_hints = 0, unknown_assignable = 0;
     Rank rank = kRanks;
   };
@@ -147,7 +147,7 @@ class Solver {
   // The constraints that use a wire are uses_[use_starts_[wire] .. use_starts_[wire + 1]).
   std::vector<std::size_t> use_starts_;
   std::vector<std::uint32_t> uses_;
-  // This marks one use of a wire in each constraint that may assign the wire.
+  // The flags mark one use of a wire in each constraint that may assign the wire.
   std::vector<bool> is_assignable_use_;
   std::array<Queue, kRanks> queues_;
   std::uint32_t now_ = 0;

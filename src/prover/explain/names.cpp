@@ -52,8 +52,8 @@ bool is_below(std::string_view name, std::string_view instance) {
          name.starts_with(instance);
 }
 
-// circom 2 lists an instance's signals before those of its components. circom 0.5 does not, but it
-// has no buses.
+// circom 2 lists an instance's own signals before its components' signals. circom 0.5 does not, but
+// it has no buses.
 std::vector<Label> signals_of_instance(Symbols symbols, std::string_view instance) {
   std::vector<Label> labels;
   std::optional<std::uint32_t> component;

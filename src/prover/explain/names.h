@@ -24,7 +24,7 @@ std::string_view first_parts(std::string_view name, std::size_t count);
 // Returns whether `name` is a signal or an instance at any depth inside `instance`.
 bool is_below(std::string_view name, std::string_view instance);
 
-// Returns the signals and bus fields of an instance, without those of its components.
+// Returns the signals and bus fields of an instance, without its components' signals.
 std::vector<Label> signals_of_instance(Symbols symbols, std::string_view instance);
 
 // Finds the instance that declares a signal. Its name is ambiguous because of buses.

@@ -21,7 +21,7 @@ class Origins {
   // The signals from which values come.
   struct Sources {
     std::vector<Label> labels;  // The labels are sorted.
-    bool is_complete = true;    // This is false if the graph was too full to record all sources.
+    bool is_complete = true;  // The flag is false if the graph was too full to record all sources.
   };
 
   // Once the graph has `max_size` origins, it adds only signals, and new unions are unknown.

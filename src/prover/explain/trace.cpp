@@ -17,7 +17,7 @@ using witness::Import;
 using witness::Instruction;
 using witness::Kind;
 
-// This limits the run after a failed assertion, which may have guarded an endless loop. A step is
+// The limit for the run after a failed assertion, which may have guarded an endless loop. A step is
 // an operation or a copied element, and this many steps take several seconds.
 constexpr std::uint64_t kMaxStepsAfterStop = 100'000'000;
 // A skipped branch is assumed to change all variables if it has more writes than the first limit,
@@ -444,7 +444,7 @@ class Tracer final : public witness::Observer {
     if (is_import(i, Import::error)) return fail_in_circom_05(i, arguments, memory);
     if (!reports_error(i)) return nullptr;
     const Report report = last_test_ != nullptr ? report_after(last_test_ + 1) : Report{};
-    if (report.import != &i) return nullptr;  // This is not an assertion of the circuit.
+    if (report.import != &i) return nullptr;  // The circuit did not assert anything.
     stop(failed_test(), report.line, memory);
     const bool continues =
         options_.finds_later_copies && frames_.back().call.instance && is_branch(last_test_[1]);
@@ -484,7 +484,7 @@ class Tracer final : public witness::Observer {
     if (trace_.stop) return;
     for (std::size_t i = 0; i < frames_.size(); ++i) {
       Call call = frames_[i].call;
-      // The functions of circom 0.5 have no names, and most of them belong to its runtime.
+      // circom 0.5 does not name its functions, and most of them belong to its runtime.
       const bool belongs_to_circuit =
           image_.compiler == witness::Compiler::circom_2 && !failed.calls.empty();
       if (!call.instance && !belongs_to_circuit) continue;

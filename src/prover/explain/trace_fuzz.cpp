@@ -7,6 +7,7 @@
 using namespace zkp;          // NOLINT: the entry point stands outside of it
 using namespace zkp::prover;  // NOLINT
 
+// Traces arbitrary modules, and explains their failures with the files of the seed circuits.
 namespace {
 
 constexpr witness::Limits kLimits{
@@ -35,7 +36,6 @@ void explain_if_it_fits(const witness::Program& program, const witness::Inputs& 
 
 }  // namespace
 
-// Traces arbitrary modules, and explains their failures with the files of the seed circuits.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const explain::TestCircuit weigh("weigh.wasm", "weigh.sym", "weigh.r1cs");
   static const explain::TestCircuit choose("choose-0.5.46.wasm", "choose.sym", "choose.r1cs");

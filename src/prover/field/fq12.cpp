@@ -25,7 +25,7 @@ Fq4 squared(const Fq4& a) {
 }
 
 std::array<Fq2, 6> frobenius_factors() {
-  constexpr Fq::Integer kExponent = divided_by(Fq::kModulus, 6);  // This is (q - 1) / 6.
+  constexpr Fq::Integer kExponent = divided_by(Fq::kModulus, 6);  // The exponent is (q - 1) / 6.
   constexpr Fq2 kNonResidue = Fq2::one().times_non_residue();
   Fq2 factor = Fq2::one();
   for (std::size_t i = Fq::kBits; i-- > 0;) {

@@ -14,7 +14,7 @@ namespace {
 // A round number has at most this many digits before its trailing zeros.
 constexpr std::size_t kMaxRoundDigits = 12;
 
-// These are ECMAScript's WhiteSpace and LineTerminator characters.
+// ECMAScript's WhiteSpace and LineTerminator characters.
 constexpr auto kWhiteSpace = std::to_array<std::string_view>(
     {" ",      "\t",     "\n",     "\v",     "\f",     "\r",     "\u00a0", "\u1680", "\u2000",
      "\u2001", "\u2002", "\u2003", "\u2004", "\u2005", "\u2006", "\u2007", "\u2008", "\u2009",

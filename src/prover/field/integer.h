@@ -23,7 +23,7 @@ struct Integer {
   }
 };
 
-// A double, and so a number in JavaScript, can hold every integer below this one.
+// A double, and so a number in JavaScript, can hold every integer below this limit.
 inline constexpr std::uint64_t kMinUnsafeInteger = std::uint64_t{1} << 53;
 
 // Returns nullopt unless the text is one or more digits of the radix. REQUIRES: radix <= 16.

@@ -68,7 +68,7 @@ struct Combination {
 };
 
 // Returns (a * c.a_factor + b * c.b_factor + modulus * factor) / 2^62.
-// REQUIRES: The division is exact.
+// REQUIRES: the division is exact.
 template <std::size_t N>
 [[gnu::always_inline]] constexpr SignedLimbs<N> combine(const Combination& c,
                                                         const SignedLimbs<N>& a,
@@ -161,7 +161,7 @@ constexpr void halve_62_times(Approximation approximation, Combination& for_a, C
 
 // Returns dividend / divisor mod modulus, or 0 if the divisor is 0. `negated_inverse` is
 // -1 / modulus mod 2^64.
-// REQUIRES: The modulus is an odd prime whose top bit is 0, and the other two numbers are smaller.
+// REQUIRES: the modulus is an odd prime whose top bit is 0, and the other two numbers are smaller.
 //
 // Loop invariant: a * dividend = u * divisor and b * dividend = v * divisor (mod modulus),
 // gcd(a, b) = 1, and b is odd.

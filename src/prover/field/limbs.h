@@ -150,7 +150,7 @@ constexpr std::uint64_t negated_inverse(std::uint64_t odd) {
   return ~inverse + 1;
 }
 
-// Returns 2^exponent mod modulus. REQUIRES: The top bit of the modulus is 0.
+// Returns 2^exponent mod modulus. REQUIRES: the top bit of the modulus is 0.
 template <std::size_t N>
 constexpr Limbs<N> power_of_two(std::size_t exponent, const Limbs<N>& modulus) {
   Limbs<N> value{1};

@@ -49,7 +49,7 @@ struct PrimeField {
   }
   [[nodiscard]] constexpr Integer to_standard() const { return montgomery_multiply(limb, {1}); }
 
-  // The bytes are the standard form in little-endian order. A number that is not less than p gives
+  // Parses the standard form in little-endian order. A number that is not less than p gives
   // invalid_argument.
   static base::Result<PrimeField> from_bytes(std::span<const std::uint8_t, kBytes> bytes) {
     return from_unchecked(base::load_le<Integer>(bytes.data()));
@@ -113,7 +113,7 @@ struct PrimeField {
     return PrimeField{difference};
   }
   friend constexpr PrimeField operator-(const PrimeField& a) { return zero() - a; }
-  // This is always inlined, because a call would return the result through memory.
+  // The operator is always inlined, because a call would return the result through memory.
   [[gnu::always_inline]] friend constexpr PrimeField operator*(const PrimeField& a,
                                                                const PrimeField& b) {
     return PrimeField{montgomery_multiply(a.limb, b.limb)};

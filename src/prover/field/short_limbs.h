@@ -26,7 +26,7 @@ template <std::size_t Shift = 0, std::size_t N>
   return limbs;
 }
 
-// REQUIRES: The number fits into N words.
+// REQUIRES: the number fits into N words.
 template <std::size_t N>
 [[gnu::always_inline]] constexpr Limbs<N> join(const Limbs<kCount<N>>& limbs) {
   Limbs<N> value{};

@@ -65,7 +65,7 @@ TEST(Container, RefusesOtherFormatsAndVersions) {
 
 TEST(Container, RefusesSectionsLargerThanTheFile) {
   Bytes file = file_of({{1, "abc"}});
-  file[16] = 4;  // This is the section's size.
+  file[16] = 4;  // Byte 16 is the section's size.
   EXPECT_EQ(error_of(file),
             "zkey: section 1 has 3 bytes left of the file, want 4: it is incomplete, so download "
             "or make it again");

@@ -9,7 +9,7 @@
 #include "prover/formats/r1cs_export.h"
 #include "prover/formats/test_files.h"
 
-// test/interop/exports.mjs compares these texts with those of snarkjs.
+// test/interop/exports.mjs compares these texts with snarkjs' output.
 namespace zkp::prover::formats::export_test {
 namespace {
 

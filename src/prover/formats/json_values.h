@@ -26,7 +26,7 @@ struct DocumentKind {
   const char* member = nullptr;
   std::string_view protocol = {};
 };
-// If the text is another kind of document, the error says which kind it is.
+// Parses JSON. If the text is another kind of document, the error says which kind it is.
 base::Result<nlohmann::json> parse_document(std::string_view text, const DocumentKind& kind);
 // Returns whether snarkjs takes the text for a name of this curve.
 bool is_curve_name(std::string_view text);

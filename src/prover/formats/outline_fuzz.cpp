@@ -3,6 +3,7 @@
 
 using namespace zkp::prover::formats;  // NOLINT: The entry point cannot be in a namespace.
 
+// Outlines any file. If it parses as the container of a .zkey, the outline must show no fault.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto outline = outline_of({data, size});
   if (Container::parse({data, size}, kZkeyFile)) ZKP_ASSERT(outline && outline->fault.empty());

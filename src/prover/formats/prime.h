@@ -16,7 +16,7 @@ inline constexpr std::size_t kPrimeBytes = 4 + Field::kBytes;
 // The header of a .zkey begins with both fields.
 inline constexpr std::size_t kZkeyPrimesBytes = kPrimeBytes<field::Fq> + kPrimeBytes<field::Fr>;
 
-// Reads a 256-bit number. REQUIRES: There are 32 bytes at `from`.
+// Reads a 256-bit number. REQUIRES: there are 32 bytes at `from`.
 inline field::Uint256 load_limbs(const std::uint8_t* from) {
   field::Uint256 limbs;
   std::memcpy(limbs.data(), from, sizeof(limbs));

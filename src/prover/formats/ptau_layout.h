@@ -34,7 +34,7 @@ struct PtauLayout {
 
   Container file;
   std::uint32_t power = 0;
-  std::uint32_t ceremony_power = 0;  // It is larger than `power` if the file was truncated.
+  std::uint32_t ceremony_power = 0;  // The value is larger than `power` if the file was truncated.
   base::ByteView tau_g1, tau_g2, alpha_tau_g1, beta_tau_g1, beta_g2, contributions;
   base::ByteView lagrange_tau_g1, lagrange_tau_g2, lagrange_alpha_tau_g1, lagrange_beta_tau_g1;
 

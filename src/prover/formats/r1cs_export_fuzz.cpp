@@ -4,6 +4,7 @@
 
 using namespace zkp;  // NOLINT: The entry point cannot be in a namespace.
 
+// Exports any .r1cs as JSON and as text. The JSON must be valid.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto layout = prover::formats::R1csLayout::parse_with_custom_gates({data, size});
   if (!layout) return 0;

@@ -3,7 +3,7 @@
 
 using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
-// Writing a parsed system and parsing it again gives the same system and the same bytes.
+// Parses any .r1cs. Writing and parsing it again must give the same system and the same bytes.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   if (const auto system = formats::read_r1cs({data, size})) {
     const zkp::base::Bytes written = formats::write_r1cs(*system);

@@ -39,8 +39,8 @@ struct R1csLayout : R1csHeader {
 };
 
 struct R1csTerm {
-  std::uint32_t wire;          // It is below the number of wires.
-  field::Uint256 coefficient;  // It is in standard form, and below r.
+  std::uint32_t wire;          // The index is below the number of wires.
+  field::Uint256 coefficient;  // The value is in standard form, and below r.
 };
 
 // Iterates over the rows of section 2. Each constraint has three: A, B and C.
@@ -49,7 +49,7 @@ class R1csRows {
   // REQUIRES: `layout` outlives this object.
   explicit R1csRows(const R1csLayout& layout) : layout_(layout), rest_(layout.constraints) {}
 
-  // Calls `use` with each term of the next row. REQUIRES: There is another row.
+  // Calls `use` with each term of the next row. REQUIRES: there is another row.
   template <class Use>
   base::Status next(const Use& use) {
     ZKP_TRY(const std::uint32_t count, begin_row());

@@ -3,6 +3,7 @@
 #include "base/control_characters.h"
 #include "prover/formats/generic/sym.h"
 
+// Parses any .sym file. Accepted names must have no control characters.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   if (const auto names =
           zkp::prover::formats::read_wire_names(zkp::base::as_text({data, size}), 20)) {

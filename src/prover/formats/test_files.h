@@ -27,7 +27,7 @@ inline std::string test_text(const std::string& name) { return base::to_string(t
 inline void for_each_truncation(const base::Bytes& file,
                                 const std::function<void(base::ByteView)>& check) {
   for (std::size_t size = 0; size < file.size(); ++size) {
-    // This is a separate copy, so that AddressSanitizer detects reads past the end.
+    // A separate copy lets AddressSanitizer detect reads past the end.
     const base::Bytes cut(file.begin(), file.begin() + static_cast<std::ptrdiff_t>(size));
     check(cut);
   }

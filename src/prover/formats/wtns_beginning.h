@@ -12,9 +12,9 @@ struct FirstValues {
   std::uint64_t value_count = 0;  // The whole file has this many values.
 };
 
-// Returns the first `count` values of a .wtns, or all if it has fewer. They are the same as those
-// of read_wtns(). Fails with invalid_argument if `beginning` shows that read_wtns() would fail, or
-// if it lacks the header or these values. REQUIRES: beginning.size() <= file_bytes.
+// Returns the first `count` values of a .wtns, or all if it has fewer. read_wtns() returns the same
+// values. Fails with invalid_argument if `beginning` shows that read_wtns() would fail, or if it
+// lacks the header or these values. REQUIRES: beginning.size() <= file_bytes.
 base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint64_t file_bytes,
                                             std::size_t count);
 

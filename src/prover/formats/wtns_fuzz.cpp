@@ -6,6 +6,7 @@
 
 using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
+// Parses any .wtns. It must survive a round trip, and read_first_values() must agree with it.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto first = formats::read_first_values({data, size - size / 4}, size, 2);
   if (const auto witness = formats::read_wtns({data, size})) {

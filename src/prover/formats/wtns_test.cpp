@@ -14,7 +14,7 @@ using base::Bytes;
 using field::Fr;
 using field::Uint256;
 
-constexpr std::size_t kValues = 12 + 12 + 40 + 12;  // This is the offset of the first value.
+constexpr std::size_t kValues = 12 + 12 + 40 + 12;  // The offset of the first value.
 
 std::string error_of(const Bytes& file) {
   const auto witness = read_wtns(file);

@@ -24,7 +24,7 @@ struct MsmDispatcher::PendingMsm {
   Group group = Group::g1;
   base::ByteView points;
   std::size_t point_bytes = 0;
-  // This is 0 unless the points are a table.
+  // The window size is 0 unless the points are a table.
   std::size_t window_bits = 0;
   std::span<const Uint256> scalars;
   std::shared_ptr<const void> scalars_owner;

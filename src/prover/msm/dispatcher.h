@@ -18,7 +18,7 @@ class MsmDispatcher final : public MsmRunner {
   // Copies the request, and has it delivered to MsmExecutor::answer() of that executor.
   using Send = std::function<void(std::size_t executor, base::ByteView request)>;
 
-  // REQUIRES: There is at least one executor.
+  // REQUIRES: there is at least one executor.
   MsmDispatcher(std::size_t executor_count, Send send);
   ~MsmDispatcher() override;
 
@@ -61,7 +61,7 @@ class MsmDispatcher final : public MsmRunner {
 
   template <class Params>
   base::Status enqueue(const Msm<Params>& msm);
-  // An executor gets up to `imbalance` times the average load.
+  // Distributes the work so that an executor gets up to `imbalance` times the average load.
   void distribute(double imbalance);
   void assign(std::span<PendingMsm*> msms, double imbalance, std::span<double> loads);
   std::optional<Piece> next_piece(Executor& executor);

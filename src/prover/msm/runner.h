@@ -37,13 +37,13 @@ class MsmRunner {
   virtual ~MsmRunner() = default;
 
   // Computes the MSM, now or before the next step. The only error is `cancelled`.
-  // REQUIRES: The sum, the points and the scalars stay valid until then.
+  // REQUIRES: the sum, the points and the scalars stay valid until then.
   virtual base::Status add(const Msm<curve::G1Params>& msm) = 0;
   virtual base::Status add(const Msm<curve::G2Params>& msm) = 0;
 
   // Calls functions that add MSMs, and returns the first error. If `may_overlap` is set, they may
   // run concurrently, which needs more memory. The function that takes longest should be the last.
-  // REQUIRES: No two functions add to the same sum.
+  // REQUIRES: no two functions add to the same sum.
   virtual base::Status run_parts(std::span<const Part> parts, bool may_overlap) = 0;
 
   // Lets the MSMs that were added so far begin, since the caller has other long work to do first.

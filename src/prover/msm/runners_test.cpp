@@ -48,7 +48,7 @@ struct Points {
   std::vector<Affine> points;
 };
 
-// Returns scalars like those of a witness: zeros, ones, small negative numbers, and long numbers.
+// Returns typical witness scalars: zeros, ones, small negative numbers, and long numbers.
 std::vector<Uint256> mixed_scalars(std::size_t count, base::Random& random) {
   std::vector<Uint256> scalars(count);
   for (Uint256& scalar : scalars) {

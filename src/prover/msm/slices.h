@@ -11,7 +11,7 @@ namespace zkp::prover::msm {
 // "unit" ones, whose scalar is 1 or -1. The unit of all costs is one point addition in G1.
 struct Terms {
   std::size_t long_count = 0, unit_count = 0;
-  double long_cost = 1, unit_cost = 1;  // These are the costs of one term.
+  double long_cost = 1, unit_cost = 1;  // The costs of one term.
 
   [[nodiscard]] std::size_t count() const { return long_count + unit_count; }
   [[nodiscard]] double cost_of_first(std::size_t count) const;

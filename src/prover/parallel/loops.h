@@ -9,8 +9,8 @@
 #include "prover/parallel/runtime.h"
 #include "prover/parallel/scaling.h"
 
-// These are the parallel loops of a proof. They run on the threads of the calling oneTBB arena,
-// except under measure_scaling(), which runs and times their tasks one by one.
+// The parallel loops of a proof. They run on the threads of the calling oneTBB arena, except under
+// measure_scaling(), which runs and times their tasks one by one.
 namespace zkp::prover::parallel {
 
 // Calls function(i) for each i < count.

@@ -7,8 +7,8 @@ namespace zkp::prover::parallel {
 
 // The work and span of a computation in CPU seconds, which predict its time on any number of cores.
 struct Scaling {
-  double work = 0;  // This is the total time of all pieces.
-  double span = 0;  // This is the time of the longest chain of dependent pieces.
+  double work = 0;  // The total time of all pieces.
+  double span = 0;  // The time of the longest chain of dependent pieces.
 
   // Ignoring waits for memory and locks, the speed-up on this many cores is between these bounds
   // (Graham 1969; Cormen, Leiserson, Rivest, Stein, "Introduction to Algorithms", chapter 26).

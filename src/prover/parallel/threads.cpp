@@ -13,11 +13,11 @@ namespace {
 // The cores that the running computations divide among themselves.
 struct Cores {
   std::mutex mutex;
-  std::size_t total = 0;  // This is 0 until limit_total_threads() is called.
+  std::size_t total = 0;  // The total is 0 until limit_total_threads() is called.
   std::size_t users = 0;
-  std::optional<tbb::global_control> limit;  // This counts oneTBB's threads and one calling thread.
+  std::optional<tbb::global_control> limit;  // The limit includes one calling thread.
 
-  // REQUIRES: Callers of allow() and update_limit() hold `mutex`.
+  // REQUIRES: callers of allow() and update_limit() hold `mutex`.
   void allow(std::size_t threads) {
     limit.reset();  // oneTBB would apply the lowest of several limits.
     limit.emplace(tbb::global_control::max_allowed_parallelism, threads);

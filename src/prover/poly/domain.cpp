@@ -85,7 +85,7 @@ std::vector<Fr> Domain::lagrange_at(const Fr& tau) const {
   const Fr factor = vanishing * tables_->size_inverse;
   std::vector<Fr> result(size());
   for_chunks(size(), [&](std::size_t begin, std::size_t end) {
-    std::vector<Fr> points(end - begin);  // These are the powers w^i.
+    std::vector<Fr> points(end - begin);  // The powers w^i.
     points[0] = root().power(begin);
     for (std::size_t i = 1; i < points.size(); ++i) points[i] = points[i - 1] * root();
     const std::span<Fr> chunk = std::span(result).subspan(begin, points.size());

@@ -42,7 +42,7 @@ class Domain {
   base::Status to_derivative(std::span<Fr> values, std::stop_token stop = {}) const;
 
   // Sets out[i] = a[i] * b[i] - c[i] in standard form, on the calling thread. It may overwrite `a`.
-  // REQUIRES: All spans have the same length, which is size() or a multiple of 8.
+  // REQUIRES: all spans have the same length, which is size() or a multiple of 8.
   void multiply_subtract(std::span<Fr> a, std::span<const Fr> b, std::span<const Fr> c,
                          std::span<field::Uint256> out) const;
 

@@ -3,6 +3,7 @@
 
 #include "prover/poly/domain.h"
 
+// Benchmarks of the transforms (NTTs) of Domain.
 namespace zkp::prover::poly {
 namespace {
 

@@ -3,7 +3,7 @@
 #include "prover/poly/domain.h"
 #include "prover/poly/ntt.h"
 
-// This fuzz target compares the NTTs of the backends with those of `portable`.
+// This fuzz target compares the NTTs of the backends with the `portable` backend.
 namespace zkp::prover::poly {
 namespace {
 
@@ -70,7 +70,7 @@ void check(const Transforms& transforms, FuzzInput& input) {
   const std::vector<Fr> extremes = next_values(input, transforms.portable_domain.size());
   std::vector<Fr> values = extremes;
   if (extreme_results) ZKP_ASSERT(transforms.portable_domain.inverse(values).ok());
-  std::vector<Fr> subtrahend;  // This makes multiply_subtract() return `extremes`.
+  std::vector<Fr> subtrahend;  // With these values, multiply_subtract() returns `extremes`.
   for (std::size_t i = 0; i < values.size(); ++i) {
     subtrahend.push_back(values[i] * values[i] - Fr::from_standard(extremes[i].limb));
   }

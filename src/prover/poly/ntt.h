@@ -35,7 +35,7 @@ std::unique_ptr<const Ntt> make_butterfly_ntt(std::size_t log_size,
 
 // Returns an implementation that uses NttKernel on a matrix with 2^row_log rows. Tests choose the
 // shape, because long rows and columns have the largest intermediate values.
-// REQUIRES: The matrix has at least 8 rows and 8 columns.
+// REQUIRES: the matrix has at least 8 rows and 8 columns.
 std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_log,
                                          const backend::Kernels& kernels);
 

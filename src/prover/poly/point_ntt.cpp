@@ -57,7 +57,7 @@ class PointButterflies {
       : multiplier_(kernels), adder_(kernels) {}
 
   // Computes (a, b, c, d) <- (a + c, b + d, (u + v) w^k, (u - v) w^(3 k)), where u = a - c, v = i
-  // (b - d), and k is the place. REQUIRES: There are at most kCapacity steps.
+  // (b - d), and k is the place. REQUIRES: there are at most kCapacity steps.
   void run_steps(const Level<Params>& level, std::size_t begin, std::size_t end) {
     const std::size_t count = end - begin, quarter = level.quarter;
     firsts_.clear();
@@ -102,7 +102,7 @@ class PointButterflies {
     adder_.flush();
   }
 
-  // Multiplies each points[i] by root^place, where the place is that of step begin + i.
+  // Multiplies each points[i] by root^place, where the place belongs to step begin + i.
   void twiddle(std::span<Point> points, const Level<Params>& level, std::size_t begin,
                const Fr& root) {
     factors_[0] = root.power(level.place(begin));

@@ -4,9 +4,9 @@
 
 #include "prover/curve/scale.h"
 
-// These are the transforms of Domain for polynomials whose coefficients are points of G1 or G2, in
-// natural order. See curve/scale.h for threads, errors and preconditions.
-// REQUIRES: The number n of points is a power of two, at most 2^Domain::kMaxLog.
+// The transforms of Domain for polynomials whose coefficients are points of G1 or G2, in natural
+// order. See curve/scale.h for threads, errors and preconditions.
+// REQUIRES: the number n of points is a power of two, at most 2^Domain::kMaxLog.
 namespace zkp::prover::poly::inline ZKP_CURVE {
 
 // Sets points[i] to the sum of w^(i k) * points[k] over k. Progress counts n / 2 * log2(n)

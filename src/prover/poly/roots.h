@@ -22,7 +22,7 @@ std::vector<Fr> layered_powers(std::size_t size, const Fr& root);
 // REQUIRES: `size` is a power of two.
 std::vector<Fr> bit_reversed_powers(std::size_t size, const Fr& base, const Fr& first);
 
-// Moves the value at i to rev(i). REQUIRES: The number of values is a power of two.
+// Moves the value at i to rev(i). REQUIRES: the number of values is a power of two.
 void bit_reverse(std::span<Fr> values);
 
 // Moves the value at i to -i mod size.

@@ -75,7 +75,7 @@ class Constants {
   std::string fault_;
 };
 
-// Builds a key from the coordinates of alpha, beta, gamma and delta, followed by those of IC.
+// Builds a key from the coordinates of alpha, beta, gamma and delta, and then of IC.
 base::Result<json> groth16_key_of(const std::vector<std::string_view>& all) {
   constexpr std::size_t kIcAt = 14;
   if (all.size() < kIcAt + 2 || all.size() % 2 != 0) return no_key("has only a part of a key");
@@ -107,7 +107,7 @@ base::Result<json> groth16_key_in_constants(Constants& constants) {
   return constants.finish(std::move(key));
 }
 
-// Reads the key of snarkjs 0.6 and earlier.
+// Reads the key from a contract by snarkjs 0.6 and earlier.
 base::Result<json> groth16_key_in_function(const Tokens& contract) {
   std::vector<std::string_view> all;
   for (const char* pattern :

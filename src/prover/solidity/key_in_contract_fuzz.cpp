@@ -3,6 +3,7 @@
 #include "base/json/json_text.h"
 #include "prover/solidity/key_in_contract.h"
 
+// Looks for a verification key in any Solidity source. A key that is found must be valid JSON.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const zkp::prover::solidity::Tokens tokens(zkp::base::as_text({data, size}));
   ZKP_ASSERT(tokens.has_code_of(tokens));

@@ -4,7 +4,7 @@
 using namespace zkp;          // NOLINT: the entry point stands outside of it
 using namespace zkp::prover;  // NOLINT
 
-// Runs modules that may do anything, interpreted and unrolled. Both must give the same witness.
+// Runs any WebAssembly module, interpreted and unrolled. Both must give the same witness.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const witness::Limits limits{
       .time = std::chrono::milliseconds(20), .memory_bytes = 4 << 20, .module_bytes = 1 << 20};

@@ -40,7 +40,7 @@ Error calculation_error(const base::Bytes& wasm, std::string_view json,
 
 Program weigh_program() { return Program::read(test_file("weigh.wasm")).value(); }
 
-// Checks the witness of weigh.wasm against that of snarkjs.
+// Checks the witness of weigh.wasm against snarkjs' witness.
 void expect_good_witness() {
   const Program program = weigh_program();
   const auto witness = calculate(program, inputs_of(kWeighed));

@@ -88,7 +88,7 @@ TEST_P(OldVersion, EachLoggedNumberIsALine) {
   EXPECT_THAT(lines, ElementsAre("7"));
 }
 
-// The programs of circom 2.0.0 differ from those of 2.0.3 in that they lack getInputSize.
+// Unlike circom 2.0.3, circom 2.0.0 makes programs that lack getInputSize.
 TEST(Circom200, CalculatesAndNamesAFailedAssertion) {
   const Program program = program_without("getInputSize", "weigh-2.0.3.wasm");
   EXPECT_EQ(program.input_count(), 7U);

@@ -29,7 +29,7 @@ using network::task::Term;
 using network::task::WorkerId;
 
 constexpr std::size_t kMaxQueuedEvents = 100'000;
-constexpr std::size_t kMaxProposals = 256;  // This many may be in flight at a time.
+constexpr std::size_t kMaxProposals = 256;  // The maximum number of proposals in flight.
 
 template <class... Lambdas>
 struct Overloaded : Lambdas... {
@@ -486,25 +486,25 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   MembershipWatch membership_;
 
   // Only the event loop uses the following members, unless mutex_ is held.
-  Term term_;    // This node leads or is taking over in this term. It is 0 otherwise.
-  Term fenced_;  // This is the last term that the store refused because of a newer leader.
+  Term term_;    // The term in which this node leads or is taking over, or else 0.
+  Term fenced_;  // The last term that the store refused because of a newer leader.
   std::optional<EventLoop::Moment> tick_at_;
   consensus::State announced_;
   bool failed_ = false;         // on_failure has been called.
   std::string leader_address_;  // Workers are redirected to this address.
-  std::size_t proposals_ = 0;   // This many proposals of replicate_records() are in flight.
+  std::size_t proposals_ = 0;   // The number of replicate_records() proposals in flight.
   // The number of operators' requests that wait for the consensus. Until they are done, the
   // replicated state may be newer than the scheduler's records.
   std::size_t changes_ = 0;
   std::vector<Parked> parked_;
   WorkerSessions sessions_;
   mutable std::mutex mutex_;
-  std::unique_ptr<scheduler::Scheduler> scheduler_;  // It exists while this node leads.
+  std::unique_ptr<scheduler::Scheduler> scheduler_;  // Only a leader has a scheduler.
 
   network::certificates::RejectionLog rejections_;
   std::atomic<std::size_t> queued_events_ = 0;
-  std::atomic<std::uint64_t> retries_ = 0;  // It counts retried calls of the store.
-  // These two exist during term_, and only the event loop uses them.
+  std::atomic<std::uint64_t> retries_ = 0;  // The number of retried calls of the store.
+  // subscription_ and term_work_ exist during term_, and only the event loop uses them.
   std::unique_ptr<store::Store::Subscription> subscription_;
   std::unique_ptr<TermWork> term_work_;
   bool stopped_ = false;

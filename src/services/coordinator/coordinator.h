@@ -54,11 +54,11 @@ struct ClusterState {
     std::size_t total = 0, active = 0, suspect = 0, draining = 0, quarantined = 0, dead = 0;
   } worker_counts;
   struct Capacity {
-    std::size_t total = 0, used = 0, available = 0;  // These count the slots of live workers.
+    std::size_t total = 0, used = 0, available = 0;  // The numbers of slots on live workers.
   } capacity;
   network::scheduler::Counters scheduler;
   prover::Checker::Counts proofs;
-  std::uint64_t store_retries = 0;  // It counts from the start of the process.
+  std::uint64_t store_retries = 0;  // The number of retries since the process started.
   // The latencies of the store and of task stages, and the outcomes of tasks, in this process.
   status::Metrics::Families measured;
   std::vector<network::scheduler::WorkerView> workers;  // Only the leader fills this list.

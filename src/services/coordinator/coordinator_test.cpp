@@ -363,7 +363,7 @@ TEST_F(CoordinatorTest, AnOlderLeaderChangesNothing) {
   const auto newer = lead(2);
   const std::string sealed = base::to_string(*store_->tasks().sealed_inputs(id));
   succeed(*older, worker, ref, prove(inputs_of("7")));
-  worker->next(v1::Instruction::kRedirect);  // It steps down when the store refuses it.
+  worker->next(v1::Instruction::kRedirect);  // The store refuses it, so it steps down.
   worker->wait_until_closed();
   EXPECT_EQ(find(id).status, Status::running);
   EXPECT_EQ(base::to_string(*store_->tasks().sealed_inputs(id)), sealed);

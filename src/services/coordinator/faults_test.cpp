@@ -45,7 +45,7 @@ class FaultsTest : public CoordinatorTest {
                       const CoordinatorOptions& options);
 
   CoordinatorOptions quick_;  // With these options, leases expire soon.
-  const network::task::Proof proof_ = prove(inputs_of("7"));  // It is made before any lease begins.
+  const network::task::Proof proof_ = prove(inputs_of("7"));  // Proving precedes any lease.
 };
 
 // --- A leader that stops between a worker's Succeeded and its own Ack ---------------------------
@@ -96,7 +96,7 @@ TEST_F(FaultsTest, AProofFromAWorkerDeclaredDeadCompletesItsTask) {
   const auto id = submit("7");
   const v1::AttemptRef ref = next_assignment(silent);
   start(*coordinator, silent, ref);
-  silent->wait_until_closed();  // It has sent no heartbeat.
+  silent->wait_until_closed();  // The worker has sent no heartbeat.
 
   const WorkerPtr other = join(*coordinator, hello("other"));
   const v1::AttemptRef again = next_assignment(other);

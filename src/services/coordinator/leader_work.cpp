@@ -21,7 +21,7 @@ using network::task::Term;
 namespace scheduler = network::scheduler;
 namespace store = network::store;
 
-// This is far longer than it takes to store a circuit's files and then the circuit itself.
+// The retention is far longer than it takes to store a circuit's files and then the circuit itself.
 constexpr base::Duration kUnusedFileRetention = std::chrono::days(1);
 
 Answers answer(scheduler::Event event) {

@@ -54,7 +54,7 @@ class LeaderWork {
                                       const std::vector<network::scheduler::RecordStart>& starts);
   base::Result<Answers> report_progress(network::task::Term term,
                                         const std::vector<network::scheduler::Progress>& reports);
-  // These are the three steps of the effect Verify. Only the first and the last call the store.
+  // The three steps of the effect Verify. Only the first and the last call the store.
   base::Result<std::vector<ProofCheck>> begin_checks(
       const std::vector<network::scheduler::Verify>& proofs);
   CheckedProof check(const ProofCheck& proof);

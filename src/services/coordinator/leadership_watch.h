@@ -30,7 +30,8 @@ class LeadershipWatch {
     Duration store_timeout{2'000};   // After this time, a silent store counts as unreachable.
     Duration transfer_after{1'000};  // A leader may be unable to act for this long.
     Duration transfer_retry{2'000};  // The search for another leader is retried after this time.
-    // MembershipWatch lets elections take this long, and uses the next two options for its advice.
+    // MembershipWatch lets elections take this long. Its advice uses own_addresses and
+    // store_has_had_leader.
     Duration election_grace{5'000};
     std::string own_addresses = "RAFT/WORKER/HTTP";
     bool store_has_had_leader = false;
@@ -65,7 +66,7 @@ class LeadershipWatch {
   mutable std::mutex mutex_;
   Moment answered_at_;              // The store last answered at this moment.
   std::string error_;               // The last poll failed with this error, unless it is empty.
-  std::optional<Problem> refusal_;  // It dates from the first failed attempt to take over.
+  std::optional<Problem> refusal_;  // The problem dates from the first failed takeover.
   Moment refused_at_;               // The latest such attempt failed at this moment.
 };
 

@@ -13,8 +13,8 @@ struct SetupFiles {
   std::string r1cs_digest, zkey_digest;
 };
 
-// Validates the files that a worker has published, like those of a registered circuit, and returns
-// the circuit's record. Fails with unavailable if a file cannot be read at present; any other error
+// Validates the files that a worker has published, as for a registered circuit, and returns the
+// circuit's record. Fails with unavailable if a file cannot be read at present; any other error
 // says what is wrong with the files. Can block for seconds. Thread-safe.
 base::Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
                                                   const SetupFiles& files,

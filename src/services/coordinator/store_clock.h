@@ -31,7 +31,7 @@ class StoreClock final : public base::Clock {
   const EventLoop& loop_;
   status::Durations latency_{"zkp_store_latency_seconds",
                              "Time until the database answers a small query"};
-  std::atomic<base::Time> loop_start_{};  // This was the store's time at loop time zero.
+  std::atomic<base::Time> loop_start_{};  // The store's time at loop time zero.
 };
 
 }  // namespace zkp::services::coordinator

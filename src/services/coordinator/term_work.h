@@ -16,7 +16,7 @@ namespace zkp::services::coordinator {
 // until the store refuses it because of a newer term ("fencing").
 //
 // The effects that every task has are batched: those that arrive during one call of the store go
-// into the next call. An idle leader therefore adds no delay, and a busy one pays less per task.
+// into the next call. So an idle leader adds no delay, and a busy one works less per task.
 //
 // Only the loop may use this object. After its destruction, no call starts and results are ignored.
 class TermWork {
@@ -25,7 +25,7 @@ class TermWork {
   struct Ports {
     LeaderWork& work;
     EventLoop& loop;
-    std::atomic<std::uint64_t>& retries;  // It counts the calls that were retried.
+    std::atomic<std::uint64_t>& retries;  // The number of calls that were retried.
     // This function blocks. See LeaderWork::take_over().
     std::function<base::Result<network::scheduler::TookOver>()> take_over;
     std::function<void(network::scheduler::TookOver)> on_taken_over;

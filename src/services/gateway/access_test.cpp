@@ -25,7 +25,7 @@ using testing::HasSubstr;
 
 // The credentials that an operation needs.
 struct Need {
-  std::string role;  // It is empty if everybody may use the operation.
+  std::string role;  // The role is empty if everybody may use the operation.
   bool takes_tokens = false;
   friend bool operator==(const Need&, const Need&) = default;
   friend void PrintTo(const Need& need, std::ostream* out) {
@@ -166,10 +166,10 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
     }
     return path;
   };
-  // This returns whether the request refers to something that belongs to "shop".
+  // Returns whether the request refers to something that belongs to "shop".
   const auto is_private = [](const std::string& operation) {
     if (operation == "POST /api/v1/verify") return true;
-    if (operation == "PUT /api/v1/circuits/{type}") return false;  // It registers the sender's own.
+    if (operation == "PUT /api/v1/circuits/{type}") return false;  // Each project has its own.
     return operation.find("{sizes}") == std::string::npos &&
            (operation.find("{id}") != std::string::npos ||
             operation.find("{key_id}") != std::string::npos ||
@@ -401,7 +401,7 @@ TEST_F(AccessTest, VisitorsCannotUseUpIdempotencyKeysOfTheServer) {
   EXPECT_EQ(submit(key, kAddition).status, 202U);
   EXPECT_EQ(submit(token, other_request).json()["task_id"], visitor.json()["task_id"]);
 
-  // Another visitor cannot find out what this one has sent.
+  // Another visitor cannot find out what the first visitor has sent.
   const std::string second = issue_token(key);
   EXPECT_EQ(submit(second, kAddition).status, 202U);
   EXPECT_EQ(submit(issue_token(key), other_request).status, 202U);
@@ -482,7 +482,7 @@ TEST_F(AccessTest, KeysStopWorkingIfTheDatabaseDoesNotAnswer) {
   EXPECT_EQ(reply.status, 503U);
   faulty.heal();
   ASSERT_TRUE(base::eventually([&] { return send(key, "GET", "/api/v1/circuits").status == 200; }));
-  gateway_.reset();  // It must stop before the stores are destroyed.
+  gateway_.reset();  // The gateway must stop before the stores are destroyed.
 }
 
 TEST_F(AccessTest, ATokenEndsAndCannotBeForged) {
@@ -592,7 +592,7 @@ class SessionTest : public AccessTest {
                        const std::string& path = "/api/v1/proof") {
     return client().request(method, path, "", {{"Cookie", cookie}}).status;
   }
-  std::string cookie_;  // It includes the cookie's attributes.
+  std::string cookie_;  // The cookie with its attributes.
 };
 
 TEST_F(SessionTest, ReplacesTheApiKeyInBrowsers) {
@@ -603,7 +603,7 @@ TEST_F(SessionTest, ReplacesTheApiKeyInBrowsers) {
   EXPECT_EQ(status_with(session), 200U);
   EXPECT_EQ(status_with("a=1; " + session + "; b=2"), 200U);
   EXPECT_EQ(status_with(session, "GET", "/api/v1/cluster"), 403U);
-  EXPECT_EQ(status_with(session, "POST", "/api/v1/session"), 403U);  // It cannot renew itself.
+  EXPECT_EQ(status_with(session, "POST", "/api/v1/session"), 403U);  // Renewal is refused.
   const std::string secure = log_in(key, "https://localhost");
   EXPECT_THAT(cookie_, testing::AllOf(testing::StartsWith("__Host-zkp_session="),
                                       HasSubstr("; Path=/;"), HasSubstr("; Secure")));

@@ -29,8 +29,7 @@ base::Result<network::http::Response> embedded_file(std::span<const EmbeddedFile
   if (file == files.end()) {
     return base::Error{base::ErrorCode::not_found, "there is no such file"};
   }
-  // Browsers cache the file, but revalidate it every time, so an upgrade renews all files of a
-  // page.
+  // Browsers cache the file, but always revalidate it, so an upgrade renews all files of a page.
   const std::string tag =
       '"' + base::digest_name(base::sha256(base::as_bytes(file->content))) + '"';
   network::http::Response response{.content_type = content_type_of(name)};

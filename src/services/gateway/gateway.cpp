@@ -187,8 +187,7 @@ class HttpGateway final : public Gateway {
     co_return co_await lanes_.run(lane, request.owner, [&] { return call(request); });
   }
 
-  // The handler of a POST with JSON, which can be compressed. It blocks, and runs in the heavy
-  // lane.
+  // The handler of a POST with JSON, which can be compressed. It blocks, in the heavy lane.
   using JsonCall = std::function<Reply(const Request&, std::string_view, http::BodySource&)>;
   void add_json(http::Router& router, const char* pattern, JsonCall call) {
     router.add_streamed(
@@ -434,7 +433,7 @@ class HttpGateway final : public Gateway {
   http::BlockingPool probe_pool_;
   std::mutex ready_mutex_;
   std::optional<Reply> ready_;
-  std::string unready_details_;  // These details of ready_ are for the log only.
+  std::string unready_details_;  // The details of ready_, for the log only.
   status::ReadinessLog readiness_;
   std::chrono::steady_clock::time_point ready_until_;
   Access access_;

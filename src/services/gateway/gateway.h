@@ -32,7 +32,7 @@ class Gateway {
   struct Options {
     // The address is HOST:PORT, with an IPv6 host in brackets. Port 0 selects any free port.
     std::string listen = "127.0.0.1:8080";
-    std::optional<int> listen_socket;  // It replaces `listen`. See network::http::Server.
+    std::optional<int> listen_socket;  // A socket replaces `listen`. See network::http::Server.
     std::optional<network::http::CertificateFiles> certificate;  // Without it, there is no TLS.
     // Load balancers keep connections for up to 600 s.
     std::chrono::milliseconds idle_timeout{620'000};
@@ -48,7 +48,7 @@ class Gateway {
     // Beyond this many pending tasks, submissions get status 429.
     std::size_t max_pending = 10'000;
     std::uint64_t max_body_bytes = 5 << 20;
-    std::uint64_t max_witness_bytes = 513 << 20;  // This is enough for a .wtns file of 2^24 wires.
+    std::uint64_t max_witness_bytes = 513 << 20;  // A .wtns file of 2^24 wires fits.
     // A larger witness is stored in parts. The value 0 means 1 MiB with object storage, and
     // otherwise 32 MiB, which workers of release 2 can read.
     std::size_t max_small_witness_bytes = 0;
@@ -57,7 +57,7 @@ class Gateway {
     // The memory for all concurrent requests. The value 0 means 384 MiB, or what the largest
     // request needs if that is more.
     std::uint64_t max_memory_bytes = 0;
-    // These limit the files of one registration, and the files and circuit versions of one project.
+    // The limits for one registration's files, and for one project's files and circuit versions.
     std::uint64_t max_circuit_bytes = std::uint64_t{16} << 30;
     std::uint64_t max_project_bytes = std::uint64_t{256} << 30;
     std::uint64_t max_project_versions = 20'000;
@@ -74,7 +74,7 @@ class Gateway {
     std::chrono::milliseconds reuse_ready{1'000};
     std::chrono::milliseconds reuse_statistics{2'000};
     Access::Options access;
-    // This is true if other machines can reach the gateway without an API key. It causes a warning.
+    // Whether other machines can reach the gateway without an API key, which causes a warning.
     bool is_open = false;
     Pools pools;
     // This optional callback adds the metrics of the process and of its other services to /metrics.

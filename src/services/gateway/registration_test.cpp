@@ -78,7 +78,7 @@ TEST_F(RegistrationTest, AProjectHasAStorageQuota) {
   options_.max_project_bytes = r1cs_.size() + zkey_.size() + wasm_.size() + other_wasm.size() - 1;
   start();
   EXPECT_EQ(put("/api/v1/circuits/product", files()).status, 201U);
-  EXPECT_EQ(put("/api/v1/circuits/copy", files()).status, 201U);  // It needs no more storage.
+  EXPECT_EQ(put("/api/v1/circuits/copy", files()).status, 201U);  // A copy needs no more storage.
   const auto refused = put("/api/v1/circuits/product", files("wasm", other_wasm));
   EXPECT_EQ(refused.status, 429U);
   EXPECT_NE(refused.body.find("may have"), std::string::npos) << refused.body;
@@ -257,7 +257,7 @@ TEST_F(RegistrationTest, RejectsDamagedFiles) {
   off_curve[static_cast<std::size_t>(layout.b2.data() - base::as_bytes(zkey_).data())] ^= 1;
   EXPECT_EQ(refusal(files("zkey", off_curve), "zkey"), "zkey: B2[0] is not on its curve");
 
-  std::string huge = zkey_;  // Its header will claim 2^32 - 1 wires.
+  std::string huge = zkey_;  // The header will claim 2^32 - 1 wires.
   const auto from =
       static_cast<std::size_t>(layout.header_points.data() - base::as_bytes(zkey_).data()) - 12;
   std::fill_n(huge.begin() + static_cast<std::ptrdiff_t>(from), 4, '\xff');

@@ -120,7 +120,7 @@ TEST_F(ServiceTest, HasMetricsOfRequestsWhileTheStoreIsUnreachable) {
   EXPECT_EQ(reply.status, 200U);
   EXPECT_THAT(reply.body, HasSubstr("zkp_http_requests_total"));
   EXPECT_THAT(reply.body, Not(HasSubstr("zkp_tasks{")));
-  gateway_.reset();  // It must stop before the stores are destroyed.
+  gateway_.reset();  // The gateway must stop before the stores are destroyed.
 }
 
 TEST_F(ServiceTest, ReturnsTheDashboardOnlyToBrowsers) {

@@ -69,7 +69,7 @@ TEST_F(StatisticsTest, ShowsOneValueForEachStep) {
   EXPECT_GT(from + 60 * 15s, to);
 }
 
-// The gateway caches what it has read, and reads only the rest. Its results must equal those of a
+// The gateway caches what it has read, and reads only the rest. It must give the same results as a
 // gateway that has just started.
 TEST_F(StatisticsTest, CachingDoesNotChangeTheResult) {
   for (int i = 0; i < 40; ++i) {

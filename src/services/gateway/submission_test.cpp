@@ -67,7 +67,7 @@ struct BadBody {
   const char* name;
   std::string body;
   unsigned status;
-  std::string pointer;  // It belongs to the first error, or is "-" if there is no list of errors.
+  std::string pointer;  // The first error's pointer, or "-" if there is no list of errors.
 };
 
 const std::string kModulus =

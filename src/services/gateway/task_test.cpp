@@ -160,7 +160,7 @@ TEST_F(TaskTest, WaitingRequestsReturnWhenTheTaskEnds) {
   complete(run_next(), proved_addition().proof);
   for (auto& waiter : waiters) EXPECT_EQ(waiter.get(), "completed");
   EXPECT_LT(std::chrono::steady_clock::now() - began, 50s);
-  gateway_.reset();  // It must stop before the stores are destroyed.
+  gateway_.reset();  // The gateway must stop before the stores are destroyed.
 }
 
 TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {

@@ -43,7 +43,7 @@ struct InputOwner {
 // one operator (docs/PRIVATE_PROVING.md). This authenticated header precedes it in clear text.
 struct ShareHeader {
   std::array<std::uint8_t, 16> attempt{};  // These random bytes identify the attempt.
-  std::uint64_t expires_s = 0;             // This is a Unix time.
+  std::uint64_t expires_s = 0;             // The expiry as a Unix time.
   friend bool operator==(const ShareHeader&, const ShareHeader&) = default;
 };
 // Parses the header of an encrypted share. Fails with data_loss if the bytes are too short.
@@ -51,11 +51,11 @@ base::Result<ShareHeader> share_header_of(base::ByteView sealed);
 
 struct SealedShare {
   base::Bytes bytes;
-  base::HpkeReplyKey answer_key;  // It decrypts only the answers to this share.
+  base::HpkeReplyKey answer_key;  // The key decrypts only the answers to this share.
 };
 struct OpenedShare {
   base::SecretBytes share;
-  base::HpkeReplyKey answer_key;  // It encrypts the answers.
+  base::HpkeReplyKey answer_key;  // The key encrypts the answers.
 };
 
 // The workers' public key, which encrypts inputs and shares. It is immutable and thread-safe.

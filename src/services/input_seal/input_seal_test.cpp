@@ -22,7 +22,7 @@ const std::string kPublicPem =
     "-----BEGIN PUBLIC KEY-----\n"
     "MCowBQYDK2VuAyEA8uXBoclPvtEUG9NinH+7QrQ3gpwKBM4v0eCmiHU+bng=\n"
     "-----END PUBLIC KEY-----\n";
-// This is an Ed25519 key, which is for signatures.
+// An Ed25519 key, which is for signatures.
 const std::string kOtherKindPem =
     "-----BEGIN PRIVATE KEY-----\n"
     "MC4CAQAwBQYDK2VwBCIEIC0rQ5P/psHBoZr4Uz5zsgJmpXxLsUectA3lAb8MNBcn\n"

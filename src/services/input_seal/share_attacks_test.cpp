@@ -155,7 +155,7 @@ TEST_F(ShareAttacks, DigestsOfAnswersInClearText) {
 // The operators are honest, but an attacker has given all of them a key with one changed point.
 // Proofs then fail exactly if the wire of that point has a value other than 0.
 TEST_F(ShareAttacks, ModifiedProvingKey) {
-  constexpr std::size_t kWire = 2;  // This is x in x * y = 0.
+  constexpr std::size_t kWire = 2;  // Wire 2 is x in x * y = 0.
   ProvingKey modified = key_;
   modified.a[kWire] =
       (prover::curve::G1::from_affine(key_.a[kWire]) + prover::curve::g1_generator()).to_affine();

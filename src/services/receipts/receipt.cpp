@@ -25,7 +25,7 @@ using nlohmann::ordered_json;
 using Digest = std::unique_ptr<EVP_MD_CTX, certificates::Free<EVP_MD_CTX_free>>;
 
 constexpr const char* kAlgorithm = "EdDSA";
-constexpr std::size_t kSignatureBytes = 64;  // This is the size of an Ed25519 signature.
+constexpr std::size_t kSignatureBytes = 64;  // The size of an Ed25519 signature.
 
 std::string encode(const ordered_json& value) {
   return base::to_base64url(base::as_bytes(value.dump()));

@@ -23,7 +23,7 @@ namespace zkp::services {
 struct Receipt {
   std::string task;
   std::string circuit;  // Examples are "vote@2" and "merkle_tree/3,2".
-  std::string key;      // This is the digest of the .zkey, "sha256:...".
+  std::string key;      // The digest of the .zkey, "sha256:...".
   std::string worker;
   std::uint64_t attempt = 0;
   base::Time started_at{}, finished_at{};  // These times come from the worker's clock.
@@ -47,7 +47,7 @@ class ReceiptSigner {
 
  private:
   struct Key {
-    std::string header;  // This is the header of the JWS, in base64url.
+    std::string header;  // The header of the JWS, in base64url.
     network::certificates::PrivateKey key;
   };
   using Files = std::unique_ptr<base::Reloaded<Key>>;

@@ -130,7 +130,7 @@ TEST_F(ReceiptTest, ARenewedCertificateIsForTheSameKey) {
                   .ok());
   EXPECT_EQ(base::read_file(folder / certificates::kReceiptKeyFile).value(), key);
   const std::string after = signer->sign(receipt_);
-  EXPECT_NE(after, before);  // It contains the new certificate.
+  EXPECT_NE(after, before);  // The receipt contains the new certificate.
   EXPECT_TRUE(verify(after).ok());
   EXPECT_TRUE(verify(before).ok());
 }

@@ -10,7 +10,7 @@ namespace zkp::services::status {
 // A Prometheus histogram of durations from 1 ms to half an hour. Thread-safe.
 class Durations {
  public:
-  // The name ends in _seconds.
+  // REQUIRES: the name ends in _seconds.
   Durations(const char* name, const char* help) : family_(name, help, {}) {}
 
   void observe(std::chrono::duration<double> duration, const prometheus::Labels& labels = {}) {
@@ -33,7 +33,8 @@ class Durations {
   prometheus::Family<prometheus::Histogram> family_;
 };
 
-// Returns the histogram for the stages of a task. Each program measures its own stages:
+// Returns a new histogram for the stages of a task. Each process measures its own stages:
+//   stage           process      what is timed
 //   waiting         coordinator  from submission, or the end of a backoff, until the claim
 //   key, program    worker       fetching or loading the circuit's files
 //   witness, proof  worker       calculating the witness and the proof

@@ -23,7 +23,7 @@ struct Pages {
 class StatusServer {
  public:
   struct Options {
-    std::string listen;  // This is HOST:PORT. Port 0 selects any free port.
+    std::string listen;  // A HOST:PORT. Port 0 selects any free port.
   };
   // REQUIRES: `random` and everything that `pages` use outlive the server.
   static base::Result<std::unique_ptr<StatusServer>> start(const Options& options, Pages pages,

@@ -67,7 +67,7 @@ base::Result<std::unique_ptr<ArtifactFiles>> ArtifactFiles::open(Options options
 }
 
 base::Result<MappedFile> ArtifactFiles::get(const std::string& digest, std::stop_token stop) {
-  ZKP_CHECK(base::parse_digest_name(digest));  // Its digits become the name of a file.
+  ZKP_CHECK(base::parse_digest_name(digest));  // The digest's digits become the name of a file.
   const path file = path_of(digest);
   {
     std::unique_lock lock(mutex_);

@@ -68,7 +68,7 @@ class ArtifactFiles {
   const Options options_;
   const Fetch fetch_;
   std::mutex mutex_;
-  std::condition_variable_any changed_;     // It signals changes of in_use_.
+  std::condition_variable_any changed_;     // A signal for changes of in_use_.
   std::set<std::filesystem::path> in_use_;  // trim() keeps these files and their partial downloads.
   struct StorageFailure {
     base::Error error;

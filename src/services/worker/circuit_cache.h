@@ -53,7 +53,7 @@ class CircuitCache {
   const prover::Prover& prover_;
   std::unique_ptr<ArtifactFiles> files_;
   FileCache keys_, programs_;
-  KeyPreparer preparer_;  // It comes last, because its thread uses all other members.
+  KeyPreparer preparer_;  // The preparer's thread uses all other members, so it comes last.
 };
 
 }  // namespace zkp::services::worker

@@ -20,7 +20,7 @@ class FirstKeys {
   base::Status check(const statement::Shape& circuit, const std::string& key_digest);
 
  private:
-  const std::filesystem::path folder_;  // It has one file for each circuit.
+  const std::filesystem::path folder_;  // The folder has one file for each circuit.
   std::mutex mutex_;
 };
 

@@ -13,7 +13,7 @@ namespace zkp::services::worker {
 struct KeyPreparer::Key {
   const std::string id, digest;
   const prover::LoadedFileRef file;
-  Basis best;            // This is the best basis that has not failed.
+  Basis best;            // The best basis that has not failed.
   unsigned proofs_left;  // The key is prepared after this many further proofs.
   Basis in_use = Basis::none;
   bool is_preparing = false, was_refuted = false;

@@ -25,7 +25,7 @@ class KeyPreparer {
     // The preparation pauses while this many computations run, because they leave no core free. A
     // low priority is not enough, because all threads of a container have one CPU quota.
     unsigned pausing_computations = 1;
-    std::uint64_t memory_bytes = 0;  // It limits all computations and the preparation together.
+    std::uint64_t memory_bytes = 0;  // The limit for all computations and the preparation together.
   };
   struct Ports {
     const prover::Prover& prover;
@@ -71,9 +71,9 @@ class KeyPreparer {
   };
 
   struct Counts {
-    // These count keys in memory. `preparing` includes keys that are queued or paused.
+    // The numbers of keys in memory. `preparing` includes keys that are queued or paused.
     std::size_t prepared = 0, preparing = 0;
-    std::size_t discarded = 0;  // This many caches were damaged, foreign, or gave an invalid proof.
+    std::size_t discarded = 0;  // The number of damaged, foreign or wrong caches.
   };
   [[nodiscard]] Counts counts() const;
 
@@ -109,7 +109,7 @@ class KeyPreparer {
   std::uint64_t computing_bytes_ = 0;
   std::optional<Running> running_;
   std::size_t discarded_ = 0;
-  base::BackgroundThread background_;  // It comes last, because it uses all other members.
+  base::BackgroundThread background_;  // The thread uses all other members, so it comes last.
 };
 
 }  // namespace zkp::services::worker

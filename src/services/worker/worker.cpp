@@ -31,7 +31,7 @@ using network::rpc::CoordinatorLink;
 using statement::CircuitId;
 namespace machine = network::worker;
 
-// A gateway of release 3 accepts a witness of any size, so the worker checks sizes above this one.
+// A gateway of release 3 accepts a witness of any size, so the worker checks larger sizes.
 constexpr std::uint64_t kHarmlessWitnessBytes = 16 << 20;
 constexpr std::chrono::milliseconds kPublishRetryDelay{200}, kStorageRetryDelay{3000};
 
@@ -118,7 +118,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
     threads_.clear();
     circuits_.reset();  // A preparation may use link_.
-    disk_thread_ = {};  // This waits until all results are written.
+    disk_thread_ = {};  // The assignment waits until all results are written.
   }
 
   bool drain(std::chrono::milliseconds grace) override {
@@ -463,10 +463,10 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 
   // This mutex guards machine_, jobs_ and setup_. It is never held during I/O.
   mutable std::mutex mutex_;
-  std::condition_variable_any changed_;  // It signals changes of machine_.
+  std::condition_variable_any changed_;  // A signal for changes of machine_.
   machine::StateMachine machine_;
-  std::map<AttemptRef, std::shared_ptr<Job>> jobs_;  // These attempts have not ended.
-  Setup setup_;                                      // This setup was started last.
+  std::map<AttemptRef, std::shared_ptr<Job>> jobs_;  // The attempts that have not ended.
+  Setup setup_;                                      // The setup that was started last.
 
   WorkQueue<std::shared_ptr<Job>> slots_;
   WorkQueue<Setup> setups_;

@@ -23,10 +23,10 @@ namespace zkp::services::worker {
 struct WorkerOptions {
   network::task::WorkerId id;
   std::string version;
-  unsigned slots = 1;              // This many attempts run at a time.
+  unsigned slots = 1;              // The number of attempts that run at a time.
   unsigned threads = 1;            // Each proof uses this many threads.
   unsigned cores = 1;              // The machine has this many cores for all slots.
-  std::filesystem::path data_dir;  // It holds circuit files and unacknowledged results.
+  std::filesystem::path data_dir;  // The folder holds circuit files and unacknowledged results.
   std::uint64_t memory_bytes = 0;  // The leader gives larger proofs to other workers.
   // The limits of the caches for keys in memory and for circuit files on disk.
   std::uint64_t key_memory_bytes = 0, key_disk_bytes = 0;
@@ -40,7 +40,7 @@ struct WorkerOptions {
 // REQUIRES: all of these objects outlive the worker.
 struct WorkerPorts {
   const prover::Prover& prover;
-  const InputKeys& inputs;  // These keys decrypt the inputs of tasks.
+  const InputKeys& inputs;  // The keys that decrypt the inputs of tasks.
   base::Random& random;
   ReceiptSigner* receipts = nullptr;  // If it is null, the worker signs no receipts.
 };
@@ -50,17 +50,17 @@ struct WorkerState {
   network::task::WorkerId id;
   std::string version, kernels;
   bool welcomed = false;   // A leader has accepted the current connection.
-  std::uint64_t term = 0;  // This is the term of the last leader that welcomed the worker.
+  std::uint64_t term = 0;  // The term of the last leader that welcomed the worker.
   bool draining = false;
   std::size_t slots = 0, slots_used = 0;
-  std::size_t unacknowledged = 0;  // This many results wait for the leader's acknowledgement.
+  std::size_t unacknowledged = 0;  // The number of results that the leader has yet to acknowledge.
   std::size_t keys_in_memory = 0;
   std::size_t prepared_keys = 0, keys_being_prepared = 0;  // Both count keys in memory.
-  // The remaining members count from the start of the process.
+  // The members below count from the start of the process.
   std::size_t discarded_caches = 0;
   std::size_t key_loads = 0, program_loads = 0;
-  std::size_t succeeded = 0, failed = 0, cancelled = 0;  // These count attempts.
-  status::Metrics::Families measured;  // It has the durations of the stages of proofs.
+  std::size_t succeeded = 0, failed = 0, cancelled = 0;  // The numbers of attempts.
+  status::Metrics::Families measured;                    // The durations of the stages of proofs.
 };
 
 class Worker {

@@ -110,7 +110,7 @@ void bench_cancel_frees_the_slot(benchmark::State& state) {
       return;
     }
     bench.assign(attempt + 1);
-    std::this_thread::sleep_for(delay);  // This chooses the moment of the Cancel.
+    std::this_thread::sleep_for(delay);  // The delay chooses the moment of the Cancel.
     const Clock::time_point asked = Clock::now();
     bench.cancel(attempt);
     bench.wait_until_started(++attempt);

@@ -20,7 +20,7 @@ struct StoreCopy {
   Store& from;
   Store& to;
 };
-// Replaces the content of one store with that of another, like a backup or a restore. It sends no
+// Replaces one store's content with another store's, like a backup or a restore. It sends no
 // notifications.
 // REQUIRES: both stores were made by make_memory_store().
 void copy_memory_store(const StoreCopy& copy);

@@ -6,10 +6,10 @@ namespace {
 
 using task::Status;
 
-// These limit how long something may be wrong while a leader is able to act.
+// Limits on how long something may be wrong while a leader is able to act.
 constexpr auto kMaxTimeToNotice = 2s;  // The leader must notice an ended lease, and tell the store.
 constexpr auto kMaxTimeToFindAttempts = network::scheduler::Options{}.compare;
-constexpr auto kMaxTimeWithoutProgress = 10min;  // This is longer than any backoff.
+constexpr auto kMaxTimeWithoutProgress = 10min;  // No backoff is this long.
 
 }  // namespace
 

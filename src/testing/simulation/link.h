@@ -25,7 +25,7 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
   struct Worker {
     std::function<void(const v1::Instruction&)> on_instruction;
     std::function<void()> on_closed;
-    std::size_t bytes_per_ms;  // This is the bandwidth towards the worker.
+    std::size_t bytes_per_ms;  // The bandwidth towards the worker.
   };
 
   // REQUIRES: the schedule outlives the link.

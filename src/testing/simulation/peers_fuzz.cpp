@@ -59,7 +59,7 @@ class Network {
     }
     upload(kSquareConstraints);
     upload(kSquareKey);
-    schedule_.run_for(2s);  // This is long enough for the coordinator to become the leader.
+    schedule_.run_for(2s);  // The coordinator becomes the leader meanwhile.
   }
 
   void take(char step, base::ByteView message) {

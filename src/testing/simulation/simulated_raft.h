@@ -65,10 +65,10 @@ class SimulatedRaft {
  private:
   class Node;
   struct Peer {
-    Node* node = nullptr;  // It is set while the process runs.
+    Node* node = nullptr;  // The pointer is set while the process runs.
     bool cut_off = false;
-    consensus::State state;  // This is the state as the process knows it.
-    std::shared_ptr<const consensus::Agreement> agreement = {};  // This is its view while cut off.
+    consensus::State state;  // The state as the process knows it.
+    std::shared_ptr<const consensus::Agreement> agreement = {};  // The view while cut off.
   };
 
   class Node final : public consensus::Consensus {

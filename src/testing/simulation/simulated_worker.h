@@ -30,10 +30,10 @@ struct Environment {
   const Faults& faults;
   network::store::ArtifactStore& artifacts;
   const InputKeys& inputs;
-  std::vector<std::string> coordinators;  // These are their addresses.
-  // It returns null if no process accepts streams at the address.
+  std::vector<std::string> coordinators;  // The coordinators' addresses.
+  // Returns the port at an address, or null if no process accepts streams there.
   std::function<std::shared_ptr<Port>(const std::string& address)> find_port;
-  std::function<void(const AttemptRef&)> on_start;  // It is called when an attempt starts.
+  std::function<void(const AttemptRef&)> on_start;  // The callback for the start of an attempt.
   std::function<void(const std::string&)> report_violation;
 };
 
@@ -44,7 +44,7 @@ class SimulatedWorker {
   static constexpr std::size_t kSlots = 2;
   struct Traits {
     std::uint64_t memory_bytes;
-    std::size_t bytes_per_ms;  // This is the bandwidth of its link.
+    std::size_t bytes_per_ms;  // The bandwidth of the worker's link.
     bool honest;
     statement::ProofSystems proof_systems = {statement::kGroth16};
   };
@@ -226,10 +226,10 @@ class SimulatedWorker {
   std::uint64_t processes_ = 0;
 
   // These members belong to the current process.
-  std::shared_ptr<std::uint64_t> process_;  // It holds the process's number.
+  std::shared_ptr<std::uint64_t> process_;  // The number of the process.
   std::optional<worker::StateMachine> machine_;
   std::shared_ptr<Link> link_;
-  std::string leader_;  // This is the target of the last redirect.
+  std::string leader_;  // The target of the last redirect.
   std::map<AttemptRef, v1::Assign> assignments_;
   std::optional<Schedule::Moment> tick_at_;
 };

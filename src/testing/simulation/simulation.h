@@ -42,7 +42,7 @@ class Simulation {
   [[nodiscard]] std::chrono::duration<double> elapsed() const { return schedule_.elapsed(); }
 
  private:
-  struct Machine {  // It runs one coordinator.
+  struct Machine {  // A machine runs one coordinator.
     std::string id;
     std::unique_ptr<Connection> store;
     std::unique_ptr<network::consensus::Consensus> consensus;
@@ -73,7 +73,7 @@ class Simulation {
   void run_without_faults();
   void run_behind_a_backlog();
 
-  // These are defined in checks_test.cpp.
+  // checks_test.cpp defines the functions below.
   void check();
   std::optional<Leader> find_leader();
   void check_attempts(const Leader& leader);
@@ -87,7 +87,7 @@ class Simulation {
   Schedule schedule_;
   Faults faults_;
   bool faults_ended_ = false;
-  double large_inputs_ = 0.03;  // This fraction of the tasks has large inputs.
+  double large_inputs_ = 0.03;  // The fraction of the tasks that have large inputs.
   std::string violation_;
 
   StoreTime store_time_{schedule_};
@@ -109,7 +109,7 @@ class Simulation {
   Promises promises_, promises_at_backup_;
   std::unique_ptr<store::Store> backup_;
   bool was_restored_ = false;
-  std::map<task::TaskId, int> starts_;  // It counts attempts since the faults ended.
+  std::map<task::TaskId, int> starts_;  // The numbers of attempts since the faults ended.
   std::uint64_t leaders_term_ = 0;
   Schedule::Moment leader_since_{};
   std::map<AttemptRef, Schedule::Moment> unattended_;

@@ -273,7 +273,7 @@ TEST_P(StoreConformance, UsageCountsEachTaskOnceWithAllItsAttemptsAndOutlivesIt)
   const TaskId never_started = claimed_task();
   now_ = first_day + days(1) - milliseconds(1);
   cancel(never_started);
-  Submission overdue = submission();  // This advances the time to midnight.
+  Submission overdue = submission();  // The time advances to midnight.
   overdue.options.deadline = milliseconds(0);
   submit(overdue);
   ok(store_->tasks().fail_overdue(kTerm, 10, now_));

@@ -297,7 +297,7 @@ TEST_P(StoreConformance, TheFirstVersionStaysCurrent) {
   EXPECT_EQ(prove("default:vote@1"), Outcome::applied);
   register_versions(*store_, {SetupKind::contributed});
   EXPECT_EQ(current(), "vote@1");
-  reject("default:vote@1");  // This has no effect, because the version is proven.
+  reject("default:vote@1");  // The failure has no effect, because the version is proven.
   EXPECT_EQ(current(), "vote@1");
 }
 
@@ -415,7 +415,7 @@ TEST_P(StoreConformance, ListsHaveNeitherKeysNorInputs) {
 TEST_P(StoreConformance, FilesOfCircuitsAreThoseOfAllVersions) {
   using testing::UnorderedElementsAre;
   EXPECT_THAT(ok(store_->circuits().files_of_circuits()), IsEmpty());
-  submit(submission("test/1"));  // This adds a circuit without files.
+  submit(submission("test/1"));  // The task adds a circuit without files.
   publish("test/2");
   const Circuit built_in = ok(store_->circuits().find_circuit({"test/2"}));
   Circuit first = with_key("sha256:a"), second = with_key("sha256:b");

@@ -111,7 +111,7 @@ TEST_P(StoreConformance, EndingASubscriptionWaitsForARunningCall) {
     while (!ended && std::chrono::steady_clock::now() < until) std::this_thread::yield();
     if (ended) ended_during_call = true;
   });
-  NotificationLog other;  // Its listener is called after the first one.
+  NotificationLog other;  // This listener is called after the first one.
   const auto other_subscription =
       store_->subscribe([&](const Notification& notification) { other.add(notification); });
   const TaskId id = submit();

@@ -18,7 +18,7 @@ struct FaultRates {
   double not_sent = 0, answer_lost = 0;
   double delayed = 0;  // A delayed call waits for up to max_delay.
   base::Duration max_delay{10};
-  std::set<std::string, std::less<>> spared = {};  // These calls never fail.
+  std::set<std::string, std::less<>> spared = {};  // The calls that never fail.
 };
 
 // Returns a rule for FaultyStore. The same seed and order of calls produce the same faults.

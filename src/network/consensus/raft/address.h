@@ -11,11 +11,11 @@
 namespace zkp::network::consensus::raft {
 
 constexpr std::size_t kMaxIdBytes = 64;
-constexpr std::size_t kMaxAddressBytes = 300;  // It limits one host:port.
+constexpr std::size_t kMaxAddressBytes = 300;  // The maximum size of one host:port.
 
 struct HostPort {
   std::string host;  // An IPv6 address has no brackets here.
-  std::string port;  // It is a decimal number from 1 to 65535.
+  std::string port;  // A decimal number from 1 to 65535.
 };
 // Parses name:port, 192.0.2.1:port or [2001:db8::1]:port.
 base::Result<HostPort> parse_host_port(std::string_view text);

@@ -36,7 +36,7 @@ class CatchUp {
   raft_time heard_at_ = 0;
   raft_index goal_ = 0;  // The goal is 0 until it is known.
   bool has_log_ = false;
-  std::optional<bool> is_reply_sent_;  // This is empty until the first reply has ended.
+  std::optional<bool> is_reply_sent_;  // The value is empty until the first reply has ended.
 };
 
 }  // namespace zkp::network::consensus::raft

@@ -23,7 +23,7 @@ using Stream = std::unique_ptr<uv_stream_t, CloseStream>;
 Stream make_socket(uv_loop_t& loop);
 
 struct StreamPair {
-  Stream first, second;  // They are connected to each other.
+  Stream first, second;  // The two ends of one connection.
 };
 base::Result<StreamPair> make_stream_pair(uv_loop_t& loop);
 
@@ -71,7 +71,7 @@ class Channel {
   const std::unique_ptr<TlsSession> tls_;
   Owner* owner_;
   std::array<std::uint8_t, 16UL * 1024> buffer_{};
-  base::Bytes unsent_;  // It is used only without TLS.
+  base::Bytes unsent_;  // The buffer is used only without TLS.
   bool writing_ = false;
 };
 

@@ -115,7 +115,7 @@ TEST(Records, AnUnknownCommandIsReported) {
 }
 
 TEST(Records, ANewerFormatIsReported) {
-  const base::Bytes payload{15 << 3, 3};  // This encodes `format = 3`.
+  const base::Bytes payload{15 << 3, 3};  // The bytes encode `format = 3`.
   base::Bytes record(16);
   record[0] = 2;
   std::copy_n(base::sha256(payload).begin(), 8, record.begin() + 4);

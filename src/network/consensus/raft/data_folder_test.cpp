@@ -253,7 +253,7 @@ TEST(DataFolder, HasNoOwnerUntilItsNameIsOnDisk) {
     ZKP_CHECK(DataFolder::open(folder.path(), {.cluster_id = "a", .node_id = "coordinator-1"}));
     return {};
   };
-  ASSERT_TRUE(base::FolderLock::take(folder.path()).ok());  // This creates the lock file.
+  ASSERT_TRUE(base::FolderLock::take(folder.path()).ok());  // Locking creates the lock file.
   base::expect_harmless_faults(folder.path(), claim);
 }
 

@@ -20,8 +20,8 @@ struct HandshakeContext {
   std::shared_ptr<certificates::CredentialsFolder> certificates;  // If null, TLS is not used.
   std::string cluster_id;
   Member self;
-  std::chrono::milliseconds connect_timeout{};  // This limits the TCP connection to one address.
-  std::chrono::milliseconds timeout{};  // This limits a whole handshake, including the connection.
+  std::chrono::milliseconds connect_timeout{};  // The time limit for connecting to one address.
+  std::chrono::milliseconds timeout{};          // The time limit for connecting and the handshake.
   std::shared_ptr<certificates::RejectionLog> rejections;
 };
 
@@ -32,7 +32,8 @@ struct HandshakeContext {
 class Handshake final : public Channel::Owner {
  public:
   struct Outcome {
-    std::unique_ptr<Channel> channel;  // It is null on failure, or else `done` must set its owner.
+    std::unique_ptr<Channel>
+        channel;  // The channel, or null on failure. `done` must set its owner.
     Member peer;
   };
   using Done = std::function<void(Outcome)>;
@@ -42,7 +43,7 @@ class Handshake final : public Channel::Owner {
   Handshake(const Handshake&) = delete;
   Handshake& operator=(const Handshake&) = delete;
 
-  // Call exactly one of these two functions.
+  // Call exactly one of dial() and accept().
   void dial(const Member& peer);
   void accept(uv_stream_t* listener);
   // Fails the handshake at once, unless it has ended.
@@ -75,10 +76,10 @@ class Handshake final : public Channel::Owner {
   const Side side_;
   Done done_;
   const Gone gone_;
-  int pending_callbacks_ = 0;  // It counts the pending callbacks of libuv.
+  int pending_callbacks_ = 0;  // The number of libuv's pending callbacks.
   bool finished_ = false;
   Member peer_;
-  std::string client_ip_;  // It is set if this side accepts.
+  std::string client_ip_;  // Only the accepting side sets the address.
   std::vector<sockaddr_storage> addresses_;
   std::size_t next_address_ = 0;
   Stream socket_;

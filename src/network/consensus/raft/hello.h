@@ -13,10 +13,10 @@ namespace zkp::network::consensus::raft {
 struct Hello {
   std::string cluster_id;
   std::string wanted_id;  // The client names the coordinator that it wants. A reply has none.
-  Member sender;          // This is the sender.
+  Member sender;
 };
 constexpr std::size_t kHelloHeaderBytes = 8;
-constexpr std::size_t kMaxHelloBytes = 4096;  // It limits the payload.
+constexpr std::size_t kMaxHelloBytes = 4096;  // The maximum size of the payload.
 
 // REQUIRES: encode_address() accepts the sender.
 base::Bytes encode_hello(const Hello& hello);

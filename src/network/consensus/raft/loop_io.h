@@ -61,12 +61,12 @@ class LoopIo final : public raft_io {
   Node* node_ = nullptr;
   uv_prepare_t prepare_{};
   uv_check_t check_{};
-  raft_io original_{};        // It keeps the functions of C-Raft's implementation.
-  std::list<Write> writes_;   // These writes are in progress.
+  raft_io original_{};        // The functions of C-Raft's implementation.
+  std::list<Write> writes_;   // The writes in progress.
   std::list<Write> refused_;  // C-Raft may still call back for these when it closes.
   bool log_failed_ = false;
-  raft_io_close_cb closed_ = nullptr;  // It is set while the log waits to be closed.
-  std::uint64_t closing_since_ = 0;    // It is in the loop's time.
+  raft_io_close_cb closed_ = nullptr;  // The callback is set while the log waits to be closed.
+  std::uint64_t closing_since_ = 0;    // A time on the loop's clock.
 };
 
 }  // namespace zkp::network::consensus::raft

@@ -27,7 +27,7 @@ class MemberChanges {
 
  private:
   raft_index next_ = 1;
-  std::map<raft_index, base::Bytes> changes_;  // These configurations are not applied yet.
+  std::map<raft_index, base::Bytes> changes_;  // The configurations that are not applied yet.
 };
 
 }  // namespace zkp::network::consensus::raft

@@ -120,7 +120,7 @@ class Node {
   const std::string address_;
   const Peers peers_;
   raft_io& io_;
-  raft_io original_{};  // This is io_ as it was before replace_io_functions().
+  raft_io original_{};  // A copy of io_ from before replace_io_functions().
   raft_io_tick_cb tick_ = nullptr;
   raft_io_recv_cb receive_ = nullptr;
   SharedState& shared_;

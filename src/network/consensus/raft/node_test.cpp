@@ -191,7 +191,7 @@ TEST(Node, LeavesTheClusterWhenItsVoteCannotBeWritten) {
   EXPECT_EQ(cluster.state(broken).leader_id, "");
   EXPECT_EQ(cluster.ask(broken, proposing("worker-1")).error().code,
             ErrorCode::failed_precondition);
-  cluster.run_for(std::chrono::seconds(1));  // This delivers the node's earlier messages.
+  cluster.run_for(std::chrono::seconds(1));  // The node's earlier messages arrive.
   const auto silent_from = static_cast<std::ptrdiff_t>(cluster.trace().size());
   cluster.start(leader);
   cluster.put("worker-1", kAsked);

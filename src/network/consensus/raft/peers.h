@@ -25,7 +25,7 @@ class Peers {
  private:
   struct Peer {
     Member member;
-    std::string address;  // This is the result of encode_address().
+    std::string address;  // The result of encode_address().
   };
   std::map<std::uint64_t, Peer> peers_;  // The key is C-Raft's number of the member.
 };

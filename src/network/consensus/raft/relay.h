@@ -14,7 +14,7 @@ namespace zkp::network::consensus::raft {
 // it.
 class Relay final : public Channel::Owner {
  public:
-  // This is called when a side hangs up or the peer sends bad data. It must destroy the relay.
+  // The callback for when a side hangs up or the peer sends bad data. It must destroy the relay.
   using OnEnd = std::function<void(Relay* relay, const base::Error& why)>;
 
   // REQUIRES: none of the bytes that the peer has sent so far are meant for C-Raft.
@@ -36,7 +36,7 @@ class Relay final : public Channel::Owner {
 
   const std::unique_ptr<Channel> peer_, raft_;
   OnEnd on_end_;
-  MessageCheck check_;  // It validates what the peer sends.
+  MessageCheck check_;  // The check validates what the peer sends.
 };
 
 }  // namespace zkp::network::consensus::raft

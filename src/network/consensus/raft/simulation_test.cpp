@@ -72,7 +72,7 @@ const char* name_of_message(int type) {
 // C-Raft queues requests that have ended. Its own I/O calls them back after each iteration of the
 // loop, with a function that the library does not export.
 void call_back_requests(::raft& raft) {
-  void** const queue = raft.legacy.requests;  // It holds the next and the previous entry.
+  void** const queue = raft.legacy.requests;  // The links to the next and the previous entry.
   while (queue[0] != queue) {
     auto** const entry = static_cast<void**>(queue[0]);
     static_cast<void**>(entry[0])[1] = entry[1];

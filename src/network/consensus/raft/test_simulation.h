@@ -96,7 +96,7 @@ class Simulation {
     bool broken = false;
     raft_term term = 0;
     raft_id vote = 0;
-    raft_index first_index = 1;  // This is the index of log[0].
+    raft_index first_index = 1;  // The index of log[0].
     std::vector<LogEntry> log;
     std::optional<Snapshot> snapshot;
   };

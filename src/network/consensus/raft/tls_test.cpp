@@ -224,7 +224,7 @@ TEST_F(Tls, AnUnfinishedHandshakeIsClosedInTime) {
   const auto own = valid_peer();
   const RawConnection connection(cluster_.member(1).raft_address);
   connection.send(TlsSession(own, Side::dialing).output());
-  (void)connection.receive();  // This returns when the coordinator closes the connection.
+  (void)connection.receive();  // The call returns when the coordinator closes the connection.
   logs("the handshake takes too long");
 }
 

@@ -18,7 +18,7 @@ class Solo final : public Consensus {
   struct Options {
     std::string node_id;
     std::string address;     // Workers connect to it.
-    std::uint64_t term = 1;  // It must be at least 1.
+    std::uint64_t term = 1;  // The term must be at least 1.
   };
   explicit Solo(const Options& options);
   ~Solo() override;

@@ -114,7 +114,7 @@ TEST_F(PostgresAccountsTest, BatchesOfSeveralStoresShareKeysAndLimits) {
   EXPECT_EQ(number("SELECT count(*) FROM task_inputs"), 240);
 }
 
-// The calls are those of a leader of release 2.
+// The test makes the same calls as a leader of release 2.
 TEST_F(PostgresAccountsTest, TasksFromBeforeTheMigrationAreCountedInStepsBeforeTheirRemoval) {
   options_ = server().options(server().make_empty_database());
   outsider_ = connect();
@@ -130,8 +130,7 @@ TEST_F(PostgresAccountsTest, TasksFromBeforeTheMigrationAreCountedInStepsBeforeT
 
   EXPECT_EQ(number("SELECT remove_finished(0, now(), 10)"), 10);
   EXPECT_EQ(counted("cancelled"), 12);
-  // These tasks end at wrong times: one in the part of the history that is counted, and one in the
-  // rest.
+  // These tasks end at wrong times: one in the counted part of the history, and one in the rest.
   for (const char* time : {"2020-01-01 00:00:01Z", "2020-01-01 00:00:20Z"}) {
     run(*outsider_, fmt::format("SELECT cancel_task(id, '{}') FROM queued_tasks LIMIT 1", time));
   }

@@ -4,15 +4,15 @@ namespace zkp::network::store::postgres {
 namespace {
 
 #define MS(time) "(date_part('epoch', " time ") * 1000)::bigint"
-// This rounds like to_three_digits().
+// Rounds like to_three_digits().
 #define THREE_DIGITS(ms)                                                                    \
   "CASE WHEN " ms " < 0 THEN 0 WHEN " ms " < 1000 THEN " ms " WHEN " ms " < 10000 THEN " ms \
   " / 10 * 10 WHEN " ms " < 100000 THEN " ms " / 100 * 100 ELSE " ms " / 1000 * 1000 END"
 #define TIMES \
   "SELECT project, circuit_type, status, created_at, started_at, finished_at FROM tasks "
 
-// This is one statement, so that all numbers describe the same moment. Each row counts tasks in one
-// of these ways:
+// A single statement ensures that all numbers describe the same moment. Each row counts tasks in
+// one of these ways:
 //   circuit    by circuit_type, status and the time of the proof
 //   latency    by the time since submission
 //   left       by the step in which tasks left the queue, or NULL if they are still waiting

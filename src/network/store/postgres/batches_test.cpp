@@ -8,7 +8,7 @@
 
 #include "network/store/postgres/test_fixture.h"
 
-// Compares the transitions of many tasks at once with those of one task at a time in a second
+// Compares the transitions of many tasks at once with transitions of one task at a time in a second
 // database, the twin. The twin starts and completes tasks with the SQL functions that release 2
 // calls.
 namespace zkp::network::store::postgres::batches_test {

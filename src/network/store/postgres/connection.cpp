@@ -326,8 +326,7 @@ Rows::Handle Connection::next_result(Deadline deadline) {
   return Rows::Handle(PQgetResult(handle_.get()));
 }
 
-// Sends the buffered data, and waits until there is data to read. Returns false after an error or a
-// timeout.
+// Sends the buffered data, and waits for data to read. Returns false on an error or timeout.
 bool Connection::wait_until_ready(Deadline deadline) {
   while (true) {
     const int unsent = PQflush(handle_.get());

@@ -77,8 +77,7 @@ class Connection {
     // The result of each step, if there is no error.
     std::vector<Rows> rows;
     std::optional<base::Error> error;
-    // The step that the server rejected. It is not set if the commit failed or the connection
-    // broke.
+    // The step that the server rejected, or none if the commit failed or the connection broke.
     std::optional<std::size_t> failed_step;
     // Another transaction caused the error (a deadlock, for example), so a retry can succeed.
     bool may_retry = false;
@@ -93,7 +92,7 @@ class Connection {
 
   // Returns the socket, which becomes readable when the server sends a notification, for example.
   [[nodiscard]] int socket() const { return PQsocket(handle_.get()); }
-  // Returns the payloads that other connections have sent to the channels of this one.
+  // Returns the payloads that other connections have sent to this connection's channels.
   std::vector<std::string> notifications();
 
  private:

@@ -46,8 +46,7 @@ constexpr Query kFinishObject{
     "finish_object",
     "UPDATE artifact_objects SET block_digests = $2, "
     "unsettled_at = CASE WHEN $3::bigint > 0 THEN now() END WHERE key = $1 RETURNING key"};
-// A copy that has replaced its original has no copy_of. This also holds if that commit is still
-// running.
+// A copy that has replaced its original has no copy_of, even while that commit is running.
 constexpr Query kDropContent{
     "drop_content",
     "DELETE FROM artifact_uploads u WHERE u.id = $1 AND (u.copy_of IS NOT NULL) = ($2::bigint = 1) "

@@ -47,7 +47,7 @@ class Contents {
   // Returns how often a program probes its bucket and deletes objects.
   [[nodiscard]] std::chrono::milliseconds upkeep_interval() const;
 
-  base::Result<Stored> find(const std::string& name);  // It can fail with not_found.
+  base::Result<Stored> find(const std::string& name);  // One possible error is not_found.
   // Reads like ArtifactStore::read(), but fails if the content is replaced meanwhile.
   base::Result<base::Bytes> read(const Stored& stored, std::uint64_t offset, std::size_t max);
   // Returns the digests of the blocks that hold the bytes from `begin` to `end`.
@@ -62,8 +62,7 @@ class Contents {
 
   // Deletes the contents that files and parts no longer use, in steps that hold no lock for long.
   base::Status drop_retired();
-  // Deletes the objects whose content was deleted. After the deadline, it begins no further
-  // deletion.
+  // Deletes the objects whose content was deleted. No deletion begins after the deadline.
   base::Status delete_objects(std::chrono::steady_clock::time_point deadline =
                                   std::chrono::steady_clock::time_point::max());
 
@@ -82,7 +81,7 @@ class Contents {
     std::chrono::steady_clock::time_point at;
     std::chrono::milliseconds pause;
   };
-  std::mutex deleting_;  // It guards repetitions_.
+  std::mutex deleting_;  // The mutex guards repetitions_.
   std::map<std::string, Repetition> repetitions_;
 };
 
@@ -110,8 +109,7 @@ class NewContent {
       : contents_(std::move(contents)), stored_(std::move(stored)), is_copy_(is_copy) {}
 
   base::Status write_chunk();
-  // Passes on the error of a request for the object, and notes whether the storage refused the
-  // request.
+  // Passes on the error of a request for the object, and notes whether the storage refused it.
   base::Error note_failure(base::Error error);
 
   const std::shared_ptr<Contents> contents_;

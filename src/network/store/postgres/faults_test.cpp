@@ -39,8 +39,7 @@ class Load {
   // Returns the number of errors other than `unavailable`.
   [[nodiscard]] std::size_t other_failures() const { return other_failures_; }
 
-  // Checks that the store contains every acknowledged write exactly once. REQUIRES: stop() was
-  // called.
+  // Checks that each acknowledged write is stored exactly once. REQUIRES: stop() was called.
   void check(Store& store) const {
     for (const auto& [id, key] : accepted_) EXPECT_TRUE(store.tasks().find(id).ok()) << key;
     for (const TaskId& id : completed_) {
@@ -165,7 +164,7 @@ TEST_F(FaultsTest, BrokenConnectionsLoseNoAcknowledgedWrites) {
 }
 
 TEST_F(FaultsTest, AHangingServerIsUnavailable) {
-  // This is more than the default, so a store that ignored it would give up too early.
+  // The timeout exceeds the default, so a store that ignored it would give up too early.
   options_.call_timeout = 5s;
   const auto store = open();
   ok(store->tasks().submit(submission(), kNoLimit));

@@ -17,7 +17,7 @@ constexpr std::chrono::hours kConversionTimeout{24};  // The conversion copies a
 
 // The numbers of migrations in releases 1 and 2. Release 1 had other texts, and stored no digest.
 constexpr std::size_t kFormat1Version = 4, kFormat2Version = 5;
-constexpr std::size_t kArtifactsMigration = 2;  // This is the index of 0003_artifacts.sql.
+constexpr std::size_t kArtifactsMigration = 2;  // The index of 0003_artifacts.sql.
 
 // 0002_transitions.sql lists the advisory locks.
 constexpr const char* kBeginMigration =
@@ -64,8 +64,7 @@ constexpr Query kVersion{"version",
                          "SELECT version, coalesce((to_jsonb(s) ->> 'least_known')::bigint, "
                          "0), coalesce(to_jsonb(s) ->> 'digest', '') FROM schema_version AS s"};
 constexpr Query kSetVersion{"set_version", "UPDATE schema_version SET version = $1, digest = $2"};
-// A program that waits for the conversion changes its name, so that kOtherSessions does not count
-// it.
+// A program that waits for the conversion changes its name, so that kOtherSessions skips it.
 constexpr const char* kAnnounceConversion = "SET application_name = 'zkp conversion'";
 constexpr Query kOtherSessions{"other_sessions",
                                "SELECT count(*) FROM pg_stat_activity "

@@ -54,12 +54,12 @@ class NotificationChannel {
   const PostgresOptions options_;
   const std::shared_ptr<Primary> primary_ = Primary::of(options_);
   Notifier& notifier_;
-  int wake_up_;  // This is an eventfd.
+  int wake_up_;  // An eventfd.
   std::mutex mutex_;
   std::deque<Notification> outgoing_;
   // The time at which to send outgoing_.
   Clock::time_point due_ = Clock::time_point::max();
-  std::jthread thread_;  // It comes last because it uses the other members.
+  std::jthread thread_;  // The thread uses the other members, so it comes last.
 };
 
 }  // namespace zkp::network::store::postgres

@@ -23,7 +23,7 @@ class Ownership {
  public:
   // Each program may take a bucket whose objects or marker its database knows. Gateways and
   // coordinators also take an unused one, and an adoption takes any. But only a coordinator may
-  // choose another bucket than that of the running coordinators.
+  // choose a bucket that the running coordinators do not use.
   enum class Role { command, adoption, gateway, coordinator };
 
   // REQUIRES: the pool and the bucket outlive this object.
@@ -59,7 +59,7 @@ class Ownership {
   std::mutex refreshing_;
   // The database's name in markers, as last read. refreshing_ guards it.
   std::string last_name_;
-  // It guards the members below, which change only while refreshing_ is held too.
+  // The mutex guards the members below, which change only while refreshing_ is held too.
   mutable std::mutex mutex_;
   std::optional<base::Status> verdict_;
   std::optional<std::chrono::steady_clock::time_point> claimed_at_;

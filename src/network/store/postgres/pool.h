@@ -54,7 +54,7 @@ class Pool {
     return result;
   }
 
-  // These two run one idempotent query in its own transaction.
+  // read() and write() run one idempotent query in its own transaction.
   base::Result<Rows> read(const Query& query, const Params& params = {}) {
     return use([&](Connection& connection) { return connection.query(query, params); });
   }

@@ -28,8 +28,7 @@ constexpr const char* kLinking = "linking";
 constexpr Query kRemoveOld{"remove_old_uploads",
                            "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
                            "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
-// If the artifact exists, because another upload was faster or this is a retry, its content
-// remains.
+// If the artifact exists, after a faster upload or in a retry, its content remains.
 constexpr Query kFinish{"finish_upload",
                         "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
                         "VALUES ($1, $2, $3, $4) "
@@ -169,8 +168,7 @@ class PostgresArtifacts final : public ArtifactStore {
     return uploads;
   }
 
-  // Removes one part at a time, because the chunks of a large upload take too long for one
-  // statement.
+  // Removes one part at a time, because a large upload's chunks take too long for one statement.
   base::Status remove_parts(const task::TaskId& upload) override {
     for (bool has_parts = true; has_parts;) {
       ZKP_TRY(const Rows parts, contents_->query(kContentsOf, Params().id(upload)));
@@ -255,7 +253,7 @@ class PostgresArtifacts final : public ArtifactStore {
     return bytes;
   }
 
-  // Running uploads also own these two.
+  // Running uploads also own contents_ and watch_.
   const std::shared_ptr<Contents> contents_;
   const std::shared_ptr<StorageWatch> watch_;
   std::atomic<int> object_reads_ = 0;

@@ -58,8 +58,7 @@ constexpr Query kRegisterVersion{
     "register_version",
     "SELECT outcome, registered_id, versions, bytes, more_bytes FROM register_version($1, $2, $3, "
     "$4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)"};
-// The query logs only a real change: all parts of a statement see the tables as they were before
-// it.
+// Only a real change is logged: all parts of a statement see the tables as they were before it.
 constexpr Query kSetCurrent{
     "set_current",
     "WITH change AS MATERIALIZED (SELECT set_current_version($1, $2, $3, $4) AS applied), "
@@ -67,7 +66,7 @@ constexpr Query kSetCurrent{
     "SELECT $5::timestamptz, $6::text, $1, $7::text FROM change, circuit_names n "
     "WHERE applied AND n.project = $1 AND n.circuit_type = $2 AND n.version <> $4) "
     "SELECT applied FROM change"};
-// The condition is that of statement::has_final_names().
+// The condition matches statement::has_final_names().
 constexpr Query kSetInputs{
     "set_inputs",
     "UPDATE circuits SET inputs_json = "

@@ -11,8 +11,7 @@ struct PostgresOptions {
   // If it lists several hosts, the primary is used (primary.h). It can contain a password, so
   // it must not appear in logs or errors.
   std::string connection;
-  // The timeout for each address of each host. libpq rounds it up to whole seconds, and to at least
-  // 2 s.
+  // The timeout for each address of each host. libpq rounds it up to whole seconds, at least 2.
   std::chrono::milliseconds connect_timeout{2000};
   // The maximum time for the server to process a call. Before that, the call can wait as long again
   // for a connection or for earlier calls. After a timeout, it returns `unavailable`.

@@ -34,7 +34,7 @@ constexpr Query kListStatusAndType{
     "list_status_and_type", LIST("t.status", "$4", " AND t.project = $1 AND t.circuit_type = $5")};
 #undef LIST
 
-// This is greater than every id, because ids are UUIDs of version 7.
+// This value is greater than every id, because ids are UUIDs of version 7.
 constexpr const char* kAfterAll = "ffffffff-ffff-ffff-ffff-ffffffffffff";
 
 constexpr Query kInFlight{"in_flight", "SELECT " ZKP_TASK_COLUMNS
@@ -233,7 +233,7 @@ class PostgresTasks final : public TaskStore {
     for (const Progress& report : progress)
       fractions.push_back(task::clamp_progress(report.fraction));
     Call call = call_for_all(kProgress, term, progress);
-    call.turn = Call::Turn::many_tasks;  // This statement skips locked rows.
+    call.turn = Call::Turn::many_tasks;  // The statement skips locked rows.
     call.params.reals(fractions);
     ZKP_TRY(const Rows rows, database_.writer.run(std::move(call)));
     ZKP_TRY(const Notifications notifications, rows.all<Notification>(read_changed_task));
@@ -276,7 +276,7 @@ class PostgresTasks final : public TaskStore {
     return database_.change_tasks(std::move(call), Status::failed);
   }
   base::Result<std::size_t> remove_finished(Term term, Time before, std::size_t limit) override {
-    // This does not use the writer, because transitions would wait for this long statement.
+    // The call does not use the writer, because transitions would wait for this long statement.
     const Params params = Params().count(term.value).time(before).count(limit);
     ZKP_TRY(const Rows rows, database_.pool.write(kRemoveFinished, params));
     return static_cast<std::size_t>(rows.unsigned_number(0, 0));

@@ -3,7 +3,7 @@
 namespace zkp::network::store::postgres {
 namespace {
 
-// This is a subquery for each upload, so that no plan reads all tasks.
+// A subquery for each upload ensures that no plan reads all tasks.
 #define STATUS_OF_TASK "(SELECT t.status FROM tasks t WHERE t.id = u.id)"
 
 constexpr Query kBeginUpload{

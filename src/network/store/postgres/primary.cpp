@@ -19,8 +19,7 @@ constexpr Query kRole{"role",
                       "current_setting('transaction_read_only')::boolean OR " ZKP_MADE_READ_ONLY
                       ", EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
                       "AND query_start < now() - interval '3 s')"};
-// Some managed services lack these functions. They have one address, which they keep at the
-// primary.
+// Some managed services lack these functions. Their one address always leads to the primary.
 constexpr Query kTimeline{
     "timeline", "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint"};
 

@@ -45,7 +45,7 @@ class Primary {
   void watch(std::size_t index, const std::stop_token& stop);
   // Polls a server once. Returns whether to keep the connection for the next poll.
   bool poll(std::size_t index, Connection* connection, bool is_new);
-  // REQUIRES: the callers of these three hold mutex_.
+  // REQUIRES: mutex_ is held for choose(), note_start_time() and break_connections().
   void choose();
   void note_start_time(base::Time started_at);
   void break_connections();
@@ -59,7 +59,7 @@ class Primary {
   // The start time of the chosen server. It distinguishes servers that take turns at one address.
   base::Time started_at_{};
   std::stop_source in_use_;
-  std::vector<std::jthread> threads_;  // They come last because they use the other members.
+  std::vector<std::jthread> threads_;  // The threads use the other members, so they come last.
 };
 
 }  // namespace zkp::network::store::postgres

@@ -60,8 +60,7 @@ base::Result<PostgresSettings> written_in(const std::string& connection) {
   }
   PostgresSettings written = settings_in(parsed);
   if (connection.starts_with("postgres")) {
-    // An @ or / in the password ends it early, and libpq takes the rest for the host or the
-    // database.
+    // An @ or / ends the password early, and libpq takes the rest for the host or database.
     const std::size_t end = connection.find_first_of("@/", connection.find("//") + 2);
     if (end != std::string::npos && connection.find('@', end + 1) < connection.find('?', end)) {
       return malformed("the URL has an @ after the password");
@@ -116,8 +115,7 @@ base::Result<PostgresServers> servers_of(const std::string& connection) {
     return list.size() > 1 && std::ranges::count(list, "") > 0;
   };
   const std::size_t count = std::max(hosts.size(), addresses.size());
-  // An empty value overrides nothing, so a list with one is not split, and libpq chooses the
-  // server.
+  // An empty value overrides nothing, so a list with one stays whole, and libpq chooses the server.
   const bool splits = count > 1 && !has_gap(hosts) && !has_gap(addresses);
   hosts.resize(count);
   addresses.resize(count);

@@ -9,7 +9,7 @@
 // Parses a libpq connection string into the servers that it names.
 namespace zkp::network::store {
 
-// Keywords of libpq with values, which replace those of a connection string.
+// Keywords of libpq with values, which replace the values in a connection string.
 using PostgresSettings = std::map<std::string, std::string>;
 
 // The servers to which a connection string leads. libpq also reads the variables PG... and its

@@ -2,8 +2,7 @@
 
 #include "network/store/postgres/servers.h"
 
-// Fuzzes servers_of(), and checks that no error repeats the password of a URL, whatever it
-// contains.
+// Fuzzes servers_of(). No error may repeat the password of a URL, whatever it contains.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string text(data, data + size);
   (void)zkp::network::store::servers_of(text);

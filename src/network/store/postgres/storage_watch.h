@@ -22,7 +22,7 @@ class StorageWatch {
   StorageWatch(std::shared_ptr<Contents> contents, std::string program, bool is_coordinator);
   StorageWatch(const StorageWatch&) = delete;
   StorageWatch& operator=(const StorageWatch&) = delete;
-  ~StorageWatch();  // It also stops the bucket's requests.
+  ~StorageWatch();  // The destructor also stops the bucket's requests.
 
   // Tells the thread that contents were deleted.
   void wake();

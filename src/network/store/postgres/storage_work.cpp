@@ -106,7 +106,7 @@ base::Result<StorageWork::Moved> StorageWork::move(Place to, const OnMoved& on_m
     }
     return {};
   }));
-  ZKP_CHECK(contents_->drop_retired());  // This also cleans up after a move that was killed.
+  ZKP_CHECK(contents_->drop_retired());  // A killed move may have left some behind.
   ZKP_CHECK(contents_->delete_objects());
   return moved;
 }

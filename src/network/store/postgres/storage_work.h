@@ -61,7 +61,7 @@ class StorageWork {
     // The keys of the objects, and of the multipart uploads, that the database does not know.
     std::vector<std::string> unknown, unfinished;
     std::uint64_t being_written = 0;
-    // These count only the objects that a network has made.
+    // The sizes include only the objects that a network has made.
     std::uint64_t bytes_in_objects = 0, unknown_bytes = 0;
     std::vector<std::string> removed;
     bool is_removal_refused = false;

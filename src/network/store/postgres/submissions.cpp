@@ -11,8 +11,7 @@ constexpr Query kAdmissionState{
     ", t.idempotency_key, t.request_digest, p.of_all, p.of_project "
     "FROM (SELECT total_count('pending') AS of_all, pending_of($1) AS of_project OFFSET 0) p "
     "LEFT JOIN tasks_with_keys($1, $2) t ON true"};
-// In both submissions, $1 to $14 are the fields of the SQL type new_task. A batch has an array for
-// each.
+// In both submissions, $1 to $14 are the fields of the SQL type new_task (arrays in a batch).
 constexpr Query kSubmit{
     "submit",
     "SELECT outcome, pending, newly_wanted, earlier_id::text FROM submit_one($1::text::uuid, $15, "

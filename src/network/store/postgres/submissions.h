@@ -5,8 +5,8 @@
 // The submission of tasks in PostgreSQL. TaskStore describes the functions.
 namespace zkp::network::store::postgres {
 
-// A single submission shares its commit with the writes of other projects, so it must never wait
-// for a project's lock. A batch takes that lock, and has its own transaction.
+// Stores a task. A single submission shares its commit with the writes of other projects, so it
+// must never wait for a project's lock. A batch takes that lock, and has its own transaction.
 base::Result<Submitted> submit(Database& database, const Submission& submission,
                                std::size_t max_pending);
 base::Result<std::vector<base::Result<Submitted>>> submit_all(Database& database,

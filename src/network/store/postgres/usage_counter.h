@@ -26,7 +26,7 @@ class UsageCounter {
 
   Pool& pool_;
   std::once_flag started_;
-  std::jthread thread_;  // It comes last because it uses the other members.
+  std::jthread thread_;  // The thread uses the other members, so it comes last.
 };
 
 }  // namespace zkp::network::store::postgres

@@ -26,7 +26,7 @@ class Params {
   Params& time(std::optional<base::Time> time) { return time ? this->time(*time) : null(); }
   Params& flag(bool flag);
   Params& null();
-  // Each of these four adds one array.
+  // texts(), ids(), counts() and reals() each add one array.
   Params& texts(const std::vector<std::string>& texts);
   Params& ids(const std::vector<task::TaskId>& ids);
   Params& counts(const std::vector<std::uint64_t>& numbers);

@@ -17,8 +17,8 @@ constexpr std::size_t kMaxBytesInBatch = 8 << 20;
 constexpr int kMaxTries = 3;
 constexpr std::chrono::milliseconds kFirstReconnect{50}, kLongestReconnect{1000};
 
-// Each transaction ends with the next two queries. The first makes the commit fail if the operator
-// has made the database read-only.
+// Each transaction ends with kObeyReadOnly and the query after it. kObeyReadOnly makes the commit
+// fail if the operator has made the database read-only.
 constexpr Query kObeyReadOnly{
     "obey_read_only",
     "SELECT set_config('transaction_read_only', 'on', true) WHERE " ZKP_MADE_READ_ONLY};

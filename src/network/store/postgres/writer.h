@@ -80,7 +80,7 @@ class Writer {
 
   const PostgresOptions options_;
   const std::shared_ptr<Primary> primary_ = Primary::of(options_);
-  // Only the writer's thread uses these three.
+  // Only the writer's thread uses connection_, pause_ and connect_at_.
   std::unique_ptr<Connection> connection_;
   std::chrono::milliseconds pause_{0};
   Clock::time_point connect_at_{};
@@ -88,7 +88,7 @@ class Writer {
   std::mutex mutex_;
   std::condition_variable_any changed_;
   std::deque<Job> queue_;
-  std::jthread thread_;  // It comes last because it uses the other members.
+  std::jthread thread_;  // The thread uses the other members, so it comes last.
 };
 
 }  // namespace zkp::network::store::postgres

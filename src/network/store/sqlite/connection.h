@@ -73,7 +73,7 @@ class Query final : public Row {
 class Connection {
  public:
   enum class Mode { write, read };
-  // A `write` connection creates a missing file.
+  // Opens the database. A `write` connection creates a missing file.
   static base::Result<std::unique_ptr<Connection>> open(const std::filesystem::path& file,
                                                         Mode mode);
 
@@ -119,7 +119,7 @@ class Connection {
   base::Status execute(const char* sql);
   // Runs `change` in a transaction, which is committed only if `change` succeeds.
   base::Status transact(const std::function<base::Status()>& change);
-  // Also returns false if an error has made SQLite roll back the transaction.
+  // Returns whether a transaction is open. SQLite itself rolls one back after some errors.
   [[nodiscard]] bool in_transaction() const { return sqlite3_get_autocommit(handle()) == 0; }
   // Returns whether the last INSERT, UPDATE or DELETE changed any rows, not counting triggers.
   [[nodiscard]] bool changed() const { return sqlite3_changes64(handle()) != 0; }

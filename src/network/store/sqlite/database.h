@@ -9,7 +9,7 @@
 
 namespace zkp::network::store::sqlite {
 
-// Fails with failed_precondition if a newer term than this one has taken over.
+// Fails with failed_precondition if a term newer than `term` has taken over.
 base::Status fence(Connection& connection, Term term);
 base::Result<Term> last_term(Connection& connection);
 

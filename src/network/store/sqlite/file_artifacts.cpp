@@ -176,7 +176,7 @@ class FileArtifacts final : public ArtifactStore {
   }
 
   const path folder_;
-  std::mutex removal_;  // It keeps a file from being removed while it is touched.
+  std::mutex removal_;  // The mutex keeps a file from being removed while it is touched.
 };
 
 }  // namespace

@@ -277,7 +277,7 @@ class SqliteCircuits final : public CircuitStore {
   }
   base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) override {
     return database_.write([&](Connection& c, Notifications&) -> base::Status {
-      // The condition is that of statement::has_final_names().
+      // The condition matches statement::has_final_names().
       ZKP_CHECK(
           c.run("UPDATE circuits SET inputs_json = "
                 "CASE WHEN inputs_json LIKE '%\"dimensions\":%' THEN inputs_json ELSE ? END "
@@ -372,8 +372,7 @@ base::Status check_not_deleted(Connection& connection, const CircuitId& id) {
 
 base::Status rate_circuit(Connection& connection, const task::Task& task) {
   const CircuitId& circuit = task.statement.circuit;
-  // The network cannot verify the result for a secret share, so that says nothing about the
-  // circuit.
+  // The result for a secret share cannot be verified, so it says nothing about the circuit.
   if (task.proof && task.statement.inputs != statement::InputKind::share) {
     return connection.run(
         "UPDATE circuits SET proven = 1, failure = '' WHERE id = ? AND proven = 0",

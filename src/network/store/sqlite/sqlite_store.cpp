@@ -53,7 +53,7 @@ class FileDatabase final : public sqlite::Database {
   Notifier notifier_;
   std::mutex mutex_;
   std::vector<std::unique_ptr<Connection>> idle_readers_;
-  sqlite::Writer writer_;  // Its thread posts to the notifier.
+  sqlite::Writer writer_;  // The writer's thread uses notifier_, so it is declared last.
 };
 
 }  // namespace

@@ -18,7 +18,7 @@ using task::TaskRecord;
 constexpr const char* kNextQueue =
     "SELECT t.*, c.proof_system, c.memory_bytes FROM (SELECT " QUEUE " " PENDING "(" QUEUE
     ") >= (?, ?, ? + 1) ORDER BY " QUEUE " LIMIT 1) t JOIN circuits c ON c.id = t.circuit_id";
-// The conditions on the time ?4 are those of task::is_claimable().
+// The conditions on the time ?4 match task::is_claimable().
 constexpr const char* kHeadOfQueue =
     "SELECT " ZKP_TASK_COLUMNS
     ", c.ready, c.key_digest, c.memory_bytes, ifnull(a.weight, 1), ifnull(a.most_slots, 0), "

@@ -104,7 +104,7 @@ TEST_F(SqliteTest, AcknowledgedWritesSurviveTheProcess) {
       if (!store->tasks().submit(next, 100).ok()) ::_exit(1);
       if (::write(pipe[1], id.data(), id.size()) != 36) ::_exit(1);
     }
-    ::_exit(0);  // This skips the destructors.
+    ::_exit(0);  // No destructor runs.
   }
   int state = 0;
   ASSERT_EQ(::waitpid(child, &state, 0), child);

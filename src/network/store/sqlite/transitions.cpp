@@ -8,8 +8,7 @@ namespace {
 
 using OptionalText = std::optional<std::string_view>;
 
-// Writes all columns that a transition can change. A trigger deletes the inputs if the task has
-// ended.
+// Writes all columns that a transition can change. A trigger deletes an ended task's inputs.
 base::Status save_task(Connection& connection, const task::Task& task) {
   OptionalText proof, signals, failure_code, failure_message;
   std::string_view receipt;

@@ -86,8 +86,7 @@ base::Status Writer::run_batch(std::deque<Job>& batch, Notifications& notificati
   return connection_->run("COMMIT");
 }
 
-// Runs an operation, and undoes it if it fails. Returns an error if the whole transaction has
-// failed.
+// Runs an operation, and undoes it if it fails. An error means the whole transaction failed.
 base::Status Writer::run_one(Job& job, Notifications& notifications) {
   const auto kept = static_cast<std::ptrdiff_t>(notifications.size());
   ZKP_CHECK(connection_->run("SAVEPOINT operation"));

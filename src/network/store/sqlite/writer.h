@@ -65,7 +65,7 @@ class Writer {
   std::mutex mutex_;
   std::condition_variable_any changed_;
   std::deque<Job> queue_;
-  std::jthread thread_;  // It comes last because it uses the other members.
+  std::jthread thread_;  // The thread uses the other members, so it comes last.
 };
 
 }  // namespace zkp::network::store::sqlite

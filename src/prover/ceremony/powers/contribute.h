@@ -11,7 +11,7 @@
 namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 // Writes the .ptau with one more contribution to the empty file `out`, and returns that
-// contribution. For a beacon, the result equals that of snarkjs byte for byte.
+// contribution. For a beacon, the result matches snarkjs' file byte for byte.
 // REQUIRES: check_parameters(parameters) succeeds.
 base::Result<PowersContribution> contribute(base::ByteView ptau, ChaCha& generator,
                                             const Parameters& parameters, base::NewFile& out,
@@ -22,7 +22,7 @@ base::Result<ResponseHashes> respond(base::ByteView challenge, ChaCha& generator
                                      const base::Append& out, const Job& job,
                                      const Pieces& pieces = {});
 
-// Works like contribute() for the contribution in a response. The result equals that of snarkjs.
+// Works like contribute() for the contribution in a response. The result matches snarkjs' file.
 base::Result<PowersContribution> import_response(const Import& import, base::NewFile& out,
                                                  const Job& job, const Pieces& pieces = {});
 

@@ -81,7 +81,7 @@ TEST(ExportChallenge, RefusesPointsOfAnotherContribution) {
 TEST(ImportResponse, ChecksTheProofsUnlessToldNotTo) {
   const Bytes ptau = new_ptau(2);
   Bytes response = response_to(challenge_of(ptau)).value();
-  response[kHashBytes + 32] ^= 0x80;  // This negates tau.
+  response[kHashBytes + 32] ^= 0x80;  // The flip negates tau.
   EXPECT_EQ(imported({ptau, response}).error().message,
             "ptau: the response: tau in G1 was not multiplied by the secret of the proof");
   const auto unchecked = imported({.ptau = ptau, .response = response, .with_checks = false});

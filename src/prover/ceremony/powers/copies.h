@@ -5,7 +5,7 @@
 #include "prover/formats/ptau_layout.h"
 #include "prover/tools/powers_of_tau.h"
 
-// Writes the files that need no arithmetic on the curve. All equal those of snarkjs byte for byte.
+// Writes the files that need no arithmetic on the curve. All match snarkjs' files byte for byte.
 // tools/powers_of_tau.h describes the errors.
 namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
@@ -20,7 +20,7 @@ base::Status truncate(base::ByteView ptau, const formats::PtauLayout& layout, st
                       const base::Append& out, const Job& job, const Pieces& pieces = {});
 
 // Writes the challenge for the next contributor (exchange.h). Fails with failed_precondition if the
-// file was truncated, or if its points are not those of its last contribution.
+// file was truncated, or if its points do not match its last contribution.
 base::Result<ChallengeHashes> export_challenge(base::ByteView ptau, const base::Append& out,
                                                const Job& job, const Pieces& pieces = {});
 

@@ -7,7 +7,7 @@ using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespac
 using zkp::base::Bytes;
 using zkp::base::ByteView;
 
-// The input is any kind of .ptau: without points, with Lagrange bases, or of an old version.
+// Truncates and exports any .ptau, even an old or partial one. A truncated file must parse again.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   namespace powers = ceremony::powers;
   const ByteView file(data, size);

@@ -30,7 +30,7 @@ base::Bytes encode(std::span<const curve::AffinePoint<Params>> points, Form form
 // The place of encoded points, for errors such as "response: tauG1[5] ...".
 struct Origin {
   base::Subject file;
-  std::string_view list;  // This is a name such as "tauG1".
+  std::string_view list;  // The list's name, such as "tauG1".
   std::size_t first = 0;
 };
 

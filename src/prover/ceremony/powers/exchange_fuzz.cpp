@@ -7,6 +7,7 @@
 using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 using ceremony::powers::Form;
 
+// Parses the input as a challenge and as a response. Its points must encode to the same bytes.
 namespace {
 
 // Each point has one encoding.
@@ -25,7 +26,6 @@ void check_points(zkp::base::ByteView bytes, std::uint32_t power, Form form, con
 
 }  // namespace
 
-// The input is a challenge or a response.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const zkp::base::ByteView file(data, size);
   zkp::base::SeededRandom random(1);

@@ -8,7 +8,7 @@ namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 // The contributions of a ceremony that is to be continued.
 struct History {
-  // Fails with failed_precondition if the file was truncated.
+  // Reads the ceremony's history. Fails with failed_precondition if the file was truncated.
   static base::Result<History> read(const formats::PtauLayout& layout);
 
   // Returns what the next contribution continues from.

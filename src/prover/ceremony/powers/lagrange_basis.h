@@ -22,7 +22,7 @@ namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 struct Basis {
   std::uint64_t powers_offset;
   std::uint64_t powers_count;  // All later powers count as infinity.
-  std::vector<Coset> cosets;   // They come from cosets_of_domain().
+  std::vector<Coset> cosets;   // The result of cosets_of_domain().
   std::uint64_t offset;
   const char* name;
 
@@ -35,20 +35,20 @@ struct Basis {
 
 struct BasisFiles {
   WorkFile& points;
-  WorkFile& notes;               // It holds the seals, and the points between the two passes.
-  std::uint64_t scratch_offset;  // It is an offset in the notes, behind all seals.
-  TranscriptHash input;          // It identifies the powers.
+  WorkFile& notes;               // The file holds the seals, and the points between the two passes.
+  std::uint64_t scratch_offset;  // An offset in the notes, behind all seals.
+  TranscriptHash input;          // The hash that identifies the powers.
 };
 
 // Computes bases on the threads of the calling TBB arena. It is not thread-safe.
 class BasisMaker {
  public:
-  // `total_work` is the cost of all bases. REQUIRES: The files have their full size.
+  // `total_work` is the cost of all bases. REQUIRES: the files have their full size.
   BasisMaker(const BasisFiles& files, double total_work, const Job& job, const Pieces& pieces)
       : files_(files), job_(job), pieces_(pieces), meter_(job.progress, total_work) {}
 
   // Each process must call this for the same bases in the same order. Fails with cancelled or with
-  // an error of the files. REQUIRES: The powers are in their group.
+  // an error of the files. REQUIRES: the powers are in their group.
   template <class Params>
   base::Status make(const Basis& basis);
 
@@ -65,8 +65,7 @@ class BasisMaker {
   ProgressMeter meter_;
   std::uint64_t seals_offset_ = 0;  // The next transform's seals begin here.
   double found_work_ = 0;
-  double unreported_work_ =
-      0;  // It is reported with the next work, for a good estimate of the time.
+  double unreported_work_ = 0;  // Work reported with the next work, for a good time estimate.
 };
 
 }  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

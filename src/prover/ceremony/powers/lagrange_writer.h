@@ -9,7 +9,7 @@
 namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 // Makes a ceremony ready for phase 2 by adding the Lagrange bases of all domains to its .ptau. The
-// result equals that of snarkjs byte for byte. Uses the threads of the calling TBB arena.
+// result matches snarkjs' file byte for byte. Uses the threads of the calling TBB arena.
 class LagrangeWriter final : public BasesWriter {
  public:
   // Implements PowersOfTau::plan_bases().
@@ -23,7 +23,7 @@ class LagrangeWriter final : public BasesWriter {
   // A section of the result.
   struct Part {
     std::uint32_t id;
-    std::uint64_t offset, size_bytes;  // They describe the section's content.
+    std::uint64_t offset, size_bytes;  // The extent of the section's content.
     base::ByteView copied;             // The content begins with these bytes.
   };
   struct Task {

@@ -20,7 +20,7 @@ inline constexpr TranscriptHash kUnknownChallenge = [] {
 // add() for all pieces of all sections in their order, and finish(). It is not thread-safe.
 class NextPtau {
  public:
-  // The command of snarkjs whose file is to be reproduced.
+  // The snarkjs command whose file is to be reproduced.
   enum class Source { contribution, response, response_without_points };
 
   // REQUIRES: `out` is empty, and outlives this object.

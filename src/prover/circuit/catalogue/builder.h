@@ -47,7 +47,7 @@ class Builder {
   // Records a violation. Only the first message is kept. It must not contain private values.
   void report_violation(std::string_view violation);
 
-  // Returns the values of the outputs, then those of the public inputs.
+  // Returns the values of the outputs, then of the public inputs.
   // REQUIRES: this is a witness run.
   [[nodiscard]] std::vector<Fr> public_values() const;
   // Returns the message of the first violation, if any. Only a witness run can have one.

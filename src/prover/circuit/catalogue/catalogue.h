@@ -27,8 +27,8 @@ struct NamedInput {
 // sent, or the digits of a JSON number.
 struct Inputs {
   bool named = false;
-  std::vector<std::string> public_inputs, private_inputs;  // These hold the positional form.
-  std::vector<NamedInput> inputs;                          // This holds the named form.
+  std::vector<std::string> public_inputs, private_inputs;  // The inputs in positional form.
+  std::vector<NamedInput> inputs;                          // The inputs in named form.
   friend bool operator==(const Inputs&, const Inputs&) = default;
 };
 

@@ -13,7 +13,7 @@ using ::testing::ElementsAreArray;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-// These are the modulus r in decimal, r - 1, and r in hexadecimal.
+// The modulus r in decimal, r - 1, and r in hexadecimal.
 constexpr const char* kModulus =
     "21888242871839275222246405745257275088548364400416034343698204186575808495617";
 constexpr const char* kLargest =

@@ -65,6 +65,7 @@ Linear poseidon(Builder& builder, std::span<const Linear> inputs, WireKind kind)
     const std::size_t i = wires.size();
     SboxWires& sbox = wires.emplace_back();
     if (i == 0) return;  // The input of S-box 0 is a constant.
+    // poseidon_rows.h explains which powers of x get a wire.
     if (rows.has_input_wire(i)) sbox.x = builder.add_wire(WireKind::inner, powers.x);
     sbox.x2 = builder.add_wire(WireKind::inner, powers.x2);
     sbox.x4 = builder.add_wire(WireKind::inner, powers.x4);

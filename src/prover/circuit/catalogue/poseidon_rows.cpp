@@ -46,7 +46,7 @@ std::size_t PoseidonRows::first_sbox(std::size_t round) const {
 void PoseidonRows::derive_partial_rounds() {
   const Matrix& m = parameters_.matrix;
   const std::size_t others = width_ - 1;
-  // The coefficients of s, and later those of e, begin at this index.
+  // The coefficients of s, and later of e, begin at this index.
   const std::size_t tail = partial_rounds_ + 2;
   const Vector zero(tail + others);
   std::vector<Vector> state(others, zero);

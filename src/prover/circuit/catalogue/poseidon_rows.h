@@ -55,8 +55,9 @@ class PoseidonRows {
   std::size_t last_round_;  // The number of the first S-box of the last round.
   Matrix matrix_inverse_;
   // The coefficients of linear combinations of the constant 1, the S-box inputs of the partial
-  // rounds, and those of the next full round. `partial_output_` gives the S-box output of each
-  // partial round. `partial_start_` gives the state before these rounds, without its first element.
+  // rounds, and the S-box inputs of the next full round. `partial_output_` gives the S-box output
+  // of each partial round. `partial_start_` gives the state before these rounds, without its first
+  // element.
   std::vector<Vector> partial_output_, partial_start_;
 };
 

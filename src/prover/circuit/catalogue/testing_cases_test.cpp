@@ -10,10 +10,10 @@ constexpr const char* kRootOfFive =
 // The root for 1, 2, 3, H("secret1"), H("secret2"), 0, 0, 0. H is the first 31 bytes of SHA-256.
 constexpr const char* kRootOfSecrets =
     "14853579994042931401904892197336207644582367521454498485713360702674141039397";
-// This is poseidon([22, poseidon([11, 10])]).
+// The value of poseidon([22, poseidon([11, 10])]).
 constexpr const char* kRootOfPath =
     "3068170742849118639159538361409165704605210796193828025160012082159891468012";
-// These are poseidon([42, 7]) and poseidon([1, 2, 3]).
+// The values of poseidon([42, 7]) and poseidon([1, 2, 3]).
 constexpr const char* kCommitment =
     "3058340958650756850333278030845923471182880899951380702275913973811505220565";
 constexpr const char* kDigest =

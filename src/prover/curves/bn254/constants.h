@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-// This is BN254 (Barreto, Naehrig 2005), which snarkjs calls bn128 and Ethereum alt_bn128:
+// The constants of BN254 (Barreto, Naehrig 2005), which snarkjs calls bn128 and Ethereum alt_bn128:
 //   Fr   r = 21888242871839275222246405745257275088548364400416034343698204186575808495617
 //   Fq   q = 21888242871839275222246405745257275088696311157297823662689037894645226208583
 //   G1   all points of y^2 = x^3 + 3 over Fq
@@ -36,14 +36,14 @@ struct FqParams {
                                                0xb85045b68181585d, 0x30644e72e131a029};
 };
 
-// This is the parameter x of the BN family. q, r and the trace of Frobenius are polynomials in x.
+// The parameter x of the BN family. q, r and the trace of Frobenius are polynomials in x.
 inline constexpr std::uint64_t kParameter = 4965661367192848881;
 // The curve is y^2 = x^3 + kB.
 inline constexpr std::uint64_t kB = 3;
 // The non-residue xi of the tower in field/extension.h is this number plus u.
 inline constexpr std::uint64_t kNonResidueRealPart = 9;
 
-// The generators are those of EIP-197: (x, y), and (x0 + x1 u, y0 + y1 u).
+// The generators come from EIP-197: (x, y), and (x0 + x1 u, y0 + y1 u).
 inline constexpr std::uint64_t kG1Generator[2][4] = {{1}, {2}};
 inline constexpr std::uint64_t kG2Generator[4][4] = {
     {0x46debd5cd992f6ed, 0x674322d4f75edadd, 0x426a00665e5c4479, 0x1800deef121f1e76},

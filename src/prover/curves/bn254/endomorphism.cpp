@@ -12,7 +12,7 @@ namespace {
 // kShort), by the extended Euclidean algorithm for r and lambda. Only b is needed.
 constexpr field::Uint256 kLong = {0x8211bbeb7d4f1128, 0x6f4d8248eeb859fc, 0, 0};
 constexpr field::Uint256 kShort = {0x89d3256894d213e3, 0, 0, 0};
-// These are 2^256 kShort / r and 2^256 kLong / r, rounded down.
+// The quotients 2^256 kShort / r and 2^256 kLong / r, rounded down.
 constexpr field::Uint256 kShortOverR = {0xd91d232ec7e0b3d7, 2, 0, 0};
 constexpr field::Uint256 kLongOverR = {0x7a7bd9d4391eb18d, 0x4ccef014a773d2cf, 2, 0};
 

@@ -5,7 +5,7 @@
 // This file implements the twist of BN254 and its endomorphism in curve/frobenius.h.
 namespace zkp::prover::curve::inline ZKP_CURVE {
 
-// The twist is of type D: its b is that of the curve divided by xi.
+// The twist is of type D: its b is the curve's b divided by xi.
 Fq2 G2Params::b() {
   static const Fq2 kB = Fq2::one().times_non_residue().inverse() * G1Params::b();
   return kB;

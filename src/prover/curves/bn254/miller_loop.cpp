@@ -21,7 +21,7 @@ using backend::LanePair;
 using backend::MultipleOf;
 using backend::PointWords;
 
-// These are the signed digits of 6 x + 2.
+// The signed digits of 6 x + 2.
 constexpr auto kLoopDigits =
     non_adjacent_form<66>(field::Wide{6} * curve_constants::kParameter + 2);
 static_assert(kLoopDigits.back() == 1);

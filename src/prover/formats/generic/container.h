@@ -18,7 +18,7 @@ namespace zkp::prover::formats {
 
 // The magic bytes of a format, and the only version that is supported.
 struct FileKind {
-  std::string_view magic;  // It has 4 characters.
+  std::string_view magic;  // The magic has 4 characters.
   std::uint32_t version;
   base::Subject subject;
 };
@@ -37,7 +37,7 @@ class Container {
   [[nodiscard]] bool has(std::uint32_t id) const { return find(id) != nullptr; }
   // Returns the section, or an error if it is missing.
   [[nodiscard]] base::Result<base::ByteView> section(std::uint32_t id) const;
-  // Also returns an error if the section does not have exactly this size.
+  // Returns a section, or an error if it is missing or does not have exactly this size.
   [[nodiscard]] base::Result<base::ByteView> section(std::uint32_t id,
                                                      std::uint64_t size_bytes) const;
 
@@ -70,7 +70,7 @@ class ContainerWriter {
   ContainerWriter(const ContainerWriter&) = delete;
   ContainerWriter& operator=(const ContainerWriter&) = delete;
 
-  // REQUIRES: The previous section was written completely.
+  // REQUIRES: the previous section was written completely.
   void begin_section(std::uint32_t id, std::size_t size_bytes);
 
   void write(base::ByteView bytes);

@@ -8,16 +8,16 @@
 
 namespace zkp::prover::formats {
 
-// Writes a container from front to back, piece by piece. The errors are those of `out`.
+// Writes a container from front to back, piece by piece. It returns the errors of `out`.
 class ContainerStream {
  public:
   // REQUIRES: `out` outlives this object.
   explicit ContainerStream(const base::Append& out) : out_(out) {}
 
   base::Status begin(const FileKind& kind, std::uint32_t section_count);
-  // REQUIRES: The previous section was written completely.
+  // REQUIRES: the previous section was written completely.
   base::Status begin_section(std::uint32_t id, std::uint64_t size_bytes);
-  // REQUIRES: The bytes fit into the section.
+  // REQUIRES: the bytes fit into the section.
   base::Status write(base::ByteView bytes);
   base::Status write_u32(std::uint32_t value);
   base::Status write_section(std::uint32_t id, base::ByteView bytes);

@@ -16,17 +16,17 @@ class JsonStream {
   // REQUIRES: `out` outlives this object.
   explicit JsonStream(const base::Append& out) : out_(out) {}
 
-  // Names the next value. REQUIRES: No character needs an escape.
+  // Names the next value. REQUIRES: no character needs an escape.
   JsonStream& key(std::string_view name);
 
   void begin_object() { begin('{'); }
   void end_object() { end('}'); }
   void begin_list() { begin('['); }
   void end_list() { end(']'); }
-  // REQUIRES: No character needs an escape.
+  // REQUIRES: no character needs an escape.
   void text(std::string_view value);
   void number(std::uint64_t value) { literal(std::to_string(value)); }
-  void literal(std::string_view value);  // It writes a value such as null, without quotes.
+  void literal(std::string_view value);  // A literal, such as null, has no quotes.
 
   // Returns the first error of `out`.
   [[nodiscard]] base::Status status() const { return status_; }

@@ -21,7 +21,7 @@ base::Result<std::vector<std::string>> read_wire_names(std::string_view sym,
 
 struct Symbol {
   std::string_view name;
-  std::optional<std::uint32_t> wire = {};  // It is absent if circom has removed the signal.
+  std::optional<std::uint32_t> wire = {};  // A signal that circom has removed has no wire.
   // circom 2 has a number for each template with its parameters, and circom 0.5 for each instance.
   std::uint32_t component = 0;
 };

@@ -10,7 +10,7 @@ namespace zkp::prover::formats {
 inline constexpr std::uint32_t kGroth16Key = 1, kPlonkKey = 2, kFflonkKey = 10;
 
 base::Result<std::uint32_t> zkey_protocol(const Container& file);
-// The error names both proof systems.
+// Fails unless the key is for the proof system `wanted`. The error names both systems.
 base::Status check_zkey_protocol(const Container& file, std::uint32_t wanted);
 
 }  // namespace zkp::prover::formats

@@ -12,7 +12,7 @@ namespace {
 using plonkish::KeyMember;
 
 // Keys store roots of unity for verifiers that interpolate; ours needs only w. snarkjs has chosen
-// this one of the two cube roots of 1.
+// this particular cube root of 1.
 Fr root_of_order_3(const Table& /*table*/) { return curve::kLambda.squared(); }
 // Returns the cube root whose order is a power of two: 3 times the exponent is 1 modulo that order.
 Fr cube_root_of_w(const Table& table) {

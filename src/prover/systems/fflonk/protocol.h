@@ -26,8 +26,8 @@ inline constexpr std::size_t kBlindingRows = 2;
 inline constexpr std::array kC0Order = {kQl, kQr, kQo, kQm, kQc, kS1, kS2, kS3};
 plonkish::FixedCoefficients c0_of(const plonkish::FixedCoefficients& fixed);
 
-// These number the parts of a proof. The values begin with those of the fixed polynomials at xi.
-// "At" means at xi, and "Next" means at xi w.
+// The enums number the parts of a proof. The values begin with the fixed polynomials at xi. "At"
+// means at xi, and "Next" means at xi w.
 enum Commitment : std::uint8_t { kC1, kC2, kW1, kW2, kCommitmentCount };
 enum Value : std::uint8_t {
   kAtA = plonkish::kFixedCount,
@@ -41,7 +41,7 @@ enum Value : std::uint8_t {
   kValueCount
 };
 
-// The Fiat-Shamir challenges. Each method derives those of one round from the proof so far.
+// The Fiat-Shamir challenges. Each method derives one round's challenges from the proof so far.
 struct Challenges {
   plonkish::Copies copies;
   Fr seed, xi, next_xi, alpha, y;

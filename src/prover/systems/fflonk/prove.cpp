@@ -1,4 +1,4 @@
-// This is the prover of FFLONK (Gabizon, Williamson 2021), as snarkjs defines it. protocol.h
+// Implements the prover of FFLONK (Gabizon, Williamson 2021), as snarkjs defines it. protocol.h
 // explains the polynomials C0, C1, C2 and F.
 #include <array>
 #include <optional>
@@ -13,7 +13,7 @@ namespace {
 using plonkish::Elements;
 using plonkish::Polynomial;
 
-// This is the total length of C1, C2 and the two openings, per row.
+// The total length of C1, C2 and the two openings, per row.
 constexpr std::size_t kCommittedPerRow = 8 + 9 + 9 + 9;
 
 // Fills the last rows with random values. Those rows have no gates and no copy constraints.
@@ -134,7 +134,7 @@ class Rounds final : public plonkish::Rounds {
   const plonkish::Key& key_;
   const backend::Kernels& kernels_;
   const std::vector<Fr> public_signals_;
-  std::optional<plonkish::Arguments> arguments_;  // This is freed after the last quotient.
+  std::optional<plonkish::Arguments> arguments_;  // The last quotient frees the arguments.
   plonkish::Columns<Polynomial> wires_;
   Polynomial t0_, z_, t1_, t2_, f_;
   Challenges challenges_;

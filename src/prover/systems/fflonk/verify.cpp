@@ -3,7 +3,7 @@
 #include "prover/systems/fflonk/protocol.h"
 #include "prover/systems/plonkish/system.h"
 
-// This is the verifier of FFLONK. protocol.h explains the notation.
+// Implements the verifier of FFLONK. protocol.h explains the notation.
 namespace zkp::prover::fflonk::inline ZKP_CURVE {
 namespace {
 

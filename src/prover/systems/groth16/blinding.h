@@ -16,7 +16,7 @@ struct Unblinded {
 // Returns (A / u, u (B + s delta), C + s A) for uniformly random u != 0 and s. This proves the same
 // statement as (A, B, C), and has the distribution of an ordinary proof: the first two points are
 // uniform and independent, and they determine the third.
-// REQUIRES: A is not infinity, B is in G2, and delta is a generator of G2.
+// REQUIRES: a is not infinity, B is in G2, and delta is a generator of G2.
 Proof rerandomize(const Unblinded& proof, const G2Affine& delta, base::Random& random);
 
 // The blinding factors of Groth 2016, uniformly random modulo r.

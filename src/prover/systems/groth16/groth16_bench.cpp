@@ -12,7 +12,7 @@
 #include "prover/systems/groth16/test_circuits.h"
 #include "prover/systems/groth16/verify.h"
 
-// These are the benchmarks of Groth16. Unless noted, the arguments count constraints and threads.
+// The benchmarks of Groth16. Unless noted, the arguments count constraints and threads.
 namespace zkp::prover::groth16 {
 namespace {
 

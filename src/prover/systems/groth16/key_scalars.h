@@ -10,12 +10,12 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 struct KeyScalars {
   base::SecretVector<Fr> a;  // u(tau)
   base::SecretVector<Fr> b;  // v(tau)
-  // This is beta u(tau) + alpha v(tau) + w(tau), divided by delta for private wires.
+  // The values beta u(tau) + alpha v(tau) + w(tau), divided by delta for private wires.
   base::SecretVector<Fr> c;
   base::SecretVector<Fr> h;  // L_{2i+1}(tau) / delta, where L is a Lagrange basis of twice the size
 };
 
-// REQUIRES: The system is well formed, and `domain_log` is domain_log_of(system).
+// REQUIRES: the system is well formed, and `domain_log` is domain_log_of(system).
 KeyScalars key_scalars(const circuit::ConstraintSystem& system, std::uint32_t domain_log,
                        const Trapdoor& trapdoor, const backend::Kernels& kernels);
 

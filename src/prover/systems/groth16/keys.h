@@ -39,7 +39,7 @@ struct Proof {
 // 2^512 mod r, as 32-bit limbs. Its Montgomery multiplication by a witness value in standard form
 // gives the product in Montgomery form.
 struct KeyTerm {
-  std::uint32_t matrix;  // This is 0 for A and 1 for B.
+  std::uint32_t matrix;  // 0 stands for A, and 1 for B.
   std::uint32_t row, wire;
   std::array<std::uint32_t, 8> coefficient_r2;
   friend bool operator==(const KeyTerm&, const KeyTerm&) = default;
@@ -67,11 +67,11 @@ struct ProvingKey : ProvingKeyHeader {
   std::vector<KeyTerm> terms;  // The terms are sorted by row.
   std::vector<G1Affine> a, b1, c, h;
   std::vector<G2Affine> b2;
-  base::Bytes contributions;  // This is the ceremony's record, section 10 of a .zkey.
+  base::Bytes contributions;  // The ceremony's record, section 10 of a .zkey.
 };
 
 // A view of the parts of a ProvingKey that the prover needs. The lists may be in a mapped .zkey.
-// REQUIRES: The ProvingKey or the file outlives the view.
+// REQUIRES: the ProvingKey or the file outlives the view.
 struct ProvingKeyView : ProvingKeyHeader {
   ProvingKeyView() = default;
   ProvingKeyView(const ProvingKey& key)  // NOLINT(google-explicit-constructor): as std::span

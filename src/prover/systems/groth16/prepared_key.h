@@ -13,7 +13,7 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 // Says how the quotient's contribution to C is computed, for a = A w and b = B w.
 enum class Quotient : std::uint8_t {
   coset,   // The values of a b - c on the odd coset multiply the points H.
-  domain,  // The values of X (a b)' multiply the points U, and those of a b multiply V.
+  domain,  // The values of X (a b)' multiply the points U, and the values of a b multiply V.
   folded,  // V is folded into the points of the wires, which only suits valid witnesses.
 };
 
@@ -25,14 +25,14 @@ struct ValueNumbers {
         products(quotient + key.domain_size()),
         end(products + key.domain_size()) {}
 
-  std::size_t quotient, products, end;  // These are the numbers at which the parts begin and end.
+  std::size_t quotient, products, end;  // The numbers at which the parts begin and end.
 };
 
 // The points of one MSM, with or without a table. Each is multiplied by the scalar with its number.
 template <class Params>
 struct PreparedSum {
   std::vector<std::uint32_t> table_numbers, plain_numbers;
-  curve::PointTable<Params> table;  // This has no points if table_numbers is empty.
+  curve::PointTable<Params> table;  // The table has no points if table_numbers is empty.
   std::span<const curve::AffinePoint<Params>> plain;
 };
 
@@ -40,7 +40,7 @@ struct PreparedSum {
 struct PreparedKey {
   std::optional<PreparedSum<curve::G1Params>> a, c;
   std::optional<PreparedSum<curve::G2Params>> b;
-  Quotient quotient = Quotient::coset;  // This describes the points of c.
+  Quotient quotient = Quotient::coset;  // The kind of points that c has.
   // With Quotient::domain, the key's own points are faster if more products than this exceed 2^64.
   std::uint64_t max_long_products = 0;
   // With Quotient::folded, c is correct only for witnesses that are orthogonal to this vector, as
@@ -66,7 +66,7 @@ struct NewPreparedKey {
 void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out);
 
 // Reads all remaining arrays, and returns data_loss if their sizes or numbers are wrong. It does
-// not check points: wrong points give an invalid proof. REQUIRES: The arrays outlive the result.
+// not check points: wrong points give an invalid proof. REQUIRES: the arrays outlive the result.
 base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const ProvingKeyHeader& key);
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -8,7 +8,7 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 // Says what the values are that a prover multiplies by the points of a key.
 enum class Values : std::uint8_t {
   witness,  // If they violate a constraint, the result only has to be an invalid proof.
-  share,    // They are any vector, and the result must be that of the key's own points.
+  share,    // Any vector is allowed, and must give the same result as the key's own points.
 };
 
 // The values that the points of a prepared key refer to, in the order of ValueNumbers.

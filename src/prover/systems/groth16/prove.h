@@ -37,7 +37,7 @@ struct ProveTimings {
 //   cancelled         options.stop was requested
 class Prover {
  public:
-  // REQUIRES: The key, the values and the runner outlive the prover.
+  // REQUIRES: the key, the values and the runner outlive the prover.
   Prover(const ProvingKeyView& key, const circuit::Witness& values, Values kind,
          ProveOptions options, msm::MsmRunner& msms);
 
@@ -104,7 +104,7 @@ struct KeySizes {
 // Returns invalid_argument if the constraint system is too large for the field.
 base::Result<KeySizes> key_sizes_of(const circuit::ConstraintSystem& system);
 // Returns the peak memory of a process that proves on this many threads, including the key.
-// REQUIRES: The process has called return_freed_memory() of cli/program/program.h.
+// REQUIRES: the process has called return_freed_memory() of cli/program/program.h.
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads);
 // Predictions for workers with an unknown number of threads assume this many. Each further thread
 // takes 6 MiB with 2^16 wires, 40 MiB with 2^22 wires, and never more than 150 MiB.

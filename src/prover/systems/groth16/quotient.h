@@ -23,11 +23,11 @@ std::size_t count_long(std::span<const Fr> values);
 // The scalars for the points that Quotient names, in standard form. The division by the vanishing
 // polynomial is already in the points.
 struct QuotientValues {
-  [[nodiscard]] std::span<const field::Uint256> quotient() const;  // These multiply H or U.
-  // These multiply V, if it is used.
+  [[nodiscard]] std::span<const field::Uint256> quotient() const;  // The scalars for H or U.
+  // Returns the scalars for V, if it is used.
   [[nodiscard]] std::span<const field::Uint256> products() const;
 
-  base::SecretVector<Fr> stored_quotient, stored_products;  // These reuse the memory of the rows.
+  base::SecretVector<Fr> stored_quotient, stored_products;  // Both reuse the memory of the rows.
 };
 base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
                                              const backend::Kernels& kernels, std::stop_token stop);

@@ -17,7 +17,7 @@ namespace zkp::prover::groth16 {
 
 class KnownPowers {
  public:
-  // REQUIRES: The arguments outlive this object.
+  // REQUIRES: the arguments outlive this object.
   KnownPowers(const Trapdoor& trapdoor, const backend::Kernels& kernels, const base::Append& out)
       : trapdoor_(trapdoor), kernels_(kernels), file_(out) {}
 

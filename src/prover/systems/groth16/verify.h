@@ -8,23 +8,23 @@
 #include "prover/curve/miller_loop.h"
 #include "prover/systems/groth16/keys.h"
 
-// This is the verifier of Groth16, for single proofs and for batches.
+// Verifies Groth16 proofs, singly and in batches.
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 struct Verdict {
   bool valid = false;
-  std::string reason;  // This says why an invalid proof was rejected.
+  std::string reason;  // The reason why an invalid proof was rejected.
 };
 
 // Checks e(A, B) = e(alpha, beta) e(IC, gamma) e(C, delta), where IC = ic[0] + the sum of
 // public_signals[i] * ic[i + 1]. It also checks that the points of the proof are in G1 and G2, and
 // rejects infinity, which an honest prover produces only with negligible probability.
-// REQUIRES: The key's points are in G1 and G2.
+// REQUIRES: the key's points are in G1 and G2.
 Verdict verify(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
 
 // A verifying key with at most 0.3 MiB of precomputed values that make verification faster.
 // Computing them takes as long as one verification with a plain key.
-// REQUIRES: The key's points are in G1 and G2.
+// REQUIRES: the key's points are in G1 and G2.
 struct PrecomputedVerifyingKey {
   explicit PrecomputedVerifyingKey(VerifyingKey verifying_key);
 

@@ -90,7 +90,7 @@ TEST_F(VerifyTest, RefusesOtherPoints) {
   EXPECT_EQ(reason({good.a, proofs[1].b, good.c}), kNoEquation);
   EXPECT_EQ(reason({good.a, good.b, proofs[1].c}), kNoEquation);
   EXPECT_EQ(reason({-good.a, good.b, good.c}), kNoEquation);
-  // This is another valid proof of the statement.
+  // Negating A and B gives another valid proof of the statement.
   EXPECT_EQ(reason({-good.a, -good.b, good.c}), "");
 }
 
@@ -208,8 +208,8 @@ TEST_F(VerifyTest, CheckKeyPointsNamesTheInvalidPoint) {
             "verifying key: has no points for public signals");
 }
 
-// This is the forgery that engine::find_flaws() warns of. With delta = gamma, C can cancel the
-// public part, so the verifying key is enough to forge a proof for any public signals.
+// The test makes the forgery that engine::find_flaws() warns of. With delta = gamma, C can cancel
+// the public part, so the verifying key is enough to forge a proof for any public signals.
 TEST_F(VerifyTest, AKeyWhoseDeltaIsGammaOrItsNegativeProvesAnything) {
   VerifyingKey weak = key.verifying;
   weak.delta2 = weak.gamma2;

@@ -1,6 +1,7 @@
 #include "prover/systems/plonk/plonk.h"
 #include "prover/systems/plonkish/test_fuzzing.h"
 
+// Parses any JSON as a PLONK proof and verification key, which must survive a round trip.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   zkp::prover::plonkish::fuzz_json(zkp::prover::plonk::proof_system(), {data, size});
   return 0;

@@ -24,7 +24,7 @@ inline constexpr std::array kKeyOrder = {kQm, kQl, kQr, kQo, kQc, kS1, kS2, kS3}
 enum Commitment : std::uint8_t { kA, kB, kC, kZ, kT1, kT2, kT3, kWxi, kWxiw, kCommitmentCount };
 enum Value : std::uint8_t { kAtA, kAtB, kAtC, kAtS1, kAtS2, kNextZ, kValueCount };
 
-// The Fiat-Shamir challenges. Each method derives those of one round from the proof so far.
+// The Fiat-Shamir challenges. Each method derives one round's challenges from the proof so far.
 struct Challenges {
   plonkish::Copies copies;
   Fr alpha, xi, v;

@@ -1,4 +1,4 @@
-// This is snarkjs' variant of the PLONK prover (Gabizon, Williamson, Ciobotaru 2019, section 8.3).
+// Implements snarkjs' PLONK prover (Gabizon, Williamson, Ciobotaru 2019, section 8.3).
 #include <algorithm>
 #include <optional>
 
@@ -16,7 +16,7 @@ constexpr std::size_t kWireBlinding = 2;
 // Blinding gives the quotient this many coefficients more than 3n.
 constexpr std::size_t kTopCount = 6;
 
-// Returns the highest kTopCount coefficients of p * q, which depend only on those of p and q.
+// Returns the highest kTopCount coefficients of p * q, which depend only on the top of p and q.
 Polynomial top_of_product(const Polynomial& p, const Polynomial& q) {
   Polynomial product(kTopCount);
   for (std::size_t i = 0; i < kTopCount; ++i) {
@@ -152,7 +152,7 @@ class Rounds final : public plonkish::Rounds {
   const Job& job_;
   const std::size_t n_;
   const std::vector<Fr> public_signals_;
-  std::optional<plonkish::Arguments> arguments_;  // This is freed after the quotient.
+  std::optional<plonkish::Arguments> arguments_;  // The quotient frees the arguments.
   std::array<Polynomial, kCommitmentCount> polynomials_;
   Challenges challenges_;
   Proof proof_ = {std::vector<G1Affine>(kCommitmentCount), {}};

@@ -3,7 +3,6 @@
 #include "prover/systems/plonk/protocol.h"
 #include "prover/systems/plonkish/transcript.h"
 
-// This is the verifier of PLONK.
 namespace zkp::prover::plonk::inline ZKP_CURVE {
 
 // An opening W of p at x satisfies tau W = x W + p - p(x). The challenge u combines both openings.

@@ -26,7 +26,7 @@ class Arguments {
 
   // Returns L_0 (z - 1) / (X^n - 1), which shows that z starts with 1.
   [[nodiscard]] Polynomial start_quotient(const Polynomial& z) const;
-  // Returns (z(X) own - z(w X) permuted) / (X^n - 1). REQUIRES: Its degree is less than 3n.
+  // Returns (z(X) own - z(w X) permuted) / (X^n - 1). REQUIRES: its degree is less than 3n.
   [[nodiscard]] base::Result<Polynomial> copies_quotient() const;
   // Returns gates_quotient() + alpha copies_quotient(), given its coefficients of degree >= 3n.
   [[nodiscard]] base::Result<Polynomial> joint_quotient(const Fr& alpha, Elements top) const;

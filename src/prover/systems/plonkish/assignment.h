@@ -13,7 +13,7 @@ struct Assignment {
   std::vector<Fr> public_signals;
 };
 
-// REQUIRES: The witness has key.wire_count values. The errors are:
+// REQUIRES: the witness has key.wire_count values. The errors are:
 //   invalid_argument     wire 0 is not 1, or a value is not less than r
 //   failed_precondition  the witness does not satisfy the gates
 //   data_loss            the bytes of the key have changed

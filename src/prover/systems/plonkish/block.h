@@ -34,7 +34,7 @@ void for_rows(std::size_t count, const backend::Kernels& kernels, const Use& use
 }
 
 // Holds one element for each row of a range, and wipes the elements when it is destroyed.
-// REQUIRES: The operands of an operator have the same Rows, which outlives them.
+// REQUIRES: the operands of an operator have the same Rows, which outlives them.
 class Block {
  public:
   // Row i gets array[stride * i + offset].

@@ -14,7 +14,7 @@ namespace {
 
 using Evict = std::function<void(base::ByteView)>;
 
-// Each polynomial's values must be those of its coefficients. One random combination checks all.
+// Each polynomial's values must match its coefficients. One random combination checks all.
 base::Status check_extensions(const Key& key, const Evict& evict, const Job& job) {
   const poly::Domain extended(key.table().domain_log + 2, job.kernels);
   Polynomial coefficients(extended.size()), values(extended.size());

@@ -32,8 +32,8 @@ class Cosets {
 
   // The inputs of divide() that are given as coefficients rather than values.
   struct Known {
-    Elements addend = {};  // These 0 or n coefficients are added to the dividend.
-    Elements top = {};     // These are the quotient's coefficients of degree >= 3n, at most n.
+    Elements addend = {};  // The 0 or n coefficients to add to the dividend.
+    Elements top = {};     // The quotient's coefficients of degree >= 3n, at most n.
   };
   // Divides a multiple of X^n - 1, whose values are dividend(rows, coset), by X^n - 1.
   template <class Dividend>
@@ -54,7 +54,7 @@ class Cosets {
 
   const Job& job_;
   poly::Domain domain_;
-  Fr shift_;  // This is g.
+  Fr shift_;  // The shift g.
   std::vector<Powers> points_;
 };
 

@@ -15,7 +15,7 @@ namespace zkp::prover::plonkish::inline ZKP_CURVE {
 struct VerifyingKey {
   Table table = {};
   curve::G2Affine tau = {};
-  std::vector<curve::G1Affine> commitments = {};  // These commit to the circuit, in file order.
+  std::vector<curve::G1Affine> commitments = {};  // The circuit's commitments, in file order.
 };
 
 // Returns whether tau is 1 or -1. A ceremony without contributions has tau = 1.
@@ -34,7 +34,7 @@ struct KeyMember {
 
   const char* name;
   Kind kind = Kind::commitment;
-  Fr (*root)(const Table&) = nullptr;  // This returns the only value that a root may have.
+  Fr (*root)(const Table&) = nullptr;  // A root must have the value that this returns.
 };
 
 // Holds everything in which the files of PLONK and FFLONK differ.
@@ -51,14 +51,14 @@ struct Dialect {
   bool begins_with_protocol;  // Otherwise the protocol section is the last but one.
   ZeroTerms zero_terms;
   std::size_t blinding_rows;              // No gate may use this many rows at the end.
-  std::array<Place, kFixedCount> places;  // These are in the order of the file.
+  std::array<Place, kFixedCount> places;  // The places are in the order of the file.
   std::uint32_t lagrange_section, powers_section;
   std::size_t powers_per_row, more_powers;
   // The commitments evaluate the wires and the grand product at tau raised to these exponents.
   std::array<std::size_t, 2> blinded_at;
   std::span<const KeyMember> key_members;
 
-  // These locate the parts of a proof in JSON. `proof_member` is one of its top-level members.
+  // The locations of the parts of a proof in JSON. `proof_member` is one of its top-level members.
   std::span<const char* const> commitment_pointers, value_pointers;
   const char* proof_member;
   // snarkjs prints these around each word of calldata, and between proof and public signals.

@@ -33,7 +33,7 @@ struct Addition {
 static_assert(sizeof(Addition) == 72);
 
 struct Gates {
-  std::uint32_t wire_count = 0;  // This counts the R1CS wires. The wires of additions follow.
+  std::uint32_t wire_count = 0;  // The number of R1CS wires. The wires of additions follow.
   std::uint32_t public_count = 0;
   std::vector<Addition> additions = {};
   std::vector<Gate> rows = {};  // The gates of the public signals come first.

@@ -108,7 +108,7 @@ base::Result<base::UnalignedSpan<T>> list_of(const formats::Container& file, std
 
 base::Status find_fixed(const Dialect& dialect, Key& key) {
   const std::size_t n = key.table().size(), each = (1 + kExtension) * n;
-  std::size_t index = 0;  // This is the polynomial's position within its section.
+  std::size_t index = 0;  // The polynomial's position within its section.
   for (const auto& [polynomial, section] : dialect.places) {
     const std::size_t count = dialect.polynomials_in(section);
     ZKP_TRY(const Elements all,
@@ -145,7 +145,7 @@ base::Status check_wires(const Key& key) {
 
 }  // namespace
 
-// This skips the Lagrange polynomials, which proofs do not need and which can be most of the file.
+// Skips the Lagrange polynomials, which proofs do not need and which can be most of the file.
 base::Result<Key> Key::parse(base::ByteView zkey, const Dialect& dialect) {
   ZKP_TRY(formats::Container container, formats::Container::parse(zkey, formats::kZkeyFile));
   ZKP_CHECK(formats::check_zkey_protocol(container, dialect.zkey_protocol));

@@ -9,7 +9,7 @@
 
 // The .zkey files of PLONK and FFLONK have these sections in common, for a table of n rows:
 //   1       the proof system
-//   2       q, r; the numbers of wires (with those of additions), public signals, rows, additions
+//   2       q, r; the numbers of wires (with the additions' wires), public signals, rows, additions
 //           and gates (u32 each); k1, k2; and the other members of the verification key
 //   3       additions                  4, 5, 6   the wires a, b, c of each gate (u32)
 //   7 ...   the fixed polynomials, then the Lagrange polynomials of the public signals' rows. Each

@@ -21,7 +21,7 @@ struct ReferenceString {
 
 // Returns whether the points are the powers of one tau, with an error probability of at most
 // 2^-220, at the cost of one commitment. The only error is `cancelled`.
-// REQUIRES: The points are in their groups, and there are at least two powers.
+// REQUIRES: the points are in their groups, and there are at least two powers.
 base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job);
 
 // Makes the commitments of a job, and reports them as its progress. It is not thread-safe.
@@ -33,12 +33,12 @@ class Committer {
       : srs_(srs), msms_(msms), meter_(job.progress, static_cast<double>(total)) {}
 
   // Gives the MSM of a commitment to the runner. collect() sets `out`. The only error is
-  // `cancelled`. REQUIRES: The reference string has a power for each coefficient.
+  // `cancelled`. REQUIRES: the reference string has a power for each coefficient.
   base::Status commit(Interleaved parts, G1Affine& out);
   base::Status commit(Elements polynomial, G1Affine& out) {
     return commit(Interleaved(&polynomial, 1), out);
   }
-  // REQUIRES: The runner has finished the MSMs.
+  // REQUIRES: the runner has finished the MSMs.
   void collect();
 
  private:

@@ -29,8 +29,8 @@ class Polynomial {
 
  private:
   base::SecretVector<Fr> small_;
-  std::unique_ptr<base::LargeArray<Fr>> large_;  // Its pages need no clearing by a single thread.
-  std::span<Fr> elements_;                       // This refers to small_ or large_.
+  std::unique_ptr<base::LargeArray<Fr>> large_;  // No single thread has to clear these pages.
+  std::span<Fr> elements_;                       // A view of small_ or large_.
 };
 
 // A list of k parts stands for the sum of X^i parts[i](X^k), which interleaves their coefficients.

@@ -16,7 +16,7 @@ class Rounds {
 
   // Runs the protocol up to its next commitments. The last step has none, and returns the proof,
   // which is not verified yet. The only error is `cancelled`.
-  // REQUIRES: The steps from 1 to step - 1 have run, and their commitments are collected.
+  // REQUIRES: the steps from 1 to step - 1 have run, and their commitments are collected.
   virtual base::Result<std::optional<Proof>> run(std::size_t step, Committer& committer) = 0;
 };
 

@@ -52,7 +52,7 @@ class System : public ProofSystem {
                                          const Job& job) const = 0;
 
  private:
-  // REQUIRES: The number of signals is the key's, and the points are on the curve.
+  // REQUIRES: the number of signals is the key's, and the points are on the curve.
   virtual base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
                                       const Proof& proof) const = 0;
   // Returns the polynomials that a verification key commits to, each as its interleaved parts.

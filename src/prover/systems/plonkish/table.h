@@ -19,8 +19,8 @@ inline constexpr std::uint32_t kMaxDomainLog = curve_constants::FrParams::kTwoAd
 struct TableAt {
   Fr vanishing;                 // x^n - 1
   Fr first_lagrange = {};       // L_0(x), where L_0 is 1 in the first row and 0 in all others
-  Fr public_sum = {};           // This is the sum of signal i times L_i(x).
-  Fr denominators = Fr::one();  // This is the product of the denominators of those L_i(x).
+  Fr public_sum = {};           // The sum of signal i times L_i(x).
+  Fr denominators = Fr::one();  // The product of the denominators of those L_i(x).
 };
 
 struct Table {

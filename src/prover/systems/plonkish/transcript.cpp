@@ -37,7 +37,7 @@ void chi(KeccakState& lanes) {
 
 // Follows FIPS 202, section 3.3.
 void keccak_permutation(KeccakState& lanes) {
-  unsigned shift_register = 1;  // This generates the bits of iota's constants.
+  unsigned shift_register = 1;  // The register generates the bits of iota's constants.
   for (int round = 0; round < 24; ++round) {
     theta(lanes);
     rho_and_pi(lanes);

@@ -20,7 +20,7 @@ using statement::InputSignal;
 using statement::InputSignals;
 
 constexpr std::size_t kMaxNameBytes = 1024;
-constexpr std::size_t kMaxIndices = 32;  // This limits the indices of one name in a .sym file.
+constexpr std::size_t kMaxIndices = 32;  // The maximum indices of one name in a .sym file.
 // An array with more dimensions is described as one list, so that descriptions stay short.
 constexpr std::size_t kMaxDimensions = 8;
 
@@ -119,7 +119,7 @@ struct GivenSignal {
 
 std::vector<GivenSignal> join_fields(const Inputs& inputs) {
   std::vector<GivenSignal> joined;
-  // It maps a bus to its index in `joined`.
+  // The index of each bus in `joined`.
   std::unordered_map<std::string_view, std::size_t> buses;
   for (const Input& input : inputs) {
     if (!is_field(input.name)) {
@@ -206,7 +206,7 @@ std::vector<std::optional<field::Fr>> known_public_signals(const Inputs& inputs,
 base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals signals) {
   sym = sym.substr(0, kMaxSymbolBytes);
   const SignalIndex signal_index(signals);
-  std::uint64_t missing = 0;  // This counts the values whose lines have not been found yet.
+  std::uint64_t missing = 0;  // The number of values whose lines have not been found yet.
   for (const InputSignal& signal : signals) missing += signal.value_count;
   std::vector<Symbol> found(signals.size());  // Here, `indices` collects the dimensions.
   // The signals of the main component come first, so that most lines are not read.

@@ -3,7 +3,7 @@
 
 using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
 
-// Accepted values must be less than r, and errors must have a message.
+// Parses any input.json. Accepted values must be less than r, and errors must have a message.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto inputs = witness::read_inputs_json(zkp::base::as_text({data, size}));
   if (!inputs.ok()) {

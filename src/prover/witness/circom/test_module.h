@@ -38,7 +38,7 @@ class TestModule {
     std::size_t locals = 0;
   };
 
-  // These are opcodes of WebAssembly.
+  // WebAssembly's opcodes.
   static constexpr std::uint8_t kUnreachable = 0x00, kBlock = 0x02, kLoop = 0x03, kIf = 0x04,
                                 kBranch = 0x0c, kBranchTable = 0x0e, kEnd = 0x0b, kCall = 0x10,
                                 kDrop = 0x1a, kGetLocal = 0x20, kSetLocal = 0x21, kLoad = 0x28,

@@ -67,8 +67,8 @@ inline void store(std::uint8_t opcode, std::uint8_t* memory, std::uint64_t value
   }
 }
 
-// Applies one of the 15 binary operators. `op` is the opcode minus that of `add`. Returns nothing
-// if the operator traps.
+// Applies one of the 15 binary operators. `op` is the opcode minus the opcode of `add`. Returns
+// nothing if the operator traps.
 template <class Unsigned, class Signed>
 std::optional<Unsigned> arithmetic(unsigned op, Unsigned a, Unsigned b) {
   constexpr unsigned kBits = std::numeric_limits<Unsigned>::digits;
@@ -112,7 +112,7 @@ std::optional<Unsigned> arithmetic(unsigned op, Unsigned a, Unsigned b) {
   }
 }
 
-// Applies one of the 10 comparisons. `op` is the opcode minus that of `eq`.
+// Applies one of the 10 comparisons. `op` is the opcode minus the opcode of `eq`.
 template <class Unsigned, class Signed>
 bool compare(unsigned op, Unsigned a, Unsigned b) {
   const auto signed_a = static_cast<Signed>(a);

@@ -8,7 +8,7 @@ namespace {
 using field::Fr;
 using field::Wide;
 
-constexpr Uint256 kHalf = [] {  // This is (r - 1) / 2.
+constexpr Uint256 kHalf = [] {  // The value is (r - 1) / 2.
   Uint256 half{};
   for (std::size_t i = 0; i < 4; ++i) {
     half[i] = Fr::kModulus[i] >> 1;

@@ -187,7 +187,7 @@ struct Header {
   }
 
   std::uint32_t free_address, signal_count, input_count, output_count;
-  std::uint32_t signals_of_wires, components, input_bits, signals;  // These are addresses.
+  std::uint32_t signals_of_wires, components, input_bits, signals;  // All four are addresses.
 };
 
 std::vector<DeclaredInput> inputs_of_main(const Module& module, const Header& header) {

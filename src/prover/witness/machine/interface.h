@@ -13,7 +13,7 @@
 namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // The location of a program's signals in its memory. Each signal has an Element, even if circom has
-// optimized its wire away. The order is that of the labels, the first column of a .sym file.
+// optimized its wire away. The signals are ordered by label, the first column of a .sym file.
 struct SignalMemory {
   std::uint32_t address = 0;
   std::uint32_t count = 0;           // The number of signals, including the constant 1.
@@ -36,7 +36,7 @@ struct SignalMemory {
 //   get_witness  (wire) puts the value into the buffer    (wire) returns the address of an Element
 struct Interface {
   Compiler compiler = Compiler::circom_2;
-  // These are positions in Code::functions.
+  // The functions' positions in Code::functions.
   std::uint32_t init = 0, set_input = 0, get_witness = 0;
   std::optional<std::uint32_t> input_size;         // This function exists since circom 2.0.4.
   std::optional<std::uint32_t> message_character;  // This function exists since circom 2.

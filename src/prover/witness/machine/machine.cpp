@@ -225,7 +225,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
         break;
       }
       case Kind::call_import: {
-        // Functions that the import calls use the registers after those of this function.
+        // Functions that the import calls use the registers after this function's own.
         std::uint64_t* const free = r + i.to;
         ZKP_CHECK(
             import(static_cast<Import>(i.detail), {address(0), address(1), address(2)}, free));

@@ -71,7 +71,7 @@ class Versions {
         const Version<Value>& version = versions_[newest];
         if (paths_.implies(path, version.path)) return version.value;
         if (paths_.are_disjoint(path, version.path)) continue;
-        // Newer versions overwrite this one.
+        // Newer versions overwrite this version.
         if (paths_.is_covered(version.path, covered)) continue;
         paths_.add(covered, version.path);
         if (paths_.is_covered(path, covered)) return version.value;

@@ -47,7 +47,7 @@ std::uint64_t hash_of(const Node& node) {
   std::uint64_t hash = std::uint64_t{node.a} << 32 | node.b;
   hash ^= std::uint64_t{node.c} << 16 ^ std::uint64_t{static_cast<std::uint8_t>(node.kind)} << 60 ^
           std::uint64_t{static_cast<std::uint8_t>(node.op)} << 52;
-  hash *= 0x9e3779b97f4a7c15;  // This is 2^64 / golden ratio (Knuth's multiplicative hashing).
+  hash *= 0x9e3779b97f4a7c15;  // The factor is 2^64 / golden ratio (Knuth's multiplicative hash).
   return hash ^ hash >> 29;
 }
 

@@ -9,8 +9,8 @@ namespace {
 // The largest program that we know, which checks an email header, needs 40,000 paths of at most 120
 // conditions, and 20 million steps.
 constexpr std::size_t kMaxPaths = 4'000'000;
-constexpr std::uint64_t kMaxParts = 20'000'000;  // This limits the parts of all joined paths.
-constexpr std::uint32_t kMaxConditions = 5000;   // This also limits the depth of recursion.
+constexpr std::uint64_t kMaxParts = 20'000'000;  // The limit for all joined paths together.
+constexpr std::uint32_t kMaxConditions = 5000;   // The limit also bounds the depth of recursion.
 constexpr std::uint64_t kMaxSteps = 10'000'000'000;
 constexpr std::size_t kMaxAnswers = 10'000'000;  // A cached answer takes about 50 bytes.
 constexpr std::uint64_t kStepsBetweenChecks = 1 << 16;
@@ -136,7 +136,7 @@ bool Paths::are_disjoint(PathId a, PathId b) const {
 }
 
 bool Paths::is_covered(PathId path, std::span<const PathId> parts) const {
-  std::unordered_map<PathId, bool> answers;  // This caches the results for joined paths.
+  std::unordered_map<PathId, bool> answers;  // The cached results for joined paths.
   return is_covered(path, parts, answers);
 }
 

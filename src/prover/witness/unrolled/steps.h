@@ -31,14 +31,14 @@ enum class StepKind : std::uint8_t {
   less,
   less_or_equal,
   select,  // c != 0 ? a : b
-  // These have wide operands and a wide result. Addition and subtraction work in either form, and
-  // the next three need Montgomery form.
+  // The steps below have wide operands and a wide result. Addition and subtraction work in either
+  // form, and multiplication, inversion and powers need Montgomery form.
   wide_add,
   wide_subtract,
   wide_multiply,
   wide_invert,
   wide_power,  // The exponent b is in standard form.
-  // These have wide operands and a wide result in standard form.
+  // The steps below have wide operands and a wide result in standard form.
   wide_divide,
   wide_remainder,
   wide_and,
@@ -47,12 +47,12 @@ enum class StepKind : std::uint8_t {
   wide_not,
   wide_shift_left,  // In this shift and the next, b is small.
   wide_shift_right,
-  wide_shift,   // This shifts left by b, which is wide and may be negative.
-  wide_select,  // This works in either form, and c is small.
+  wide_shift,   // The step shifts left by b, which is wide and may be negative.
+  wide_select,  // The step works in either form, and c is small.
   // These have wide operands and a small result.
   wide_equal,  // Both operands are in the same form.
   wide_less,   // Both operands are in standard form.
-  wide_bits,   // This takes the b lowest bits of a >> c, where b and c are plain numbers.
+  wide_bits,   // The step takes the b lowest bits of a >> c, where b and c are plain numbers.
   // These convert between the forms.
   to_montgomery,
   to_standard,

@@ -68,7 +68,7 @@ class PlaceAllocator {
     return place;
   }
   void release(std::uint32_t place) {
-    if ((place & (kConstant | kInput)) == 0) free_.push_back(place);  // This also skips kNone.
+    if ((place & (kConstant | kInput)) == 0) free_.push_back(place);  // kNone is skipped too.
   }
   [[nodiscard]] std::uint32_t count() const { return count_; }
 
@@ -196,7 +196,7 @@ class Emitter {
     return kConstant | static_cast<std::uint32_t>(found->second);
   }
 
-  // These three return the place of a node's value in one form, and emit a conversion if needed.
+  // Each function below returns the place of a node's value in one form, converting it if needed.
   // REQUIRES: is_small(id) is true for small().
   std::uint32_t small(NodeId id) {
     Value& value = values_[id];
@@ -489,7 +489,7 @@ class Emitter {
 bool Steps::is_valid() const {
   std::uint64_t input_count = 0;
   for (const Signal& signal : inputs) {
-    if (signal.size > wide_places) return false;  // This keeps the sum from overflowing.
+    if (signal.size > wide_places) return false;  // The sum must not overflow.
     input_count += signal.size;
   }
   if (small_constants.size() > small_places || input_count + wide_constants.size() > wide_places) {

@@ -18,7 +18,7 @@ constexpr std::size_t kMaxRegisters = 1 << 20;
 constexpr std::uint64_t kInstructionsBetweenChecks = 1 << 14;
 constexpr std::uint64_t kMaxMemoryBytes = std::uint64_t{1} << 30;
 constexpr std::size_t kMaxVersions = 10'000'000;  // A version takes 24 or 32 bytes.
-constexpr std::uint32_t kMaxAlternatives = 256;   // This limits the size of a Choice.
+constexpr std::uint32_t kMaxAlternatives = 256;   // The maximum size of a Choice.
 constexpr std::size_t kWordBytes = 4;
 
 Error cannot_unroll(std::string_view reason) {
@@ -86,7 +86,7 @@ class Unroller {
     std::uint32_t return_position;
     std::size_t registers;                 // The index of the function's first register.
     PathId entry_path;                     // The path on which the function was called.
-    std::vector<SuspendedPath> suspended;  // They are sorted, with the lowest position last.
+    std::vector<SuspendedPath> suspended;  // The list is sorted, with the lowest position last.
   };
 
   // --- the program's interface -------------------------------------------------------------------
@@ -318,9 +318,9 @@ class Unroller {
 
   // --- memory ------------------------------------------------------------------------------------
 
-  // Each word of the memory has a mark, and a field element uses that of its first word. The mark
-  // is 0 if the bytes are known on all paths. Otherwise it is the index of a version in integers_,
-  // unless one of the following bits is set.
+  // Each word of the memory has a mark, and a field element uses the mark of its first word. The
+  // mark is 0 if the bytes are known on all paths. Otherwise it is the index of a version in
+  // integers_, unless one of the following bits is set.
   static constexpr std::uint32_t kNode = 0x80000000;      // The mark is a node, valid on all paths.
   static constexpr std::uint32_t kElements = 0x40000000;  // The mark is an index in elements_.
 
@@ -627,7 +627,7 @@ class Unroller {
         }
         return {};
       }
-      default: {                                               // This is Kind::field_to_limbs.
+      default: {                                               // The kind is Kind::field_to_limbs.
         if (!reading_wire_ || frames_.size() != 1) return {};  // The value stays the same.
         ZKP_TRY(const Operand operand, read_element(first));
         return finish_wire(operand);

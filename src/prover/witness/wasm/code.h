@@ -55,8 +55,8 @@ enum class Kind : std::uint8_t {
   memory_grow,  // to = the old size in pages, or -1, after adding a pages
   // The target of a jump is the instruction whose position is the offset of c.
   jump,
-  jump_if,      // This jumps if a != 0.
-  jump_unless,  // This jumps if a == 0.
+  jump_if,      // Jumps if a != 0.
+  jump_unless,  // Jumps if a == 0.
   // The callee's registers begin at the caller's register `to`. The first is the callee's register
   // 0, which receives the result, and the arguments follow.
   call,           // The offset of c is the function.
@@ -64,15 +64,15 @@ enum class Kind : std::uint8_t {
   // This calls the Import `detail`. a, b and c are its arguments 0, 4 and 5, the only ones that
   // matter. Register `to` and all higher ones are free.
   call_import,
-  leave,  // This returns a from the function.
+  leave,  // Returns a from the function.
   unreachable,
   // The remaining kinds work on the field elements at the addresses a, b and c.
   field,             // a = b `detail` c, where detail is a FieldOperator
   field_copy,        // a = b
-  field_copy_many,   // This copies c elements from b to a.
+  field_copy_many,   // Copies c elements from b to a.
   field_is_true,     // to = a != 0
   field_to_integer,  // to = the lower 32 bits of a, which is negative above r / 2
-  field_to_limbs,    // This converts a to a long element in standard form.
+  field_to_limbs,    // Converts a to a long element in standard form.
 };
 
 struct Instruction {

@@ -16,7 +16,7 @@
 namespace zkp::prover::witness {
 
 // The compiler that made a program. Programs of circom 0.5 import their memory, and have other
-// imports and exports than those of circom 2.
+// imports and exports than programs of circom 2.
 enum class Compiler : std::uint8_t { circom_05, circom_2 };
 
 // The functions of "runtime" that circom's programs import.
@@ -27,7 +27,7 @@ enum class Import : std::uint8_t {
   show_shared_memory,
   error,  // Only circom 0.5 imports `error` and `log`.
   log,
-  ignored,  // This stands for all hooks for debuggers.
+  ignored,  // The value stands for all hooks for debuggers.
 };
 inline constexpr std::size_t kMaxImportParameters = 6;
 

@@ -2,7 +2,7 @@
 
 using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
 
-// Every position in the translated code must exist, since the interpreter does not check them.
+// Translates any module. Every position in the code must exist, as the interpreter checks none.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto module =
       witness::read_module({data, size}, {.module_bytes = 1 << 20, .memory_bytes = 1 << 20});

@@ -95,7 +95,7 @@ class FunctionTranslator {
     const std::uint32_t groups = code_.u32();
     for (std::uint32_t group = 0; group < groups && !code_.failed(); ++group) {
       locals += code_.u32();
-      (void)code_.byte();  // This skips the type of the group.
+      (void)code_.byte();  // The type of the group is skipped.
     }
     if (locals > kMaxLocals) {
       return module_over_limit("a function's number of locals", locals, kMaxLocals);

@@ -74,7 +74,7 @@ Access::Access(const Options& options, const Ports& ports)
 }
 
 struct Access::Credentials {
-  bool are_sent = false;  // This is true even if they are malformed.
+  bool are_sent = false;  // Malformed credentials count as sent.
   // At most one of `key` and `grant` is set.
   std::optional<network::store::SentApiKey> key;
   std::optional<Grant> grant;

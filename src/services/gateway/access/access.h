@@ -17,8 +17,8 @@ namespace zkp::services::gateway {
 struct Caller {
   statement::ProjectId project;
   network::store::Role role = network::store::Role::read;
-  std::uint64_t max_pending_tasks = 0;  // This is the project's quota, or 0 for none.
-  std::string key_id;                   // It is empty if the gateway needs no API keys.
+  std::uint64_t max_pending_tasks = 0;  // The project's quota, or 0 for none.
+  std::string key_id;                   // The id is empty if the gateway needs no API keys.
   bool has_session = false;             // The request has a session token instead of a key.
   bool sees_all_metrics = false;
   // A visitor is an application's end user, whose browser has a token (tokens.h). The id is empty
@@ -79,7 +79,7 @@ class Access {
     // If the database does not answer, the cached keys keep working for this long.
     std::chrono::milliseconds trust_keys{30'000};
   };
-  // REQUIRES: all of these objects outlive this one. The store is not used after stop().
+  // REQUIRES: all of these objects outlive the Access object. The store is not used after stop().
   struct Ports {
     network::store::AccountStore& store;
     const Fingerprints& fingerprints;
@@ -120,7 +120,7 @@ class Access {
   const base::Clock& clock_;
   const Tokens tokens_;
   TokenRates token_rates_;
-  std::unique_ptr<KnownKeys> keys_;  // It is null if the gateway needs no API keys.
+  std::unique_ptr<KnownKeys> keys_;  // The pointer is null if the gateway needs no API keys.
 };
 
 }  // namespace zkp::services::gateway

@@ -17,7 +17,7 @@ using base::ErrorCode;
 using network::store::ApiKey;
 using nlohmann::ordered_json;
 
-// Keys are limited because each gateway reads all of them every second. `zkp keys create` is not.
+// Each gateway reads all keys every second, so the API limits their number. Commands do not.
 constexpr std::size_t kMaxKeys = 1'000;
 constexpr std::uint64_t kMaxLimit = 1'000'000;
 

@@ -44,12 +44,12 @@ class KnownKeys {
 
   network::store::AccountStore& store_;
   const Times times_;
-  std::mutex mutex_;  // It guards the members below.
+  std::mutex mutex_;  // The mutex guards the members below.
   std::condition_variable_any stopped_;
   std::map<std::string, std::shared_ptr<Key>> keys_;  // The map's key is the id.
   Clock::time_point loaded_at_{};  // The last successful reload began at this time.
   Clock::time_point next_reload_{};
-  std::jthread thread_;  // It comes last, because it uses all other members.
+  std::jthread thread_;  // The thread uses the other members, so it comes last.
 };
 
 }  // namespace zkp::services::gateway

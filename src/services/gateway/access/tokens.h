@@ -14,7 +14,7 @@ namespace zkp::services::gateway {
 // these circuits, and follow them.
 struct VisitorLimits {
   std::string visitor;                // The application chooses this id, or it is random.
-  std::vector<std::string> circuits;  // These names have no sizes and no versions.
+  std::vector<std::string> circuits;  // The circuits' names, without sizes and versions.
   std::string origin;                 // Only pages of this origin may use the token.
   std::uint64_t max_requests_per_second = 0;
   std::size_t max_request_bytes = 0;
@@ -25,7 +25,7 @@ struct VisitorLimits {
 struct Grant {
   std::string key_id;  // This API key issued the token. Revoking it invalidates the token.
   base::Time end{};
-  // This is nullopt for a session of the dashboard, which has all permissions of its API key.
+  // A session of the dashboard has no limits, and has all permissions of its API key.
   std::optional<VisitorLimits> limits;
   friend bool operator==(const Grant&, const Grant&) = default;
 };

@@ -16,7 +16,7 @@ namespace http = network::http;
 using network::store::Circuit;
 using nlohmann::ordered_json;
 
-constexpr std::size_t kMaxVersions = 100;  // It also limits the listed sizes of a family.
+constexpr std::size_t kMaxVersions = 100;  // The limit also applies to the sizes of a family.
 constexpr std::size_t kUnlimited = std::numeric_limits<std::int32_t>::max();
 
 // Returns the name of the family or circuit that the request asks for.

@@ -50,7 +50,7 @@ base::Result<network::http::Response> DeletionHandler::remove(const Caller& call
   ZKP_TRY(const base::Time now, ports_.store.now());
   network::store::Deletion deletion{versions.front().id.name(), {}, caller.author(), now};
   nlohmann::ordered_json reply;
-  std::multiset<std::string> uses;  // It has each file's digest once per version that uses it.
+  std::multiset<std::string> uses;  // A digest occurs once per version that uses the file.
   for (const network::store::Circuit& circuit : versions) {
     const std::set<std::string> files = files_of(circuit);
     uses.insert(files.begin(), files.end());
@@ -82,7 +82,7 @@ base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project
                         "because other projects may use it",
                         family->entry.name)};
   }
-  const auto found = ports_.directory.find_registered(project, name);  // Its error suggests a name.
+  const auto found = ports_.directory.find_registered(project, name);  // The error suggests a name.
   if (!found.ok()) return found.error();
   return {base::ErrorCode::not_found,
           fmt::format("want a name or a version, such as {}", found->id.id_in_project())};

@@ -15,7 +15,7 @@ class FileSizes {
   // REQUIRES: the store outlives this object.
   explicit FileSizes(network::store::ArtifactStore& artifacts) : artifacts_(artifacts) {}
 
-  // A file that the store has lost counts as empty, so that its circuit can still be deleted.
+  // Returns the total size. A lost file counts as empty, so that its circuit can still be deleted.
   base::Result<std::uint64_t> sum_of(const std::set<std::string>& digests);
 
  private:

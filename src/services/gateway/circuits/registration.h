@@ -22,7 +22,7 @@ struct CircuitUpload {
   base::Trace trace;
   std::string name;
   std::optional<TemporaryFile> r1cs, wasm, zkey, sym;
-  std::optional<base::GrowingSecret<std::uint8_t>> example;  // This is circom's input.json.
+  std::optional<base::GrowingSecret<std::uint8_t>> example;  // The content of input.json.
   std::vector<network::store::Upload> uploads;  // These files were sent before this request.
   // If this is true, a key with which anybody can forge proofs is accepted, as `insecure`.
   bool allow_insecure_setup = false;
@@ -32,7 +32,7 @@ struct CircuitUpload {
 
 struct Registration {
   network::store::Circuit circuit;
-  bool is_new = false;  // It is false if a version with the same files already existed.
+  bool is_new = false;  // The flag is false if a version with the same files already existed.
   std::vector<std::string> key_warnings;
   // If there is an example, this is the task that proves it, or the error of its submission. The
   // registration succeeds in both cases.

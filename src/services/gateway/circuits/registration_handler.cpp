@@ -145,7 +145,7 @@ base::Result<Registration> RegistrationHandler::repeat(const UploadIds& ids, Cir
   std::set<std::optional<statement::CircuitId>> circuits;
   for (const auto& [kind, id] : ids) {
     circuits.insert(ports_.uploads.find_circuit_that_used(upload.caller, id));
-    file_of(upload, kind)->reset();  // This drops what collect() has assembled.
+    file_of(upload, kind)->reset();  // The file that collect() has assembled is dropped.
   }
   if (circuits.size() != 1 || !*circuits.begin()) {
     return Error{ErrorCode::not_found, "no registration has used these uploads"};
@@ -158,7 +158,7 @@ base::Result<Registration> RegistrationHandler::repeat(const UploadIds& ids, Cir
 http::Task<base::Status> RegistrationHandler::receive(http::MultipartReader& parts,
                                                       CircuitUpload& upload, UploadIds& ids) {
   using Parser = http::MultipartParser;
-  std::string name;  // This is the name of the current part.
+  std::string name;  // The name of the current part.
   while (true) {
     auto event = co_await parts.next();
     if (!event.ok()) co_return event.error();

@@ -27,7 +27,7 @@ class RegistrationHandler {
   struct Options {
     std::filesystem::path upload_folder;
     std::size_t max_example_bytes;
-    std::uint64_t max_circuit_bytes;  // It limits the unpacked size of all files together.
+    std::uint64_t max_circuit_bytes;  // The maximum unpacked size of all files together.
     Compatibility compatibility;
   };
   // REQUIRES: all of these objects outlive the handler.

@@ -28,7 +28,7 @@ class ClusterHandler {
   struct Options {
     std::size_t max_pending;
     std::string version;
-    std::filesystem::path https_certificate;  // It is empty without HTTPS.
+    std::filesystem::path https_certificate;  // The path is empty without HTTPS.
     bool has_pools;
     bool is_open;  // See NetworkState::is_open.
   };
@@ -55,7 +55,7 @@ class ClusterHandler {
 
   const Options options_;
   const Ports ports_;
-  std::mutex mutex_;  // It guards the map, but not its entries.
+  std::mutex mutex_;  // The mutex guards the map, but not its entries.
   std::map<statement::ProjectId, Answer> answers_;
 };
 

@@ -104,7 +104,7 @@ ordered_json History::json() const {
   ordered_json json{{"from", base::to_rfc3339(start_of(first))},
                     {"to", base::to_rfc3339(now_)},
                     {"step_s", std::chrono::duration_cast<std::chrono::seconds>(step_).count()}};
-  // This returns an array with one value for each step.
+  // Returns an array with one value for each step.
   const auto series = [&](auto value_of) {
     ordered_json values = ordered_json::array();
     for (std::int64_t step = first; step <= last; ++step) values.push_back(value_of(steps[step]));

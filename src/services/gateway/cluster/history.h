@@ -44,8 +44,8 @@ class History {
   network::store::TaskStore& store_;
   const statement::ProjectId project_;
   const base::Duration step_;
-  Steps past_;    // It covers the time from `from_` to `settled_`.
-  Steps latest_;  // It covers the time since `settled_`.
+  Steps past_;    // The steps from `from_` to `settled_`.
+  Steps latest_;  // The steps since `settled_`.
   base::Time from_{}, settled_{}, now_{};
   base::Duration max_read_ = std::chrono::seconds(15);  // One query covers at most this time.
 };

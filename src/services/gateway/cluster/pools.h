@@ -34,7 +34,7 @@ class Pools {
   // Returns the index of the smallest pool with this much memory, or pools_.size() if none has it.
   [[nodiscard]] std::size_t index_for(std::uint64_t memory_bytes) const;
 
-  std::vector<Pool> pools_;  // They are sorted by size. Names and sizes are unique.
+  std::vector<Pool> pools_;  // The pools are sorted by size. Names and sizes are unique.
 };
 
 }  // namespace zkp::services::gateway

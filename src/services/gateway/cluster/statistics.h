@@ -38,7 +38,7 @@ class Statistics {
   const std::chrono::milliseconds reuse_;
   network::store::TaskStore& store_;
   const base::Clock& clock_;
-  std::mutex mutex_;  // It guards the map and View::used_at.
+  std::mutex mutex_;  // The mutex guards the map and View::used_at.
   // The key is the project and the period.
   std::map<std::pair<statement::ProjectId, std::string>, std::shared_ptr<View>> views_;
 };

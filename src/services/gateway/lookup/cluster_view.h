@@ -15,12 +15,12 @@ namespace zkp::services::gateway {
 struct ClusterState {
   struct Coordinator {
     std::string id, address;
-    std::string role;  // It is "leader", "follower", "candidate" or "unreachable".
+    std::string role;  // The role is "leader", "follower", "candidate" or "unreachable".
     // The reason why it cannot act as the leader. This is empty if it can, or if it is unreachable.
     std::string problem;
-    std::string version;                  // It is empty if unknown.
-    std::optional<base::Time> time;       // Its clock showed this during the call of cluster().
-    std::vector<std::string> rejections;  // It recently rejected connections for these reasons.
+    std::string version;                  // The version is empty if unknown.
+    std::optional<base::Time> time;       // The node's clock during the call of cluster().
+    std::vector<std::string> rejections;  // The reasons why it recently rejected connections.
     bool problem_is_of_raft = false;      // The problem is about Raft, and not about the store.
   };
   // A coordinator that is a standby, is not a member, has no log, or cannot reach a leader.
@@ -34,16 +34,16 @@ struct ClusterState {
     std::string state;
     std::uint64_t slots = 0, used = 0;
     std::uint64_t memory_bytes = 0;
-    std::string reason;     // This is why the worker is quarantined.
+    std::string reason;     // The reason why the worker is quarantined.
     bool draining = false;  // If it is dead, it has finished its tasks before leaving.
-    statement::ProofSystems proof_systems = {statement::kGroth16};  // It is empty if unknown.
+    statement::ProofSystems proof_systems = {statement::kGroth16};  // The set is empty if unknown.
   };
   struct Certificate {
     std::string holder;  // An example is "coordinator-1".
     base::Time expires;
   };
-  std::string leader_id;       // It is empty if no leader is known.
-  std::string leader_problem;  // This is why the leader cannot act, unless it is empty.
+  std::string leader_id;       // The id is empty if no leader is known.
+  std::string leader_problem;  // The reason why the leader cannot act, or empty.
   std::uint64_t term = 0;
   std::vector<Coordinator> coordinators;
   std::vector<WithoutVote> without_vote;

@@ -19,8 +19,8 @@ struct Problem {
   // A stable name. docs/guides/troubleshooting.md has a section for each code.
   const char* code;
   Severity severity;
-  std::string message;  // It says what is wrong, with names and numbers.
-  std::string advice;   // It says what to do, with the command.
+  std::string message;  // The text that says what is wrong, with names and numbers.
+  std::string advice;   // The text that says what to do, with the command.
 };
 const char* name_of(Problem::Severity severity);
 
@@ -31,11 +31,11 @@ struct NetworkState {
   std::size_t max_pending = 0;  // At most this many tasks may wait.
   bool has_pools = false;       // An autoscaler starts workers when there are tasks.
   bool is_open = false;         // Other machines can use this gateway without an API key.
-  std::string store_problem;  // This is why the last task could not be stored, unless it is empty.
+  std::string store_problem;    // The reason why the last task could not be stored, or empty.
   // The memory that the largest pending task needs, for each proof system with pending tasks.
   std::map<std::string, std::uint64_t> wanted_memory_bytes;
   std::optional<base::Time> restored_at;                 // See Store::restored_at().
-  std::vector<network::store::Circuit> failed_circuits;  // They belong to the caller's project.
+  std::vector<network::store::Circuit> failed_circuits;  // Only the caller's project counts.
   base::Time now;
   // The offset of another clock from this gateway's, not counting the latency of the query.
   struct OtherClock {

@@ -126,7 +126,7 @@ TEST_F(ProblemsTest, NoWorker) {
 TEST_F(ProblemsTest, NoActiveWorker) {
   worker(0).state = "draining";
   worker(1).state = "dead";
-  worker(1).draining = true;  // It was stopped on purpose, which is not a problem in itself.
+  worker(1).draining = true;  // Stopping a worker on purpose is not a problem in itself.
   state_.tasks.pending = 1;
   EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("error no_worker: "),
                                             HasSubstr("(1 draining). 1 task is waiting"))));

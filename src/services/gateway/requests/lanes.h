@@ -9,19 +9,19 @@ namespace zkp::services::gateway {
 
 // A lane is a kind of blocking work that requests cause. Each lane has its own threads.
 enum class Lane : std::uint8_t {
-  quick,         // These calls access a few rows of the database.
-  heavy,         // These handle large bodies, batches, and queries that grow with the project.
-  transfer,      // These move parts of files, and can wait for the storage.
-  registration,  // These check circuits, which can take minutes.
+  quick,     // These calls access a few rows of the database.
+  heavy,     // These calls handle large bodies, batches, and queries that grow with the project.
+  transfer,  // These calls move parts of files, and can wait for the storage.
+  registration,  // These calls check circuits, which can take minutes.
   statistics,
-  cluster,  // These query the coordinators, which may not answer.
+  cluster,  // These calls query the coordinators, which may not answer.
 };
 
 // A body up to this size is parsed in the quick lane, unless it is compressed.
 inline constexpr std::size_t kMaxQuickBodyBytes = 16 << 10;
 
 // Runs the blocking calls of requests, with fair queuing among projects (docs/decisions/0051). In
-// the last three lanes, a project has one call at a time. Thread-safe.
+// the lanes transfer, registration and cluster, a project has one call at a time. Thread-safe.
 class Lanes {
  public:
   struct Options {

@@ -11,7 +11,7 @@ namespace zkp::services::gateway {
 // The unparsed parts of a multipart request with a task and the witness that the client calculated.
 struct WitnessUpload {
   base::GrowingSecret<std::uint8_t> task;     // This part is JSON.
-  base::GrowingSecret<std::uint8_t> witness;  // This is what is left of the .wtns file or share.
+  base::GrowingSecret<std::uint8_t> witness;  // The rest of the .wtns file or share.
   statement::InputKind kind = statement::InputKind::witness;
 };
 

@@ -137,7 +137,7 @@ class BatchReply {
 };
 
 // Derives an idempotency key for each task, unless the batch has no key. Clients' keys contain no
-// spaces, so the derived keys cannot collide with those of single tasks.
+// spaces, so the derived keys cannot collide with the keys of single tasks.
 std::vector<std::string> keys_of_tasks(const std::string& key, std::size_t count) {
   std::vector<std::string> keys;
   for (std::size_t index = 0; index < count && !key.empty(); ++index) {
@@ -190,7 +190,7 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
   };
   BatchReply reply(tasks.size(), request.request_id);
   std::vector<Submissions::Item> items;
-  std::vector<std::size_t> indexes;  // They are the items' positions in the batch.
+  std::vector<std::size_t> indexes;  // The items' positions in the batch.
   for (std::size_t index = 0; index < tasks.size(); ++index) {
     if (!keys.empty() && admission.earlier.contains(keys[index])) {
       const auto task = Submissions::repeat(admission.earlier.at(keys[index]),

@@ -21,7 +21,7 @@ base::Status BatchLimiter::take() {
 }
 
 void BatchLimiter::give_back() {
-  if (--taken_ == 0) return;
+  if (--taken_ == 0) return;  // The request itself counted for the first task.
   for (const auto& rate : caller_.rates) rate->give_back();
 }
 
@@ -33,6 +33,7 @@ base::Status BatchLimiter::check() {
     return base::Error{base::ErrorCode::resource_exhausted,
                        "the batch has used up its processor time; send the remaining tasks again"};
   }
+  // The rate limits have already counted the request itself, which covers the first task.
   if (taken_ == 0 || take_request()) return {};
   return base::Error{
       base::ErrorCode::resource_exhausted,

@@ -29,7 +29,7 @@ class BatchLimiter {
   const Caller& caller_;
   const network::store::Pending pending_;
   const network::store::PendingLimits limits_;
-  const std::chrono::nanoseconds end_;  // It is measured in this thread's processor time.
+  const std::chrono::nanoseconds end_;  // The deadline, in this thread's processor time.
   std::uint64_t taken_ = 0;
   bool is_first_ = true;
   base::Status status_;

@@ -16,8 +16,9 @@ class BuiltInQuota {
   BuiltInQuota(network::store::CircuitStore& store, const prover::Checker& proofs)
       : store_(store), proofs_(proofs) {}
 
-  // Fails with resource_exhausted if the circuit needs a new key that exceeds the project's quota.
-  // Blocks only for a built-in circuit that this gateway has not seen yet.
+  // Charges a circuit to the project. Fails with resource_exhausted if the circuit needs a new key
+  // that exceeds the project's quota. Blocks only for a built-in circuit that this gateway has not
+  // seen yet.
   base::Status charge(const statement::ProjectId& project, const statement::CircuitId& circuit,
                       std::uint64_t max_bytes);
 

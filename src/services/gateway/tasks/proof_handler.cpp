@@ -229,7 +229,7 @@ http::Task<ProofHandler::Reply> ProofHandler::events(const Request& request) {
     co_return Error{ErrorCode::resource_exhausted, "too many event streams are open"};
   }
   co_return http::Response{.content_type = "text/event-stream",
-                           // This keeps nginx from buffering.
+                           // The header keeps nginx from buffering.
                            .headers = {{"X-Accel-Buffering", "no"}},
                            .stream = [this, caller, id = *id, permits](http::StreamWriter& out) {
                              return follow(caller, id, out);

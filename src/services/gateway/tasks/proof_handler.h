@@ -23,7 +23,7 @@ class ProofHandler {
  public:
   struct Options {
     std::size_t max_body_bytes = 5 << 20;
-    // Gateway::Options describes these three times.
+    // Gateway::Options describes the durations below.
     std::chrono::milliseconds reread{2'000};
     std::chrono::milliseconds heartbeat{15'000};
     std::chrono::milliseconds max_stream_time{300'000};
@@ -50,11 +50,11 @@ class ProofHandler {
   // Submits a task, and waits for its end if the query says so. The body is JSON, or
   // multipart/form-data with a witness.
   network::http::Task<Reply> accept(const Request& request, network::http::BodySource& body);
-  // These calls block.
+  // cancel(), list() and calldata() block.
   Reply cancel(const Request& request);
   Reply list(const Request& request);
-  Reply calldata(const Request& request);  // It returns the arguments for a Solidity verifier.
-  // These are coroutines that do not block their thread.
+  Reply calldata(const Request& request);  // Calldata is the input of a Solidity verifier.
+  // get() and events() are coroutines that do not block their thread.
   network::http::Task<Reply> get(const Request& request);
   network::http::Task<Reply> events(const Request& request);
 
@@ -62,18 +62,19 @@ class ProofHandler {
   using Submitted = base::Result<network::task::Task>;
   struct Accepted {
     network::task::Task task;
-    std::vector<base::ErrorDetail> warnings;  // They are not stored, because they concern inputs.
+    std::vector<base::ErrorDetail> warnings;  // Warnings concern inputs, so they are not stored.
   };
 
   network::http::Task<base::Result<Accepted>> submit_json(const Request& request,
                                                           network::http::BodySource& body);
   base::Result<Accepted> submit_text(const Request& request, network::http::BufferedBody& text,
                                      network::http::BodySource& body);
-  // Returns the task when it has ended, or when the timeout has expired.
+  // Returns the task when it has ended, or when the time `wait` has passed.
   network::http::Task<Submitted> wait_for_end(const Caller& caller, const network::task::TaskId& id,
                                               std::chrono::milliseconds wait);
   [[nodiscard]] base::Result<network::task::Task> find_task(const Caller& caller,
                                                             const network::task::TaskId& id) const;
+  // Runs find_task() off the I/O thread, and then checks that the caller still has access.
   network::http::Task<base::Result<network::task::Task>> find(const Caller& caller,
                                                               const network::task::TaskId& id);
   // Returns the task's JSON, with its history and why it waits.
@@ -84,9 +85,10 @@ class ProofHandler {
 
   const Options options_;
   const Ports ports_;
-  // These limit the open event streams, so that a project keeps connections for other requests.
+  // Limits on open event streams, so that a project keeps connections for other requests. Each API
+  // key has its own quota, and so has each visitor (an application's user with a token).
   Permits project_streams_{{.per_owner = 2048}};
-  Permits caller_streams_{{.per_owner = 256}};  // Each API key and each visitor is an owner.
+  Permits caller_streams_{{.per_owner = 256}};
 };
 
 }  // namespace zkp::services::gateway

@@ -28,16 +28,16 @@ struct ProofRequest {
   // The input signals of a registered circuit, if this request is the first to name them. They have
   // no dimensions, because only the names from a registration are final.
   statement::InputSignals named_inputs = {};
-  std::vector<base::ErrorDetail> warnings = {};       // They have JSON pointers into the body.
+  std::vector<base::ErrorDetail> warnings = {};       // Warnings have JSON pointers into the body.
   std::optional<network::store::Upload> upload = {};  // If it is set, it replaces `inputs`.
 };
 
 // The circuits that a request can name.
 struct KnownCircuits {
   const prover::Checker& proofs;
-  // This is called only for names that are not built-in families. See CircuitDirectory.
+  // Looks up a name that is not a built-in family. See CircuitDirectory.
   std::function<base::Result<network::store::Circuit>(const std::string& name)> find_registered;
-  Caller caller = {};  // This caller has sent the request.
+  Caller caller = {};  // The sender of the request.
 };
 
 // Finds a registered circuit for which the caller may submit tasks.

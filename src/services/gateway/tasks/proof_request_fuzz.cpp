@@ -27,7 +27,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     network::store::Circuit circuit;
     circuit.verification_key_json = key;
     circuit.id = statement::RegisteredCircuit{{statement::kDefaultProject, name}, 1};
-    // These are the hashes of the names "a" and "b".
+    // The hashes of the names "a" and "b".
     circuit.inputs = {{0xaf63dc4c8601ec8c, 2, "", {}}, {0xaf63df4c8601f1a5, 1, "", {}}};
     return base::Result(circuit);
   };

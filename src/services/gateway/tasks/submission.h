@@ -21,10 +21,10 @@ class Submissions {
  public:
   struct Options {
     std::size_t max_pending;
-    // This limits the large inputs of a project's unfinished tasks, and also its built-in keys.
+    // The limit for the large inputs of a project's unfinished tasks, and also its built-in keys.
     std::uint64_t max_project_bytes;
   };
-  // REQUIRES: all of these objects outlive this one.
+  // REQUIRES: the dependencies outlive the object that uses them.
   struct Ports {
     network::store::Store& store;
     const prover::Checker& proofs;
@@ -52,8 +52,7 @@ class Submissions {
   struct Idempotency {
     std::string key, request_digest;
   };
-  // Submits a task with the trace of the client's request. Fails as TaskStore::submit() and
-  // charge().
+  // Submits a task with the request's trace. Fails as TaskStore::submit() and charge().
   base::Result<network::task::Task> submit(const Caller& caller, const base::Trace& trace,
                                            const ProofRequest& request, Idempotency idempotency);
   // Works like submit(), with the sender and the Idempotency-Key of the request.

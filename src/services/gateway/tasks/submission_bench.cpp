@@ -37,7 +37,7 @@ network::store::Circuit registered_circuit() {
 
 struct Submission {
   std::string body;
-  network::store::Circuit circuit = {};  // It is only set for a registered circuit.
+  network::store::Circuit circuit = {};  // Only a registered circuit has a record.
 
   [[nodiscard]] base::Result<ProofRequest> parse() const {
     return parse_proof_request(

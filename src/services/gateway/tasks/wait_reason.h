@@ -21,7 +21,7 @@ struct WaitReason {
 // Finds such reasons from the state of the cluster, which it caches for a second. Thread-safe.
 class WaitReasons {
  public:
-  // REQUIRES: all of these objects outlive this one.
+  // REQUIRES: the arguments outlive this object.
   WaitReasons(network::store::Store& store, const ClusterView& cluster, const base::Clock& clock)
       : store_(store), cluster_(cluster), clock_(clock) {}
 
@@ -40,7 +40,7 @@ class WaitReasons {
   network::store::Store& store_;
   const ClusterView& cluster_;
   const base::Clock& clock_;
-  std::mutex mutex_;  // It guards the members below.
+  std::mutex mutex_;  // The mutex guards the members below.
   bool is_reading_ = false;
   std::shared_ptr<const Network> network_;
 };

@@ -13,7 +13,7 @@ using base::Error;
 using base::ErrorCode;
 using statement::InputKind;
 
-constexpr std::size_t kMaxTaskBytes = 64 << 10;  // It limits the multipart part `task`.
+constexpr std::size_t kMaxTaskBytes = 64 << 10;  // The maximum size of the part `task`.
 
 // Returns whether the file is uncompressed. An encrypted share can begin like any file, so it
 // always counts as uncompressed.
@@ -202,7 +202,7 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_open_upload(const Reque
       request, proof,
       ports_.fingerprints.compute_for_parts(
           {base::as_bytes(options), base::as_bytes(upload->fingerprint)}));
-  // The task has an earlier upload, so this one is not needed. If the removal fails, it expires.
+  // The task has an earlier upload, so the new one is not needed. If the removal fails, it expires.
   if (task.ok() && task->id != upload->id) (void)ports_.uploads.remove(*upload);
   if (task.ok() || task.error().reason != base::Reason::upload_lost) return task;
   return in_member("/upload_id", task.error());

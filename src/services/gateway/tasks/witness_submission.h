@@ -16,9 +16,9 @@ class WitnessSubmissions {
  public:
   struct Options {
     std::size_t max_bytes;
-    std::size_t max_small_bytes;  // It must not exceed kMaxHeldWitnessBytes.
+    std::size_t max_small_bytes;  // The value must not exceed kMaxHeldWitnessBytes.
   };
-  // REQUIRES: all of these objects outlive this one.
+  // REQUIRES: the dependencies outlive the object that uses them.
   struct Ports {
     network::store::TaskStore& store;
     const prover::Checker& proofs;
@@ -46,7 +46,7 @@ class WitnessSubmissions {
     network::http::BodySource& body;
     const KnownCircuits& circuits;
     WitnessStream stream;
-    std::optional<Submissions::Earlier> earlier;  // This task has the same Idempotency-Key.
+    std::optional<Submissions::Earlier> earlier;  // A task with the same Idempotency-Key.
   };
   network::http::Task<base::Status> drain(Arrival& arrival, WitnessUpload& upload);
   static base::Status begin_stream(Arrival& arrival, const WitnessUpload& upload);

@@ -23,7 +23,7 @@ class Sweeper {
 
   network::store::Store& store_;
   network::store::ArtifactStore& artifacts_;
-  std::jthread thread_;  // It comes last, because it uses all other members.
+  std::jthread thread_;  // The thread uses the other members, so it comes last.
 };
 
 }  // namespace zkp::services::gateway

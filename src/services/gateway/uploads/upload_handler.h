@@ -24,7 +24,7 @@ class UploadHandler {
   };
   explicit UploadHandler(Ports ports) : ports_(std::move(ports)) {}
 
-  // These four calls block.
+  // begin(), list(), get() and remove() block.
   Reply begin(const Request& request);
   Reply list(const Request& request);
   Reply get(const Request& request);

@@ -25,10 +25,10 @@ class Uploads {
 
   struct Options {
     std::size_t part_bytes;
-    std::uint64_t max_witness_bytes, max_circuit_bytes;  // These limit one upload.
-    std::uint64_t max_project_bytes;  // This limits all uploads of a project together.
+    std::uint64_t max_witness_bytes, max_circuit_bytes;  // The maximum sizes of one upload.
+    std::uint64_t max_project_bytes;  // The maximum size of all uploads of a project together.
   };
-  // REQUIRES: all of these objects outlive this one.
+  // REQUIRES: the dependencies outlive the object that uses them.
   struct Ports {
     network::store::Store& store;
     network::store::ArtifactStore& artifacts;
@@ -46,14 +46,14 @@ class Uploads {
 
   struct File {
     std::string kind;
-    std::optional<network::store::Circuit> circuit;  // It is set if is_input(kind).
+    std::optional<network::store::Circuit> circuit;  // The circuit is set if is_input(kind).
     std::uint64_t size_bytes = 0;
     // The digest has the form "sha256:...". It is empty for a file that put_streamed() receives.
     std::string digest;
   };
   struct Begun {
     Upload upload;
-    bool is_new = true;  // It is false if the caller already had an open upload of this file.
+    bool is_new = true;  // The flag is false if the caller already had an open upload of this file.
   };
   // Begins or resumes an upload. Fails with permission_denied if the caller may not send this kind
   // of file, with too_large beyond the size limit, with invalid_argument if the file is too large

@@ -252,7 +252,7 @@ base::Result<std::vector<KeyContribution>> import_bellman(const ZkeyLayout& key,
     }
   }
 
-  // The sections are in the order of snarkjs.
+  // The sections are in the order in which snarkjs writes them.
   formats::ContainerStream file(out);
   ZKP_CHECK(file.begin(formats::kZkeyFile, section::kCount));
   ZKP_CHECK(file.copy_sections(key.file, {section::kProtocol}));

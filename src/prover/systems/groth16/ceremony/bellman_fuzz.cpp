@@ -3,7 +3,7 @@
 
 using namespace zkp;  // NOLINT: The entry point cannot be in a namespace.
 
-// Whenever the input can be parsed, the result of a contribution to it can be parsed too.
+// Contributes to any parameters in bellman's format. The result must parse again.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using prover::ceremony::BellmanLayout;
   const auto parameters = BellmanLayout::parse({data, size});

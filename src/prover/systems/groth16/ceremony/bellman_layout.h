@@ -5,8 +5,8 @@
 
 #include "prover/systems/groth16/ceremony/delta.h"
 
-// The parameters of phase 2 in the format of bellman (.mpcparams), for contributors with other
-// programs. Points and numbers are encoded as in a Transcript:
+// The parameters of phase 2 in bellman's format (.mpcparams), for contributors with other programs.
+// Points and numbers are encoded as in a Transcript:
 //   alpha1, beta1, beta2, gamma2, delta1, delta2
 //   the lists IC, H, L, A, B1, B2; H is in monomial form, and L is the list C of a .zkey
 //   the circuit hash, and the list of contributions, which have no names
@@ -20,9 +20,9 @@ struct BellmanLayout {
   // Checks the sizes of the lists, and the points of delta and of the contributions.
   static base::Result<BellmanLayout> parse(base::ByteView bytes);
 
-  base::ByteView constants;  // These are alpha1 to gamma2.
+  base::ByteView constants;  // The points from alpha1 to gamma2.
   Delta delta;
-  base::ByteView ic, h, l, a, b1, b2;  // They do not include their lengths.
+  base::ByteView ic, h, l, a, b1, b2;  // The lists of points, without their lengths.
   KeyContributions contributions;
 };
 

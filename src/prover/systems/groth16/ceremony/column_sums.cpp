@@ -182,8 +182,8 @@ class ColumnSums<Params>::Task {
 
  private:
   struct Term {
-    std::uint64_t key;  // It combines the column and the fingerprint of the magnitude.
-    Entry entry;        // It is an index of magnitudes_ and points_.
+    std::uint64_t key;  // The key combines the column and the fingerprint of the magnitude.
+    Entry entry;        // An index into magnitudes_ and points_.
 
     [[nodiscard]] std::uint32_t column() const { return static_cast<std::uint32_t>(key >> 32); }
     [[nodiscard]] bool is_unit() const { return static_cast<std::uint32_t>(key) == 0; }

@@ -49,7 +49,7 @@ class ColumnSums {
   const std::stop_token stop_;
   std::vector<std::unique_ptr<Task>> tasks_;
   std::size_t full_tasks_ = 0;
-  std::mutex mutex_;  // It guards sums_.
+  std::mutex mutex_;  // The mutex guards sums_.
   std::vector<Affine> sums_;
 };
 

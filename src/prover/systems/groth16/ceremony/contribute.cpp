@@ -49,7 +49,7 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
   ZKP_TRY(const Delta delta, read_delta(layout));
   ZKP_TRY(const DeltaChange change, change_delta(delta, past, generator, parameters));
 
-  // The sections are in the order of snarkjs.
+  // The sections are in the order in which snarkjs writes them.
   formats::ContainerStream file(out);
   ZKP_CHECK(file.begin(formats::kZkeyFile, zkey_section::kCount));
   ZKP_CHECK(file.copy_sections(layout.file, {zkey_section::kProtocol}));

@@ -11,9 +11,9 @@ namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Adds a contribution to the key and writes the result to `out`. It multiplies delta by a secret,
 // and divides C and H by it. The secret is drawn from `generator`, and wiped afterwards. For a
-// beacon, the result equals that of snarkjs byte for byte. The points are checked to be in their
+// beacon, the result matches snarkjs' file byte for byte. The points are checked to be in their
 // subgroup first, because multiplying other points would leak information about the secret. Fails
-// with failed_precondition if delta is not that of the last contribution. Uses the calling TBB
+// with failed_precondition if delta does not match the last contribution. Uses the calling TBB
 // arena.
 base::Result<ContributionHashes> contribute(base::ByteView zkey, ChaCha& generator,
                                             const Parameters& parameters, const base::Append& out,

@@ -4,6 +4,7 @@
 
 using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
+// Parses the contributions of any .zkey or .ptau.
 namespace {
 
 // Writing parsed contributions and parsing them again gives the same result.
@@ -24,7 +25,6 @@ void check_key(const groth16::ZkeyLayout& layout) {
 
 }  // namespace
 
-// The magic bytes of the input select the format: .zkey or .ptau.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const zkp::base::ByteView file(data, size);
   if (const auto layout = groth16::ZkeyLayout::parse(file)) check_key(*layout);

@@ -20,7 +20,7 @@ struct DeltaChange {
 };
 
 // Draws a secret from `generator`, and multiplies delta by it. Fails with failed_precondition if
-// delta is not that of the last contribution. REQUIRES: delta's points are in their groups.
+// delta does not match the last contribution. REQUIRES: delta's points are in their groups.
 base::Result<DeltaChange> change_delta(const Delta& delta, const KeyContributions& past,
                                        ChaCha& generator, const Parameters& parameters);
 

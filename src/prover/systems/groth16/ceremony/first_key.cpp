@@ -79,7 +79,7 @@ class FirstKeyWriter {
                  const base::Append& out, const Job& job)
       : files_(files), r1cs_(r1cs), ptau_(ptau), pieces_(pieces), job_(job), file_(out) {}
 
-  // The sections are in the order of snarkjs, which is also that of the hash.
+  // The sections are written and hashed in the same order as in snarkjs.
   base::Result<ceremony::TranscriptHash> write(std::uint32_t domain_log) {
     using curve::G1Params;
     using curve::G2Params;
@@ -110,9 +110,9 @@ class FirstKeyWriter {
   }
 
  private:
-  // These are rough fractions of the total time.
+  // Rough fractions of the total time.
   static constexpr double kCheckFraction = 0.1, kHFraction = 0.05, kListsFraction = 0.85;
-  static constexpr double kG2Work = 3;  // This is the cost relative to G1.
+  static constexpr double kG2Work = 3;  // The cost of a term in G2, relative to G1.
 
   [[nodiscard]] base::Status check_stop() const {
     if (!job_.stop.stop_requested()) return {};
@@ -319,15 +319,15 @@ class FirstKeyWriter {
   formats::ContainerStream file_;
   ceremony::Transcript hash_;
   ProgressMeter meter_{job_.progress, 1};
-  std::array<std::uint64_t, 3> term_counts_{};  // They count the terms of A, B and C.
-  double lists_work_ = 0;                       // Its unit is one term in G1.
+  std::array<std::uint64_t, 3> term_counts_{};  // The numbers of terms in A, B and C.
+  double lists_work_ = 0;                       // The unit is one term in G1.
 };
 
 }  // namespace
 
 SetupPieces SetupPieces::within(std::uint64_t memory_bytes) {
   ZKP_ASSERT(memory_bytes >= kMinSetupMemoryBytes);
-  // This covers the program itself, the pages of the files being read, and what malloc keeps.
+  // The memory for the program itself, the pages of the files being read, and what malloc keeps.
   constexpr std::uint64_t kOtherBytes = std::uint64_t{32} << 20;
   // More terms would hardly let more of them merge, and would not fit into the CPU's caches.
   constexpr std::size_t kMaxTerms = std::size_t{1} << 15;

@@ -180,7 +180,7 @@ TEST(FirstKey, RefusesPowersWithoutLagrangeBases) {
 
 TEST(FirstKey, RefusesAPointOffItsCurve) {
   Bytes file = test_file("product.ptau");
-  const std::size_t last = file.size() - 64;  // This is the last point of section 15.
+  const std::size_t last = file.size() - 64;  // Section 15 ends with this point.
   file[last] ^= 1;
   EXPECT_EQ(error_of(file), "ptau: section 15[3] is not on its curve");
 }
@@ -199,7 +199,7 @@ TEST(FirstKey, SurvivesDamage) {
 
 TEST(CircuitHash, DependsOnTheLastPower) {
   Bytes ptau = test_file("product.ptau");
-  ptau[kTauG1 + 6 * 64] ^= 1;  // This changes x of tau^6 G1.
+  ptau[kTauG1 + 6 * 64] ^= 1;  // The flip changes x of tau^6 G1.
   EXPECT_NE(*first_key({test_file("product.r1cs"), ptau}), test_file("product_0000.zkey"));
 }
 

@@ -21,7 +21,7 @@ struct KeyContribution {
   G1Affine delta_after;
   Multiplication<G1Affine> proof_g1;  // s, x s
   G2Affine proof_g2;                  // x hash_to_g2(transcript)
-  TranscriptHash transcript{};        // It hashes all previous contributions, s and x s.
+  TranscriptHash transcript{};        // The hash of all previous contributions, s and x s.
   Parameters parameters;
 };
 

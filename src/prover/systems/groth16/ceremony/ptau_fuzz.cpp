@@ -8,6 +8,7 @@
 using namespace zkp;          // NOLINT: The entry point cannot be in a namespace.
 using namespace zkp::prover;  // NOLINT
 
+// Sets up a key for a small circuit from any .ptau. If that succeeds, the .zkey must parse.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const base::Bytes r1cs = formats::write_r1cs(groth16::multiplication(2, 3).system);
   base::Bytes key;

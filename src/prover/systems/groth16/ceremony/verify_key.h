@@ -13,12 +13,12 @@ enum class FirstKey { refuse, accept };
 // Checks that a key is the result of a ceremony for this circuit and these powers of tau:
 //   - Each contribution continues from the previous one and has a valid proof of knowledge.
 //     Beacons are recomputed.
-//   - delta is that of the last contribution.
-//   - C and H are those of a new key for the circuit, divided by delta. This uses random linear
+//   - delta matches the last contribution.
+//   - C and H match a new key for the circuit, divided by delta. This uses random linear
 //     combinations, which miss a wrong point with probability 2^-128.
-//   - All other points and coefficients equal those of the new key.
+//   - All other points and coefficients match the new key.
 // It does not check the powers themselves (verify_powers()), or whether the key is safe
-// (engine::find_flaws()). The circuit hash may be that of any version of snarkjs. Returns the
+// (engine::find_flaws()). The circuit hash may come from any version of snarkjs. Returns the
 // contributions. tools/key_setup.h describes threads and errors.
 base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& system,
                                           base::ByteView ptau, base::ByteView zkey, const Job& job,

@@ -83,7 +83,7 @@ TEST(VerifyKey, RefusesATamperedContribution) {
   }
   EXPECT_EQ(verdict_with(at::kTranscript, std::uint64_t{1}),
             "zkey: contribution 1: its transcript does not match the previous contributions");
-  EXPECT_EQ(verdict_with(at::kContributions, std::uint64_t{1}),  // This changes the circuit hash.
+  EXPECT_EQ(verdict_with(at::kContributions, std::uint64_t{1}),  // The circuit hash changes.
             "zkey: contribution 1: its transcript does not match the previous contributions");
 }
 
@@ -109,7 +109,7 @@ TEST(VerifyKey, RefusesContributionsInAnotherOrder) {
 
 TEST(VerifyKey, RefusesAnotherBeacon) {
   Bytes file = test_file("product.zkey");
-  file.back() ^= 1;  // This changes the beacon's value.
+  file.back() ^= 1;  // The beacon's value changes.
   EXPECT_EQ(verdict(file), "zkey: contribution 2: its points do not match its beacon");
 }
 

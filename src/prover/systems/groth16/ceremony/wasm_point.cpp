@@ -69,7 +69,7 @@ struct Raw {
 
 }  // namespace
 
-// This is the mixed addition mmadd-2007-bl, in the order of operations of wasmcurves' addAffine.
+// The mixed addition mmadd-2007-bl, in the order of operations of wasmcurves' addAffine.
 curve::G1 subtract_as_wasm(const RawPoint& from, const curve::G1Affine& point) {
   const Raw x1{from.x}, y1{from.y};
   const Raw x2{point.x.limb}, y2{(-point.y).limb};

@@ -45,8 +45,8 @@ TEST(WasmPoint, LosesTheSameCarriesAsFfjavascript) {
             "07232e19f8225ec2687d82d5a2d64b455039a4d17d50b70bfc6d7e2372ef7d52");
 }
 
-// This runs the same functions with arbitrary bytes: the SHA-512 digests of "from0" and "from1",
-// minus two and three times the generator. Intermediate results exceed 256 bits.
+// Runs the same functions with arbitrary bytes: the SHA-512 digests of "from0" and "from1", minus
+// two and three times the generator. Intermediate results exceed 256 bits.
 TEST(WasmPoint, LosesTheSameCarriesForArbitraryBytes) {
   const G1 twice = G1::from_affine(curve::g1_generator()).doubled();
   const G1Affine first = twice.to_affine(), second = (twice + curve::g1_generator()).to_affine();

@@ -20,7 +20,7 @@ using base::Error;
 using base::ErrorCode;
 using field::Fr;
 
-constexpr std::size_t kPieceBytes = 2 << 20;  // This much is read between calls of `evict`.
+constexpr std::size_t kPieceBytes = 2 << 20;  // The amount read between calls of `evict`.
 constexpr std::size_t kPointsAtOnce = 16'384;
 
 // Provides base^i for i < count. Two tables of at least 1024 and count / 1024 entries replace an
@@ -141,7 +141,7 @@ class Checker {
         }));
         sum += row_sum * fingerprint.weight(matrix, row);
       }
-      ZKP_CHECK(rows.next([](const formats::R1csTerm&) {}));  // This skips the row of C.
+      ZKP_CHECK(rows.next([](const formats::R1csTerm&) {}));  // The row of C is skipped.
       if (read.size() - rows.rest().size() < kPieceBytes) continue;
       evict(read.first(read.size() - rows.rest().size()));
       read = rows.rest();

@@ -30,7 +30,7 @@ struct CircuitCheckOptions {
 // Checks that the key is complete and belongs to the constraint system (.r1cs):
 //   - Sizes match, and all numbers are below their prime.
 //   - Each point is on its curve and in its subgroup. The header is checked as in read_zkey().
-//   - Matrices A and B equal those of the constraint system (error probability below 2^-200).
+//   - Matrices A and B match the constraint system (error probability below 2^-200).
 //   - B1 and B2 are the same multiples of the generators (error probability 2^-64).
 // Without an .r1cs, the matrices need only the form that every key has: entries within their sizes,
 // and last rows that bind the public signals. ceremony::verify_key() checks whether the points of

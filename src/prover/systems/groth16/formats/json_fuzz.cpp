@@ -3,7 +3,7 @@
 
 using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
-// Writing a parsed value and parsing it again gives the same value.
+// Parses any JSON as a Groth16 proof, public signals and key, which must survive a round trip.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string_view text = zkp::base::as_text({data, size});
   if (const auto proof = groth16::read_proof_json(text)) {

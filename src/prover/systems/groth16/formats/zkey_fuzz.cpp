@@ -5,8 +5,7 @@
 
 using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
 
-// The three readers accept the same files. Writing a parsed key and parsing
-// it again gives the same bytes.
+// Parses any Groth16 .zkey. All readers must agree, and the key must survive a round trip.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const zkp::base::ByteView file(data, size);
   const auto sizes = groth16::read_zkey_sizes(file);

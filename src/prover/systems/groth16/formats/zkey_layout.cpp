@@ -12,7 +12,7 @@ namespace {
 using field::Fq;
 using field::Fr;
 
-// This is enough for about 30,000 contributions. A loaded key keeps them in memory.
+// The limit is enough for about 30,000 contributions. A loaded key keeps them in memory.
 constexpr std::size_t kMaxContributionsBytes = 16 << 20;
 // A record has the new delta, the public key (2 points of G1, 1 of G2), the transcript and the type
 // (u32). The size of the parameters (u32) follows.

@@ -152,7 +152,7 @@ TEST(Zkey, ProvesFromTheFileAsFromMemory) {
   EXPECT_EQ(proof_from(write_zkey(key)), proof);
   std::ranges::reverse(key.terms);
   EXPECT_EQ(proof_from(write_zkey(key)), proof);
-  // This is one contribution with a parameter of one byte.
+  // The section holds one contribution with a parameter of one byte.
   key.contributions.assign(64 + 4 + 388 + 4 + 1, 0);
   key.contributions[64] = key.contributions[64 + 4 + 388] = 1;
   const Bytes odd = with_contributions_first(write_zkey(key));
@@ -363,7 +363,7 @@ TEST(Zkey, RefusesContributionsThatDoNotFillTheirSection) {
   EXPECT_EQ(error_of(write_zkey(key)),
             "zkey: section 10 has 17825792 bytes, want at most 16777216");
   key.contributions = contributions;
-  // This is the size of the first contribution's parameters.
+  // The byte belongs to the size of the first contribution's parameters.
   key.contributions[68 + 388 + 3] = 0xff;
   EXPECT_THAT(error_of(write_zkey(key)), testing::EndsWith("of contribution 0, want 4278190085"));
 }

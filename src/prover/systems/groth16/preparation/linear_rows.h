@@ -11,7 +11,7 @@ struct Elimination {
   // Each round, in order, is an argument of curve::add_multiples() for the points of the wires.
   std::vector<std::vector<curve::Multiple>> rounds;
   std::vector<bool> is_removed;  // Each wire has one flag.
-  std::vector<Fr> check;         // This becomes PreparedKey::linear_check.
+  std::vector<Fr> check;         // The value for PreparedKey::linear_check.
 };
 
 // Removes only wires that are private and long (see Structure).

@@ -9,7 +9,7 @@ namespace {
 // These costs were measured, in units of one addition in G1.
 constexpr double kG2Addition = 2.3;
 constexpr double kShortValue = 0.6;
-constexpr double kNttValue = 0.055;  // This is the cost of one value in one layer.
+constexpr double kNttValue = 0.055;  // The cost of one value in one layer.
 constexpr double kMultiplication = 200;
 constexpr double kLongProduct = 20;
 

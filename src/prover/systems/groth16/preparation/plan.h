@@ -20,8 +20,8 @@ struct PointCounts {
 // The sizes of a key from which the plan is chosen.
 struct Census {
   PointCounts a, b;
-  PointCounts wires_of_c;  // These are the key's own points for C.
-  PointCounts products;    // These are the points V.
+  PointCounts wires_of_c;  // The key's own points for C.
+  PointCounts products;    // The points V.
   std::size_t wire_count = 0, domain_size = 0;
   std::size_t used_rows = 0;  // Each used row has a point U.
   // If the matrix C is known, this counts the long wires that it eliminates, and its terms.
@@ -40,7 +40,7 @@ struct Plan {
   friend bool operator==(const Plan&, const Plan&) = default;
 };
 
-// This limits all tables of a key together. Larger tables gain little and cost much memory.
+// The limit for all tables of a key together. Larger tables gain little and cost much memory.
 inline constexpr std::uint64_t kMaxTableBytes = std::uint64_t{256} << 20;
 
 // Returns the plan for the fastest proofs that fits in this memory, including a copy of its result.

@@ -179,7 +179,7 @@ TEST_F(PreparedChain, RefusesAKeyThatWasChanged) {
 }
 
 TEST(Structure, GuessesThatPowersAreLongAndBitsAreShort) {
-  circuit::ConstraintSystem system = power_chain(2).system;  // This uses wires 1 to 10.
+  circuit::ConstraintSystem system = power_chain(2).system;  // The chain uses wires 1 to 10.
   const auto add_row = [&](std::vector<circuit::Term> a, std::vector<circuit::Term> b,
                            std::vector<circuit::Term> c) {
     system.a.append_row(a);
@@ -188,7 +188,7 @@ TEST(Structure, GuessesThatPowersAreLongAndBitsAreShort) {
   };
   const Fr one = Fr::one();
   for (const std::uint32_t bit : {11U, 12U}) add_row({{bit, one}}, {{0, -one}, {bit, one}}, {});
-  add_row({{11, one}}, {{12, one}}, {{13, one}});  // This is the AND of two bits.
+  add_row({{11, one}}, {{12, one}}, {{13, one}});  // The row is the AND of two bits.
   add_row({{11, one}}, {{10, one}}, {{14, one}});  // A bit selects a long value.
   system.wire_count = 15;
   const Structure structure = structure_of(key_of(system), &system.c).value();

@@ -10,8 +10,8 @@ namespace {
 
 // A row of A or B.
 struct Factor {
-  std::vector<std::uint32_t> wires;  // These are sorted, and exclude wire 0.
-  Fr constant;                       // This is the coefficient of wire 0, times a fixed factor.
+  std::vector<std::uint32_t> wires;  // The sorted wires, without wire 0.
+  Fr constant;                       // The coefficient of wire 0, times a fixed factor.
   bool has_terms = false;
 };
 

@@ -16,8 +16,8 @@ struct Structure {
   };
   std::vector<Row> rows;  // Each row of the domain has an entry.
 
-  // This guesses which wires are long. A long wire holds random field elements, as in Poseidon or
-  // on curves, and a short wire bits or small numbers. A wrong guess costs time or memory.
+  // A guess at which wires are long. A long wire holds random field elements, as in Poseidon or on
+  // curves, and a short wire bits or small numbers. A wrong guess costs time or memory.
   std::vector<bool> is_long;
 };
 

@@ -169,7 +169,7 @@ TEST_F(Attacks, TheSameRandomVectorTwice) {
 // anyway. It then gets wrong answers from honest operators, and they see it retry.
 TEST_F(Attacks, AWitnessThatDoesNotSatisfyTheCircuit) {
   auto false_witness = circuit::Witness::copy_of(truth_.witness.reveal());
-  false_witness.reveal_mutable()[2] = {5, 0, 0, 0};  // This claims that 5 * 7 = 42.
+  false_witness.reveal_mutable()[2] = {5, 0, 0, 0};  // The witness now claims that 5 * 7 = 42.
   circuit::ConstraintSystem unchecked = truth_.system;
   unchecked.a = unchecked.b = unchecked.c = {};
   const Attempt careless = split(unchecked, false_witness, random_).value();

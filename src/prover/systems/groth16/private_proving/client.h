@@ -8,8 +8,8 @@
 #include "prover/systems/groth16/private_proving/encoding.h"
 #include "prover/systems/private_proving.h"
 
-// This is the client's side of private proving, in which three operators prove together and none of
-// them learns anything about the witness. docs/PRIVATE_PROVING.md has the protocol and its security
+// The client's side of private proving, in which three operators prove together and none of them
+// learns anything about the witness. docs/PRIVATE_PROVING.md has the protocol and its security
 // proofs. In its notation, w is the witness, rho the random vector, v_x the share of operator x,
 // (A_x, B_x, C_x) that operator's answer, and u and s blind the proof.
 //
@@ -33,7 +33,7 @@ base::Result<Attempt> split(const circuit::ConstraintSystem& system, const circu
 // Checks the answers of operators 1, 2 and 3 (see read_answer()), and returns a valid proof with
 // the same distribution as groth16::prove(). Returns data_loss if an answer is wrong, always with
 // the same message. Nothing but the fact of that failure may leave the client.
-// REQUIRES: The key's points are in their groups, and the operators' key has the same delta.
+// REQUIRES: the key's points are in their groups, and the operators' key has the same delta.
 base::Result<groth16::Proof> combine(const groth16::VerifyingKey& key,
                                      std::span<const Fr> public_signals,
                                      const std::array<base::ByteView, kOperators>& answers,

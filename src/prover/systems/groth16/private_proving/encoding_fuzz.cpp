@@ -5,7 +5,7 @@
 
 using namespace zkp::prover;  // NOLINT: the entry point stands outside of it
 
-// Checks that every share or answer that parses is written back as the same bytes.
+// Parses any bytes as a share and as an answer. Writing them back must give the same bytes.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const zkp::base::ByteView bytes(data, size);
   if (const auto share = private_proving::read_share(bytes)) {
