@@ -28,10 +28,10 @@ Error failure(const char* step, error_code error) {
 // The certificate must be from a CA that this machine trusts, or that is in the file SSL_CERT_FILE.
 asio::ssl::context& tls_context() {
   static asio::ssl::context context = [] {
-    asio::ssl::context made(asio::ssl::context::tls_client);
-    made.set_default_verify_paths();
-    made.set_verify_mode(asio::ssl::verify_peer);
-    return made;
+    asio::ssl::context result(asio::ssl::context::tls_client);
+    result.set_default_verify_paths();
+    result.set_verify_mode(asio::ssl::verify_peer);
+    return result;
   }();
   return context;
 }

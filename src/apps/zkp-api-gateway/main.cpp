@@ -207,7 +207,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   if (!settings.trusted_powers.empty()) {
     ZKP_TRY(powers, files::UserFile::open(settings.trusted_powers, files::Kind::ptau));
   }
-  const prover::CircomChecker proofs(
+  const prover::CircomChecker checker(
       {.kernels = *kernels,
        .random = random,
        .trusted_powers = powers ? powers->bytes() : base::ByteView()});
@@ -215,7 +215,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
     ZKP_TRY(auto unconverted,
             network::store::open_postgres_unconverted({.connection = settings.database}));
     return services::format_1::finish_conversion(
-        {*store, std::move(unconverted), *artifacts, proofs, shared, seal, random},
+        {*store, std::move(unconverted), *artifacts, checker, shared, seal, random},
         signals.token());
   }));
   fingerprints.set_format_1_key(std::move(shared));
@@ -257,7 +257,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                .seal = seal,
                .fingerprints = fingerprints,
                .cluster = cluster,
-               .proofs = proofs,
+               .checker = checker,
                .clock = clock,
                .random = random}));
   base::log_info("API and dashboard: {}://{}/; inputs are encrypted with the key {}",

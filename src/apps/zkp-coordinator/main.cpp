@@ -182,7 +182,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                             settings.id));
   ZKP_TRY(const auto* kernels, prover::backend::choose_kernels());
   base::SystemRandom random;
-  const prover::CircomChecker proofs({.kernels = *kernels, .random = random});
+  const prover::CircomChecker checker({.kernels = *kernels, .random = random});
   ZKP_TRY(const auto bucket, open_bucket(settings.storage, settings.certificates.insecure));
   ZKP_TRY(const auto store, open_database(settings.database, signals.token()));
   ZKP_TRY(const auto artifacts, from_database(signals.token(), [&] {
@@ -214,7 +214,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
               {.store = *store,
                .artifacts = *artifacts,
                .consensus = raft,
-               .proofs = proofs,
+               .checker = checker,
                .random = random}));
   ZKP_TRY(const auto server,
           network::rpc::CoordinatorServer::start(

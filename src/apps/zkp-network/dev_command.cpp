@@ -119,7 +119,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   const std::filesystem::path folder = options.data_dir;
   base::Random& random = environment.random;
   base::SystemClock clock;
-  const prover::CircomChecker proofs({.kernels = environment.kernels, .random = random});
+  const prover::CircomChecker checker({.kernels = environment.kernels, .random = random});
   prover::parallel::limit_total_threads(core_count());
   const prover::CircomProver prover(
       {.kernels = environment.kernels,
@@ -141,7 +141,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   ZKP_TRY(auto shared, find_shared_key(folder));
   ZKP_TRY(auto unconverted, network::store::open_sqlite_unconverted(folder));
   ZKP_CHECK(services::format_1::finish_conversion(
-      {*store, std::move(unconverted), *artifacts, proofs, shared, seal, random},
+      {*store, std::move(unconverted), *artifacts, checker, shared, seal, random},
       environment.stop));
   fingerprints.set_format_1_key(std::move(shared));
   ZKP_TRY(const auto last_term, store->last_term());
@@ -154,7 +154,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
               {.store = *store,
                .artifacts = *artifacts,
                .consensus = consensus,
-               .proofs = proofs,
+               .checker = checker,
                .random = random}));
   ZKP_TRY(const auto server,
           network::rpc::CoordinatorServer::start(
@@ -189,7 +189,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
                                              .seal = seal,
                                              .fingerprints = fingerprints,
                                              .cluster = cluster,
-                                             .proofs = proofs,
+                                             .checker = checker,
                                              .clock = clock,
                                              .random = random}));
 

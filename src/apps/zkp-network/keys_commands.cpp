@@ -48,7 +48,7 @@ base::Status create_key(const KeysOptions& options, const Environment& environme
   Json answer = key_json(key);
   answer["key"] = text;
   print_answer(options.format, answer,
-               [](const Json& made, std::size_t) { return text_at(made, "key") + "\n"; });
+               [](const Json& created, std::size_t) { return text_at(created, "key") + "\n"; });
   fmt::print(stderr,
              "This is the only time that the key is shown. Clients read it from ZKP_API_KEY.\n");
   return {};

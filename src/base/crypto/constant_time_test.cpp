@@ -5,7 +5,7 @@
 namespace zkp::base {
 namespace {
 
-TEST(Secret, ComparesBytes) {
+TEST(EqualConstantTime, ComparesBytes) {
   EXPECT_TRUE(equal_constant_time(as_bytes("same"), as_bytes("same")));
   EXPECT_FALSE(equal_constant_time(as_bytes("same"), as_bytes("sama")));
   EXPECT_FALSE(equal_constant_time(as_bytes("same"), as_bytes("sam")));

@@ -17,8 +17,8 @@ Error unknown_format(std::string_view what, std::uint64_t found, std::uint64_t n
                       what, found, newest)};
 }
 
-Status claim_folder_format(const std::filesystem::path& folder, std::string_view contents,
-                           std::uint64_t newest) {
+Status check_or_write_folder_format(const std::filesystem::path& folder, std::string_view contents,
+                                    std::uint64_t newest) {
   ZKP_CHECK(make_folder(folder));
   const std::filesystem::path file = folder / fmt::format("{}.format", contents);
   const auto text = read_file(file);

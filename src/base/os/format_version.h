@@ -15,7 +15,7 @@ Error unknown_format(std::string_view what, std::uint64_t found, std::uint64_t n
 // Checks the number in the folder's file CONTENTS.format. Call it before anything else is read or
 // removed there. Creates the folder and the file if they are missing, as releases 1 and 2 wrote no
 // such file. Fails with failed_precondition unless the file has a number from 1 to `newest`.
-Status claim_folder_format(const std::filesystem::path& folder, std::string_view contents,
-                           std::uint64_t newest);
+Status check_or_write_folder_format(const std::filesystem::path& folder, std::string_view contents,
+                                    std::uint64_t newest);
 
 }  // namespace zkp::base

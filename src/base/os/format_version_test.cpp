@@ -14,7 +14,7 @@ TEST(FolderFormat, IsWrittenOnceAndOpensInLaterPrograms) {
   const TemporaryFolder parent;
   const auto folder = parent.path() / "new";
   for (const std::uint64_t newest : {2U, 2U, 3U}) {
-    EXPECT_TRUE(claim_folder_format(folder, "worker", newest).ok());
+    EXPECT_TRUE(check_or_write_folder_format(folder, "worker", newest).ok());
     EXPECT_EQ(read_file(folder / "worker.format").value(), "2\n");
   }
 }
@@ -29,7 +29,7 @@ TEST(FolderFormat, AnUnknownOneIsNamedAndKept) {
                                    {"2.1\n", "want the number"},
                                    {"18446744073709551618", "want the number"}}) {
     std::ofstream(file) << text;
-    const Status refused = claim_folder_format(folder.path(), "raft", 2);
+    const Status refused = check_or_write_folder_format(folder.path(), "raft", 2);
     ASSERT_FALSE(refused.ok()) << text;
     EXPECT_THAT(refused.error().message, testing::HasSubstr(says));
     EXPECT_EQ(read_file(file).value(), text);

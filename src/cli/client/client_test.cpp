@@ -19,11 +19,11 @@ namespace zkp::apps {
 namespace {
 
 namespace http = network::http;
+using http::Awaitable;
 using http::BodySource;
 using http::MultipartParser;
 using http::MultipartReader;
 using http::Response;
-using http::Task;
 using testing::HasSubstr;
 using namespace std::chrono_literals;
 
@@ -32,39 +32,43 @@ Response json(int status, const std::string& body) { return {.status = status, .
 class ClientTest : public testing::Test {
  protected:
   ClientTest() {
-    router_.add("POST", "/echo", [](const http::Request& request) -> Task<base::Result<Response>> {
-      co_return json(200, std::string(request.body));
-    });
-    router_.add("GET", "/key", [](const http::Request& request) -> Task<base::Result<Response>> {
-      const std::string key(request.header("Authorization").value_or("none"));
-      co_return json(200, nlohmann::json{{"key", key}}.dump());
-    });
+    router_.add("POST", "/echo",
+                [](const http::Request& request) -> Awaitable<base::Result<Response>> {
+                  co_return json(200, std::string(request.body));
+                });
+    router_.add("GET", "/key",
+                [](const http::Request& request) -> Awaitable<base::Result<Response>> {
+                  const std::string key(request.header("Authorization").value_or("none"));
+                  co_return json(200, nlohmann::json{{"key", key}}.dump());
+                });
     router_.add_streamed("PUT", "/parts", std::uint64_t{1} << 30, &sizes_of_parts);
     router_.add_streamed(
         "PUT", "/refuses", std::uint64_t{1} << 30,
-        [](const http::Request&, BodySource& body) -> Task<base::Result<Response>> {
+        [](const http::Request&, BodySource& body) -> Awaitable<base::Result<Response>> {
           const auto piece = co_await body.next();
           co_return base::Error{
               base::ErrorCode::invalid_argument, "this is no r1cs", {{"/r1cs", "has no magic"}}};
         });
     router_.add_streamed("PUT", "/small", 1000, &sizes_of_parts);
-    router_.add("GET", "/health", [this](const http::Request&) -> Task<base::Result<Response>> {
-      if (failures_ > 0 && failures_-- > 0) {
-        co_return base::Error{base::ErrorCode::unavailable, "not yet"};
-      }
-      co_return json(200, "{}");
-    });
+    router_.add("GET", "/health",
+                [this](const http::Request&) -> Awaitable<base::Result<Response>> {
+                  if (failures_ > 0 && failures_-- > 0) {
+                    co_return base::Error{base::ErrorCode::unavailable, "not yet"};
+                  }
+                  co_return json(200, "{}");
+                });
     router_.add("POST", "/refuses",
-                [](const http::Request& request) -> Task<base::Result<Response>> {
+                [](const http::Request& request) -> Awaitable<base::Result<Response>> {
                   co_return json(404, std::string(request.body));
                 });
-    router_.add("DELETE", "/task", [this](const http::Request&) -> Task<base::Result<Response>> {
-      ++request_count_;
-      co_return base::Error{base::ErrorCode::unavailable, "the answer is lost"};
-    });
+    router_.add("DELETE", "/task",
+                [this](const http::Request&) -> Awaitable<base::Result<Response>> {
+                  ++request_count_;
+                  co_return base::Error{base::ErrorCode::unavailable, "the answer is lost"};
+                });
     router_.add_streamed(
         "PUT", "/interrupts", std::uint64_t{1} << 30,
-        [this](const http::Request&, BodySource& body) -> Task<base::Result<Response>> {
+        [this](const http::Request&, BodySource& body) -> Awaitable<base::Result<Response>> {
           auto piece = co_await body.next();
           stop_.request_stop();
           while (piece.ok() && !piece->empty()) piece = co_await body.next();
@@ -72,12 +76,12 @@ class ClientTest : public testing::Test {
           co_return json(200, "{}");
         });
     router_.add("POST", "/api/v1/proof",
-                [this](const http::Request&) -> Task<base::Result<Response>> {
+                [this](const http::Request&) -> Awaitable<base::Result<Response>> {
                   stop_.request_stop();
                   co_return json(202, R"({"task_id":"t"})");
                 });
     router_.add("GET", "/api/v1/proof/{id}",
-                [this](const http::Request& request) -> Task<base::Result<Response>> {
+                [this](const http::Request& request) -> Awaitable<base::Result<Response>> {
                   EXPECT_THAT(std::string(*request.query_value("wait")), HasSubstr("s"));
                   const bool over = ++request_count_ == 3;
                   co_return json(200, over ? R"({"status":"failed"})" : R"({"status":"running"})");
@@ -91,8 +95,8 @@ class ClientTest : public testing::Test {
   ~ClientTest() override { std::filesystem::remove(file_); }
 
   // Responds with {"NAME": BYTES, ...}, in the order of the parts.
-  static Task<base::Result<Response>> sizes_of_parts(const http::Request& request,
-                                                     BodySource& body) {
+  static Awaitable<base::Result<Response>> sizes_of_parts(const http::Request& request,
+                                                          BodySource& body) {
     auto reader = MultipartReader::open(request, body);
     if (!reader.ok()) co_return reader.error();
     nlohmann::ordered_json sizes;
@@ -322,7 +326,7 @@ TEST(HttpsClient, AcceptsOnlyTrustedCertificatesForTheHost) {
       files.key.native(), files.certificate.native()));
   ASSERT_THAT(made, HasSubstr("status 0"));
   http::Router router;
-  router.add("GET", "/", [](const http::Request&) -> Task<base::Result<Response>> {
+  router.add("GET", "/", [](const http::Request&) -> Awaitable<base::Result<Response>> {
     co_return json(200, R"({"answer":42})");
   });
   base::SystemRandom random;

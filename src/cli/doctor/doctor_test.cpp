@@ -20,10 +20,11 @@ class DoctorTest : public testing::Test {
  protected:
   DoctorTest() {
     for (const char* path : {"/health", "/ready", "/api/v1/session", "/api/v1/cluster"}) {
-      router_.add("GET", path,
-                  [this, path](const http::Request&) -> http::Task<base::Result<http::Response>> {
-                    co_return answers_.at(path);
-                  });
+      router_.add(
+          "GET", path,
+          [this, path](const http::Request&) -> http::Awaitable<base::Result<http::Response>> {
+            co_return answers_.at(path);
+          });
     }
     answer("/health", {{"service", "zkp-api-gateway"}, {"version", version()}});
     answer("/ready", {{"status", "ready"}, {"leader_id", "coordinator-1"}});

@@ -62,7 +62,7 @@ base::Result<OperatorAnswer> ask_operator(const Operator& op, const base::Sha256
                                           base::ByteView share, std::size_t answer_bytes,
                                           const AskOptions& options) {
   ZKP_TRY(const services::SealedShare sealed_share,
-          op.seal.close_share(new_header(options), zkey, share, options.random));
+          op.seal.encrypt_share(new_header(options), zkey, share, options.random));
   const std::string key = base::digest_name(zkey);
   const std::string request = ordered_json{{"circuit_type", key}}.dump();
   const std::vector<Part> parts = {

@@ -48,14 +48,15 @@ class TestOperator {
                     .ok());
     signer_ = std::move(services::ReceiptSigner::open(cluster_.folder(), "worker-1")).value();
     http::Router router;
-    router.add("POST", "/api/v1/proof",
-               [this](const http::Request& request) -> http::Task<base::Result<http::Response>> {
-                 const std::lock_guard lock(mutex_);
-                 result_ = answer(request.body);
-                 co_return reply({{"task_id", kTask}});
-               });
+    router.add(
+        "POST", "/api/v1/proof",
+        [this](const http::Request& request) -> http::Awaitable<base::Result<http::Response>> {
+          const std::lock_guard lock(mutex_);
+          result_ = answer(request.body);
+          co_return reply({{"task_id", kTask}});
+        });
     router.add("GET", "/api/v1/proof/{id}",
-               [this](const http::Request&) -> http::Task<base::Result<http::Response>> {
+               [this](const http::Request&) -> http::Awaitable<base::Result<http::Response>> {
                  const std::lock_guard lock(mutex_);
                  polled = true;
                  if (!may_end()) co_return reply({{"status", "running"}});
@@ -64,7 +65,7 @@ class TestOperator {
                  co_return reply(result_);
                });
     router.add("DELETE", "/api/v1/proof/{id}",
-               [this](const http::Request&) -> http::Task<base::Result<http::Response>> {
+               [this](const http::Request&) -> http::Awaitable<base::Result<http::Response>> {
                  ++cancelled;
                  co_return reply({{"status", "cancelled"}});
                });

@@ -65,15 +65,15 @@ base::Result<PrivateProof> prove_privately(const Operators& operators,
   ZKP_TRY(const auto attempt, client->split(r1cs.bytes(), w, options.random));
   ZKP_TRY(auto answers, ask_all(operators, attempt, client->answer_bytes(), options));
   std::array<base::ByteView, kOperators> points;
-  PrivateProof made;
+  PrivateProof result;
   for (std::size_t i = 0; i < kOperators; ++i) {
     points[i] = answers[i].points.reveal();
-    made.receipts.push_back(std::move(answers[i].receipt));
+    result.receipts.push_back(std::move(answers[i].receipt));
   }
-  made.proof.public_signals_json = attempt.public_signals_json;
-  ZKP_TRY(made.proof.proof_json,
+  result.proof.public_signals_json = attempt.public_signals_json;
+  ZKP_TRY(result.proof.proof_json,
           client->combine(key.text(), attempt.public_signals_json, points, options.random));
-  return made;
+  return result;
 }
 
 }  // namespace zkp::apps

@@ -14,7 +14,7 @@ namespace zkp::apps {
 namespace {
 
 // Sends a notification, and returns what has arrived at the abstract socket `name`.
-std::string received_at(const std::string& name) {
+std::string notify_and_receive(const std::string& name) {
   const int socket = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_NONBLOCK, 0);
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
@@ -30,9 +30,9 @@ std::string received_at(const std::string& name) {
 
 TEST(ReadyNotification, IsSentToTheSocketThatSystemdNames) {
   const std::string name = "zkp-ready-" + std::to_string(getpid());
-  EXPECT_EQ(received_at(name), "");
+  EXPECT_EQ(notify_and_receive(name), "");
   setenv("NOTIFY_SOCKET", ("@" + name).c_str(), 1);
-  EXPECT_EQ(received_at(name), "READY=1");
+  EXPECT_EQ(notify_and_receive(name), "READY=1");
   unsetenv("NOTIFY_SOCKET");
 }
 

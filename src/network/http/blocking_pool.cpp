@@ -15,8 +15,8 @@ BlockingPool::~BlockingPool() { join(); }
 
 void BlockingPool::join() { threads_->pool.join(); }
 
-Task<void> BlockingPool::run_work(std::function<void()> work) {
-  const auto on_pool = [](const std::function<void()>& call) -> Task<void> {
+Awaitable<void> BlockingPool::run_work(std::function<void()> work) {
+  const auto on_pool = [](const std::function<void()>& call) -> Awaitable<void> {
     call();
     co_return;
   };

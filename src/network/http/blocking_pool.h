@@ -19,7 +19,7 @@ class BlockingPool {
   // Runs `function` on a thread of the pool, then resumes the caller on the caller's executor.
   // REQUIRES: `function` does not throw.
   template <class Function>
-  Task<std::invoke_result_t<Function>> run(Function function) {
+  Awaitable<std::invoke_result_t<Function>> run(Function function) {
     std::optional<std::invoke_result_t<Function>> result;
     co_await run_work([&] { result.emplace(function()); });
     co_return *std::move(result);
@@ -31,7 +31,7 @@ class BlockingPool {
   void join();
 
  private:
-  Task<void> run_work(std::function<void()> work);
+  Awaitable<void> run_work(std::function<void()> work);
 
   struct Threads;
   std::unique_ptr<Threads> threads_;

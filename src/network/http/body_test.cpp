@@ -42,10 +42,10 @@ class BodyTest : public testing::Test {
   BodyTest() {
     options_.listen = "127.0.0.1:0";
     options_.max_body_bytes = 100;
-    router_.add("GET", "/hello", [](const Request&) -> Task<base::Result<Response>> {
+    router_.add("GET", "/hello", [](const Request&) -> Awaitable<base::Result<Response>> {
       co_return Response{.body = "hello"};
     });
-    router_.add("POST", "/length", [](const Request& request) -> Task<base::Result<Response>> {
+    router_.add("POST", "/length", [](const Request& request) -> Awaitable<base::Result<Response>> {
       co_return Response{.body = std::to_string(request.body.size())};
     });
     router_.add_streamed("PUT", "/digest", kMaxBody, &digest);
@@ -57,13 +57,13 @@ class BodyTest : public testing::Test {
                          [this](const Request&, BodySource& body) { return count(body); });
     router_.add_streamed("PUT", "/first", kMaxBody, &first_piece);
     router_.add_streamed("PUT", "/never", kMaxBody,
-                         [](const Request&, BodySource&) -> Task<base::Result<Response>> {
+                         [](const Request&, BodySource&) -> Awaitable<base::Result<Response>> {
                            co_return base::Error{base::ErrorCode::conflict, "not now"};
                          });
     router_.add_streamed("PUT", "/parts", kMaxBody, &list_parts);
   }
 
-  static Task<base::Result<Response>> digest(const Request& request, BodySource& body) {
+  static Awaitable<base::Result<Response>> digest(const Request& request, BodySource& body) {
     EXPECT_TRUE(request.body.empty());
     base::Sha256Stream hash;
     while (true) {
@@ -78,7 +78,7 @@ class BodyTest : public testing::Test {
   }
 
   // Responds with the number of bytes. Reports each piece and the error, if there is one.
-  Task<base::Result<Response>> count(BodySource& body) {
+  Awaitable<base::Result<Response>> count(BodySource& body) {
     std::size_t size = 0;
     while (true) {
       const auto piece = co_await body.next();
@@ -97,13 +97,13 @@ class BodyTest : public testing::Test {
     }
   }
 
-  static Task<base::Result<Response>> first_piece(const Request&, BodySource& body) {
+  static Awaitable<base::Result<Response>> first_piece(const Request&, BodySource& body) {
     const auto piece = co_await body.next();
     if (!piece.ok()) co_return piece.error();
     co_return Response{.status = 422, .body = std::string(piece->substr(0, 5))};
   }
 
-  static Task<base::Result<Response>> list_parts(const Request& request, BodySource& body) {
+  static Awaitable<base::Result<Response>> list_parts(const Request& request, BodySource& body) {
     auto reader = MultipartReader::open(request, body);
     if (!reader.ok()) co_return reader.error();
     std::string transcript;
@@ -298,7 +298,7 @@ TEST_F(BodyTest, RespectsTheMemoryLimit) {
   options_.max_memory_bytes = 3 * kPiece;
   std::promise<void> is_held;
   std::atomic<bool> is_done = false;
-  router_.add("POST", "/hold", [&](const Request&) -> Task<base::Result<Response>> {
+  router_.add("POST", "/hold", [&](const Request&) -> Awaitable<base::Result<Response>> {
     is_held.set_value();
     boost::asio::steady_timer timer(co_await boost::asio::this_coro::executor);
     while (!is_done) {

@@ -91,7 +91,7 @@ class ChunkWriter final : public StreamWriter {
   ChunkWriter(Transport& stream, bool chunked, std::chrono::milliseconds timeout)
       : stream_(stream), chunked_(chunked), timeout_(timeout) {}
 
-  Task<bool> write(std::string_view piece) override {
+  Awaitable<bool> write(std::string_view piece) override {
     if (failed_ || piece.empty()) co_return !failed_;
     stream_.expires_after(timeout_);
     const std::string size = chunked_ ? fmt::format("{:x}\r\n", piece.size()) : "";
@@ -100,7 +100,7 @@ class ChunkWriter final : public StreamWriter {
   }
 
   // Returns true if the connection can be reused.
-  Task<bool> finish() {
+  Awaitable<bool> finish() {
     if (failed_ || !chunked_) co_return false;
     stream_.expires_after(timeout_);
     co_return !co_await http::write(stream_, {"0\r\n\r\n"});
@@ -185,7 +185,7 @@ void Connection::close_when_idle(const std::shared_ptr<Connection>& self) {
   });
 }
 
-Task<void> Connection::serve() {
+Awaitable<void> Connection::serve() {
   if (co_await begin()) {
     while (co_await serve_one() && !closing_) {
     }
@@ -200,7 +200,7 @@ Task<void> Connection::serve() {
 }
 
 // Returns false if the client does not accept the server's certificate, or does not use TLS.
-Task<bool> Connection::begin() {
+Awaitable<bool> Connection::begin() {
   if (context_.certificate == nullptr) co_return true;
   stream_.expires_after(only_probes_ ? context_.options.probe_timeout
                                      : context_.options.header_timeout);
@@ -210,7 +210,7 @@ Task<bool> Connection::begin() {
 }
 
 // Waits for the first byte, and leaves a timeout running for the rest of the header.
-Task<error_code> Connection::wait_for_request() {
+Awaitable<error_code> Connection::wait_for_request() {
   const auto& options = context_.options;
   stream_.expires_after(only_probes_ ? options.probe_timeout : options.header_timeout);
   const bool may_idle = std::exchange(has_served_, true) && !only_probes_ && !context_.is_crowded;
@@ -224,7 +224,7 @@ Task<error_code> Connection::wait_for_request() {
 }
 
 // Returns false if the connection cannot be used for another request.
-Task<bool> Connection::serve_one() {
+Awaitable<bool> Connection::serve_one() {
   if (co_await wait_for_request()) co_return false;
   serving_ = true;
   RequestParser parser;
@@ -245,7 +245,7 @@ Task<bool> Connection::serve_one() {
 }
 
 // Serves the request whose header the parser has read.
-Task<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
+Awaitable<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
   const auto& message = parser.get();
   info.version = message.version();
   info.head = message.method() == wire::verb::head;
@@ -287,8 +287,8 @@ Task<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
 }
 
 // Finds and calls the handler. Errors become problem+json responses.
-Task<Response> Connection::respond(Request& request, std::string_view target, RequestBody& body,
-                                   ResponseInfo& info) {
+Awaitable<Response> Connection::respond(Request& request, std::string_view target,
+                                        RequestBody& body, ResponseInfo& info) {
   const std::size_t mark = target.find('?');
   request.path = target.substr(0, mark);
   auto query = parse_query(mark == std::string_view::npos ? "" : target.substr(mark + 1));
@@ -347,8 +347,8 @@ bool Connection::reserve_connection(const std::string& owner) {
   return false;
 }
 
-Task<base::Result<Response>> Connection::handle(const Router::Route& route, Request& request,
-                                                RequestBody& body) {
+Awaitable<base::Result<Response>> Connection::handle(const Router::Route& route, Request& request,
+                                                     RequestBody& body) {
   std::uint64_t max_bytes = route.streamed ? route.max_body_bytes : context_.options.max_body_bytes;
   const bool uses_body = route.method == "POST" || route.method == "PUT";
   if (!uses_body) max_bytes = std::min(max_bytes, kMaxUnusedBytes);
@@ -361,7 +361,7 @@ Task<base::Result<Response>> Connection::handle(const Router::Route& route, Requ
   co_return co_await route.handler(request);
 }
 
-Task<bool> Connection::send(Response response, const ResponseInfo& info) {
+Awaitable<bool> Connection::send(Response response, const ResponseInfo& info) {
   wire::response<wire::empty_body> message{wire::int_to_status(unsigned(response.status)),
                                            info.version};
   message.set(wire::field::date,
@@ -395,7 +395,7 @@ Task<bool> Connection::send(Response response, const ResponseInfo& info) {
 
 // Reads and discards the rest of the request after an early response. Closing at once would reset
 // the connection, and the client might not see the response.
-Task<void> Connection::drain() {
+Awaitable<void> Connection::drain() {
   stream_.expires_after(only_probes_ ? context_.options.probe_timeout : kDrainTimeout);
   co_await stream_.end();
   std::size_t size = 1, drained = 0;

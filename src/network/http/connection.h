@@ -35,7 +35,7 @@ class Connection {
   [[nodiscard]] bool only_probes() const { return only_probes_; }
 
   // Serves requests until the client or the server closes the connection.
-  Task<void> serve();
+  Awaitable<void> serve();
 
   // Closes the connection as soon as no request is being received or served. It is thread-safe.
   // `self` keeps the connection alive.
@@ -44,17 +44,17 @@ class Connection {
  private:
   struct ResponseInfo;
 
-  Task<bool> begin();
-  Task<boost::system::error_code> wait_for_request();
-  Task<bool> serve_one();
-  Task<bool> serve(RequestParser& parser, ResponseInfo& info);
-  Task<Response> respond(Request& request, std::string_view target, RequestBody& body,
-                         ResponseInfo& info);
+  Awaitable<bool> begin();
+  Awaitable<boost::system::error_code> wait_for_request();
+  Awaitable<bool> serve_one();
+  Awaitable<bool> serve(RequestParser& parser, ResponseInfo& info);
+  Awaitable<Response> respond(Request& request, std::string_view target, RequestBody& body,
+                              ResponseInfo& info);
   bool reserve_connection(const std::string& owner);
-  Task<base::Result<Response>> handle(const Router::Route& route, Request& request,
-                                      RequestBody& body);
-  Task<bool> send(Response response, const ResponseInfo& info);
-  Task<void> drain();
+  Awaitable<base::Result<Response>> handle(const Router::Route& route, Request& request,
+                                           RequestBody& body);
+  Awaitable<bool> send(Response response, const ResponseInfo& info);
+  Awaitable<void> drain();
 
   Transport stream_;
   ServerContext& context_;

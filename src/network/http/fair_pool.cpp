@@ -176,8 +176,8 @@ FairPool::~FairPool() { join(); }
 
 void FairPool::join() { threads_->join(); }
 
-Task<void> FairPool::run_work(std::size_t lane, const std::string& owner,
-                              std::function<void()> work) {
+Awaitable<void> FairPool::run_work(std::size_t lane, const std::string& owner,
+                                   std::function<void()> work) {
   namespace asio = boost::asio;
   const auto begin = [&](auto handler) {
     auto executor = asio::prefer(asio::get_associated_executor(handler),

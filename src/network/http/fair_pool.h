@@ -40,7 +40,8 @@ class FairPool {
   // Runs `function` on a thread of the lane, then resumes the caller on the caller's executor. An
   // owner's calls in a lane begin in order. REQUIRES: `function` does not throw.
   template <class Function>
-  Task<std::invoke_result_t<Function>> run(std::size_t lane, std::string owner, Function function) {
+  Awaitable<std::invoke_result_t<Function>> run(std::size_t lane, std::string owner,
+                                                Function function) {
     std::optional<std::invoke_result_t<Function>> result;
     co_await run_work(lane, owner, [&] { result.emplace(function()); });
     co_return *std::move(result);
@@ -50,7 +51,7 @@ class FairPool {
   void join();
 
  private:
-  Task<void> run_work(std::size_t lane, const std::string& owner, std::function<void()> work);
+  Awaitable<void> run_work(std::size_t lane, const std::string& owner, std::function<void()> work);
 
   class Threads;
   std::unique_ptr<Threads> threads_;

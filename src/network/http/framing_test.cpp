@@ -13,7 +13,7 @@ namespace {
 class FramingTest : public testing::Test {
  protected:
   FramingTest() {
-    router_.add("POST", "/echo", [](const Request& request) -> Task<base::Result<Response>> {
+    router_.add("POST", "/echo", [](const Request& request) -> Awaitable<base::Result<Response>> {
       co_return Response{.body = std::string(request.body)};
     });
     server_ = Server::start({.listen = "127.0.0.1:0"}, router_, random_).value();

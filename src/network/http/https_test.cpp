@@ -21,15 +21,15 @@ class Https : public testing::Test {
   Https() {
     make_certificate("first");
     Router router;
-    router.add("GET", "/hello", [](const Request&) -> Task<base::Result<Response>> {
+    router.add("GET", "/hello", [](const Request&) -> Awaitable<base::Result<Response>> {
       co_return Response{.body = "hello"};
     });
-    router.add("GET", "/stream", [](const Request&) -> Task<base::Result<Response>> {
-      co_return Response{.stream = [](StreamWriter& writer) -> Task<void> {
+    router.add("GET", "/stream", [](const Request&) -> Awaitable<base::Result<Response>> {
+      co_return Response{.stream = [](StreamWriter& writer) -> Awaitable<void> {
         for (int i = 0; i < 100; ++i) co_await writer.write(std::string(10'000, 'x'));
       }};
     });
-    router.add("POST", "/size", [](const Request& request) -> Task<base::Result<Response>> {
+    router.add("POST", "/size", [](const Request& request) -> Awaitable<base::Result<Response>> {
       co_return Response{.body = std::to_string(request.body.size())};
     });
     server_ =

@@ -26,7 +26,7 @@ const std::string& Request::parameter(std::string_view name) const {
   return found->second;
 }
 
-Task<base::Result<BufferedBody>> read_buffered_body(BodySource& body, std::size_t max_bytes) {
+Awaitable<base::Result<BufferedBody>> read_buffered_body(BodySource& body, std::size_t max_bytes) {
   BufferedBody buffer;
   while (true) {
     const auto piece = co_await body.next();

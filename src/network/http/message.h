@@ -20,7 +20,7 @@
 namespace zkp::network::http {
 
 template <class T>
-using Task = boost::asio::awaitable<T>;
+using Awaitable = boost::asio::awaitable<T>;
 
 // A request. It lives until its handler has returned.
 struct Request {
@@ -60,7 +60,7 @@ class BodySource {
   //   invalid_argument   malformed HTTP
   //   cancelled          the client disconnected. The handler's response is not sent
   //   deadline_exceeded  the client is too slow. The handler's response is not sent
-  virtual Task<base::Result<std::string_view>> next() = 0;
+  virtual Awaitable<base::Result<std::string_view>> next() = 0;
   // Reserves memory for the part of the body that the handler keeps, until the handler returns.
   // Returns `unavailable` if all requests together would exceed Server::Options::max_memory_bytes,
   // and `too_large` if this request alone would.
@@ -70,14 +70,14 @@ class BodySource {
 using BufferedBody = base::GrowingSecret<std::uint8_t>;
 // Reads a whole body. Reserves memory according to the bytes received and not to the announced
 // length. Returns the errors of next() and keep(), and too_large above `max_bytes`.
-Task<base::Result<BufferedBody>> read_buffered_body(BodySource& body, std::size_t max_bytes);
+Awaitable<base::Result<BufferedBody>> read_buffered_body(BodySource& body, std::size_t max_bytes);
 
 // Sends a response of unknown length.
 class StreamWriter {
  public:
   virtual ~StreamWriter() = default;
   // Returns false if the client disconnected or is too slow. The handler should then return.
-  virtual Task<bool> write(std::string_view piece) = 0;
+  virtual Awaitable<bool> write(std::string_view piece) = 0;
 };
 
 struct Response {
@@ -88,13 +88,14 @@ struct Response {
   std::string log_error;   // A description of what went wrong, for the log only.
   bool is_logged = false;  // If the handler has logged it, the server does so only for debugging.
   // If set, this writes the body and ends the response by returning. It must not use the request.
-  std::function<Task<void>(StreamWriter&)> stream;
+  std::function<Awaitable<void>(StreamWriter&)> stream;
 };
 
-using Handler = std::function<Task<base::Result<Response>>(const Request&)>;
+using Handler = std::function<Awaitable<base::Result<Response>>(const Request&)>;
 // A handler that reads the body in pieces. If it returns before the end of the body, the connection
 // is closed after the response.
-using StreamedHandler = std::function<Task<base::Result<Response>>(const Request&, BodySource&)>;
+using StreamedHandler =
+    std::function<Awaitable<base::Result<Response>>(const Request&, BodySource&)>;
 
 // Compares ASCII text ignoring case. Beast's iequals reads past the end if the case differs.
 bool equal_without_case(std::string_view a, std::string_view b);

@@ -8,7 +8,7 @@ base::Result<MultipartReader> MultipartReader::open(const Request& request, Body
   return MultipartReader(std::move(parser), body);
 }
 
-Task<base::Result<MultipartReader::Event>> MultipartReader::next() {
+Awaitable<base::Result<MultipartReader::Event>> MultipartReader::next() {
   while (true) {
     auto event = parser_.next();
     if (!event.ok()) co_return std::move(event).error();

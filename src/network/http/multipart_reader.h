@@ -18,7 +18,7 @@ class MultipartReader {
   static base::Result<MultipartReader> open(const Request& request, BodySource& body);
 
   // Returns the errors of the body and of the parser. Data is valid until the next call.
-  Task<base::Result<Event>> next();
+  Awaitable<base::Result<Event>> next();
   // See BodySource::keep().
   base::Status keep(std::size_t bytes) { return body_->keep(bytes); }
 

@@ -40,7 +40,7 @@ base::Status RequestBody::limit(std::uint64_t max_bytes) {
   return *failure_;
 }
 
-Task<base::Result<std::string_view>> RequestBody::next() {
+Awaitable<base::Result<std::string_view>> RequestBody::next() {
   std::string_view& piece = parser_.get().body();
   piece = {};
   while (!failure_ && piece.empty() && !finished()) {
@@ -73,7 +73,7 @@ bool RequestBody::worth_finishing() const {
   return !failure_ && !expects_continue_ && left && *left <= kMaxPieceBytes;
 }
 
-Task<bool> RequestBody::skip() {
+Awaitable<bool> RequestBody::skip() {
   while (!finished()) {
     if (const auto piece = co_await next(); !piece.ok()) co_return false;
   }
@@ -81,7 +81,7 @@ Task<bool> RequestBody::skip() {
 }
 
 // Counts only the time spent waiting for the client, not the handler's time between two pieces.
-Task<error_code> RequestBody::read_some() {
+Awaitable<error_code> RequestBody::read_some() {
   const auto began = steady_clock::now();
   stream_.expires_after(time_left_);
   error_code error;

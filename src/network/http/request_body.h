@@ -76,7 +76,7 @@ class RequestBody final : public BodySource {
 
   // Sets the limit before the first next(). Returns `too_large` if Content-Length exceeds it.
   base::Status limit(std::uint64_t max_bytes);
-  Task<base::Result<std::string_view>> next() override;
+  Awaitable<base::Result<std::string_view>> next() override;
   base::Status keep(std::size_t bytes) override;
 
   // Sets the owner whose memory quota the request uses. REQUIRES: keep() has not been called.
@@ -91,10 +91,10 @@ class RequestBody final : public BodySource {
   // than a new connection.
   [[nodiscard]] bool worth_finishing() const;
   // Discards the rest, so that the next request can be read. Returns false if it does not arrive.
-  Task<bool> skip();
+  Awaitable<bool> skip();
 
  private:
-  Task<boost::system::error_code> read_some();
+  Awaitable<boost::system::error_code> read_some();
   void fail(boost::system::error_code error);
   base::Error too_large() const;
 

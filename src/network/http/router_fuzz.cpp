@@ -7,11 +7,11 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp;
   static const auto router = [] {
-    network::http::Router made;
-    made.add("GET", "/a/{x}", nullptr);
-    made.add("GET", "/a/{x}/{y}", nullptr);
-    made.add("DELETE", "/a/{x}/key", nullptr);
-    return made;
+    network::http::Router routes;
+    routes.add("GET", "/a/{x}", nullptr);
+    routes.add("GET", "/a/{x}/{y}", nullptr);
+    routes.add("DELETE", "/a/{x}/key", nullptr);
+    return routes;
   }();
   const std::string_view target = base::as_text({data, size});
   const std::size_t mark = std::min(target.find('?'), target.size());

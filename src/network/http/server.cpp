@@ -151,7 +151,7 @@ class AsioServer final : public Server {
     if (!error) ::close(descriptor);
   }
 
-  Task<void> accept() {
+  Awaitable<void> accept() {
     while (!context_.stopping) {
       co_await wait_for_room();
       if (context_.stopping) break;
@@ -183,7 +183,7 @@ class AsioServer final : public Server {
   }
 
   // This and the counting in remove_connection() share a strand, so no wake-up is missed.
-  Task<void> wait_for_room() {
+  Awaitable<void> wait_for_room() {
     const Options& options = context_.options;
     while (connection_count_ >= options.max_connections &&
            probe_connection_count_ >= options.probe_connections && !context_.stopping) {

@@ -61,7 +61,7 @@ class Server {
     std::chrono::milliseconds stop_timeout{5'000};
     // This optional callback runs before the body of a request for an existing route is read. It
     // returns an error response, or nullopt to admit the request.
-    std::function<Task<std::optional<Response>>(Request&, const Router::Route&)> admit;
+    std::function<Awaitable<std::optional<Response>>(Request&, const Router::Route&)> admit;
     // This optional callback runs on any thread after each response, and must return quickly.
     std::function<void(const Exchange&)> on_exchange;
   };

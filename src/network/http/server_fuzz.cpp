@@ -11,11 +11,11 @@ namespace {
 
 namespace asio = boost::asio;
 
-Task<base::Result<Response>> answer(const Request& request) {
+Awaitable<base::Result<Response>> answer(const Request& request) {
   co_return Response{.body = std::to_string(request.body.size())};
 }
 
-Task<base::Result<Response>> count_parts(const Request& request, BodySource& body) {
+Awaitable<base::Result<Response>> count_parts(const Request& request, BodySource& body) {
   auto parts = MultipartReader::open(request, body);
   if (!parts.ok()) co_return parts.error();
   std::size_t count = 0;

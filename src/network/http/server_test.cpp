@@ -33,7 +33,7 @@ using testing::HasSubstr;
 // A handler that waits until the test releases it.
 class Gate {
  public:
-  Task<void> pass() {
+  Awaitable<void> pass() {
     entered_.set_value();
     co_await pool_.run([this] {
       opened_.get_future().wait();
@@ -53,38 +53,39 @@ class ServerTest : public testing::Test {
  protected:
   ServerTest() {
     options_.listen = "127.0.0.1:0";
-    router_.add("GET", "/hello/{name}", [](const Request& request) -> Task<base::Result<Response>> {
-      co_return Response{.content_type = "text/plain",
-                         .body = "hello " + request.parameter("name")};
-    });
-    router_.add("POST", "/echo", [](const Request& request) -> Task<base::Result<Response>> {
+    router_.add("GET", "/hello/{name}",
+                [](const Request& request) -> Awaitable<base::Result<Response>> {
+                  co_return Response{.content_type = "text/plain",
+                                     .body = "hello " + request.parameter("name")};
+                });
+    router_.add("POST", "/echo", [](const Request& request) -> Awaitable<base::Result<Response>> {
       co_return Response{.status = 201, .body = std::string(request.body)};
     });
-    router_.add_probe("/health", [](const Request&) -> Task<base::Result<Response>> {
+    router_.add_probe("/health", [](const Request&) -> Awaitable<base::Result<Response>> {
       co_return Response{.body = "{}"};
     });
-    router_.add("GET", "/query", [](const Request& request) -> Task<base::Result<Response>> {
+    router_.add("GET", "/query", [](const Request& request) -> Awaitable<base::Result<Response>> {
       co_return Response{.body = std::string(request.query_value("q").value_or("none"))};
     });
-    router_.add("GET", "/gate", [this](const Request&) -> Task<base::Result<Response>> {
+    router_.add("GET", "/gate", [this](const Request&) -> Awaitable<base::Result<Response>> {
       co_await gate_.pass();
       co_return Response{.body = "through"};
     });
-    router_.add("GET", "/wrong", [](const Request&) -> Task<base::Result<Response>> {
+    router_.add("GET", "/wrong", [](const Request&) -> Awaitable<base::Result<Response>> {
       co_return base::Error{base::ErrorCode::invalid_argument,
                             "two places are wrong",
                             {{"/a", "no"}, {"/b/0", "neither"}}};
     });
-    router_.add("GET", "/broken", [](const Request&) -> Task<base::Result<Response>> {
+    router_.add("GET", "/broken", [](const Request&) -> Awaitable<base::Result<Response>> {
       co_return base::Error{base::ErrorCode::internal, "disk 7 has gone"};
     });
-    router_.add("GET", "/throws", [](const Request&) -> Task<base::Result<Response>> {
+    router_.add("GET", "/throws", [](const Request&) -> Awaitable<base::Result<Response>> {
       throw std::bad_alloc();
       co_return Response{};
     });
-    router_.add("GET", "/count", [](const Request&) -> Task<base::Result<Response>> {
+    router_.add("GET", "/count", [](const Request&) -> Awaitable<base::Result<Response>> {
       co_return Response{.content_type = "text/plain",
-                         .stream = [](StreamWriter& out) -> Task<void> {
+                         .stream = [](StreamWriter& out) -> Awaitable<void> {
                            co_await out.write("one\n");
                            co_await out.write("two\n");
                          }};
@@ -141,12 +142,12 @@ TEST_F(ServerTest, ServesManyRequestsOnOneConnection) {
 
 TEST_F(ServerTest, AdmitsRequestsBeforeTheirBodies) {
   options_.admit = [](Request& request,
-                      const Router::Route& route) -> Task<std::optional<Response>> {
+                      const Router::Route& route) -> Awaitable<std::optional<Response>> {
     request.sender = std::string("Ann");
     if (request.header("Key") == "right") co_return std::nullopt;
     co_return problem(401, "unauthenticated", "no access to " + route.pattern, request.request_id);
   };
-  router_.add("GET", "/sender", [](const Request& request) -> Task<base::Result<Response>> {
+  router_.add("GET", "/sender", [](const Request& request) -> Awaitable<base::Result<Response>> {
     co_return Response{.body = std::any_cast<std::string>(request.sender)};
   });
   start();
@@ -370,7 +371,8 @@ TEST_F(ServerTest, AClosedConnectionFreesItsReservation) {
 
 TEST_F(ServerTest, KeepsTheLastConnectionsForOtherOwners) {
   options_.max_connections = 16;
-  options_.admit = [](Request& request, const Router::Route&) -> Task<std::optional<Response>> {
+  options_.admit = [](Request& request,
+                      const Router::Route&) -> Awaitable<std::optional<Response>> {
     request.owner = request.parameters.empty() ? "" : request.parameter("name");
     co_return std::nullopt;
   };
@@ -510,7 +512,7 @@ class SharedSocketTest : public ServerTest {
 
   std::unique_ptr<Server> serve(const std::string& name) {
     Router router;
-    router.add("GET", "/name", [name](const Request&) -> Task<base::Result<Response>> {
+    router.add("GET", "/name", [name](const Request&) -> Awaitable<base::Result<Response>> {
       co_return Response{.body = name};
     });
     options_.listen_socket = ::dup(listener_.native_handle());
@@ -592,7 +594,7 @@ TEST_F(ServerTest, StopsAlthoughAHandlerDoesNotReturn) {
 }
 
 TEST_F(ServerTest, SendsOnlyWhatAnErrorSaysToClients) {
-  router_.add("GET", "/down", [](const Request&) -> Task<base::Result<Response>> {
+  router_.add("GET", "/down", [](const Request&) -> Awaitable<base::Result<Response>> {
     co_return base::Error{.code = base::ErrorCode::unavailable,
                           .message = "no route to 10.0.0.7",
                           .for_clients = "the database does not answer"};
@@ -607,7 +609,7 @@ TEST_F(ServerTest, SendsOnlyWhatAnErrorSaysToClients) {
 TEST_F(ServerTest, LogsTheCallOfEachRequest) {
   std::ostringstream log;
   base::log_to_stream(log);
-  router_.add("POST", "/broken/{id}", [](const Request&) -> Task<base::Result<Response>> {
+  router_.add("POST", "/broken/{id}", [](const Request&) -> Awaitable<base::Result<Response>> {
     co_return base::Error{base::ErrorCode::internal, "the \"cause\"\n"};
   });
   start();
@@ -628,7 +630,7 @@ TEST_F(ServerTest, LogsTheCallOfEachRequest) {
 }
 
 TEST_F(ServerTest, StartsATraceIfTheClientSendsNone) {
-  router_.add("GET", "/trace", [](const Request& request) -> Task<base::Result<Response>> {
+  router_.add("GET", "/trace", [](const Request& request) -> Awaitable<base::Result<Response>> {
     co_return Response{.body = request.trace.to_string()};
   });
   start();

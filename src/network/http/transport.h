@@ -26,7 +26,7 @@ class Transport {
   void expires_after(std::chrono::nanoseconds time) { tcp_.expires_after(time); }
 
   // Encrypts the connection with a session of its own. REQUIRES: this was not called before.
-  Task<boost::system::error_code> accept_tls(SSL* session);
+  Awaitable<boost::system::error_code> accept_tls(SSL* session);
 
   template <class Buffers, class Token>
   auto async_read_some(const Buffers& buffers, Token&& token) {
@@ -40,9 +40,9 @@ class Transport {
   }
 
   // Tells the other side that nothing follows. Afterwards, only discard() works.
-  Task<void> end();
+  Awaitable<void> end();
   // Receives and drops bytes without decrypting them. Returns their number, or 0 at the end.
-  Task<std::size_t> discard();
+  Awaitable<std::size_t> discard();
   void close() { tcp_.close(); }
 
  private:

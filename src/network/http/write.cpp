@@ -6,7 +6,8 @@
 
 namespace zkp::network::http {
 
-Task<boost::system::error_code> write(Transport& stream, std::array<std::string_view, 3> texts) {
+Awaitable<boost::system::error_code> write(Transport& stream,
+                                           std::array<std::string_view, 3> texts) {
   std::array<boost::asio::const_buffer, 3> buffers;
   for (std::size_t i = 0; i < texts.size(); ++i) buffers[i] = {texts[i].data(), texts[i].size()};
   const auto [error, size] = co_await boost::asio::async_write(stream, buffers, kNoThrow);

@@ -9,6 +9,7 @@ namespace zkp::network::http {
 
 // Writes the texts one after another. Everything that the server sends goes through this function:
 // Asio compiles its code again for each type of buffer, which takes the compiler seconds.
-Task<boost::system::error_code> write(Transport& stream, std::array<std::string_view, 3> texts);
+Awaitable<boost::system::error_code> write(Transport& stream,
+                                           std::array<std::string_view, 3> texts);
 
 }  // namespace zkp::network::http

@@ -203,11 +203,11 @@ class Service final : public v1::Coordinator::CallbackService {
 
 class GrpcServer final : public CoordinatorServer {
  public:
-  GrpcServer(const Options& options, const Ports& ports)
+  GrpcServer(const Options& options, const Dependencies& deps)
       : rejections_(options.rejections),
-        service_(ports.sessions, ports.artifacts, rejections_),
+        service_(deps.sessions, deps.artifacts, rejections_),
         administration_(serve_administration(
-            ports.administration, {options.version, options.certificates, rejections_})) {}
+            deps.administration, {options.version, options.certificates, rejections_})) {}
   ~GrpcServer() override { stop(); }
 
   base::Status listen(const Options& options) {
@@ -260,9 +260,9 @@ class GrpcServer final : public CoordinatorServer {
 
 }  // namespace
 
-base::Result<std::unique_ptr<CoordinatorServer>> CoordinatorServer::start(const Options& options,
-                                                                          const Ports& ports) {
-  auto server = std::make_unique<GrpcServer>(options, ports);
+base::Result<std::unique_ptr<CoordinatorServer>> CoordinatorServer::start(
+    const Options& options, const Dependencies& deps) {
+  auto server = std::make_unique<GrpcServer>(options, deps);
   ZKP_CHECK(server->listen(options));
   return std::unique_ptr<CoordinatorServer>(std::move(server));
 }

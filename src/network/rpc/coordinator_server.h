@@ -49,13 +49,13 @@ class CoordinatorServer {
         std::make_shared<certificates::RejectionLog>();
   };
   // The objects that the server calls. REQUIRES: they outlive the server.
-  struct Ports {
+  struct Dependencies {
     SessionHandler& sessions;
     AdministrationHandler& administration;
     store::ArtifactStore& artifacts;
   };
   static base::Result<std::unique_ptr<CoordinatorServer>> start(const Options& options,
-                                                                const Ports& ports);
+                                                                const Dependencies& deps);
   virtual ~CoordinatorServer() = default;
   // Returns the actual port, or 0 if there is only the in-process channel.
   [[nodiscard]] virtual int port() const = 0;

@@ -312,12 +312,12 @@ TEST(CoordinatorServerPort, APortThatIsTakenIsRefused) {
   Leader sessions;
   FakeAdministration administrators;
   const Artifacts artifacts = store::make_memory_artifacts();
-  const CoordinatorServer::Ports ports{sessions, administrators, *artifacts};
-  const auto first = CoordinatorServer::start({.listen = "127.0.0.1:0"}, ports);
+  const CoordinatorServer::Dependencies deps{sessions, administrators, *artifacts};
+  const auto first = CoordinatorServer::start({.listen = "127.0.0.1:0"}, deps);
   ASSERT_TRUE(first.ok());
   EXPECT_NE((*first)->port(), 0);
   const auto second =
-      CoordinatorServer::start({.listen = fmt::format("127.0.0.1:{}", (*first)->port())}, ports);
+      CoordinatorServer::start({.listen = fmt::format("127.0.0.1:{}", (*first)->port())}, deps);
   ASSERT_FALSE(second.ok());
   EXPECT_THAT(second.error().message, testing::HasSubstr("cannot listen"));
   const AdministrationClient asker({.coordinators = {fmt::format("127.0.0.1:{}", (*first)->port())},

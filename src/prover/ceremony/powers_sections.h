@@ -26,14 +26,14 @@ struct PowersSection {
 
   [[nodiscard]] std::uint64_t size_bytes() const { return std::uint64_t{count} * sizeof(Point); }
 
-  // Returns whether the section has Lagrange bases, for domains of 2^0 to 2^largest_log() points.
+  // Returns whether the section has Lagrange bases, for domains of 2^0 to 2^largest_log2() points.
   [[nodiscard]] bool has_bases() const { return id != ptau_section::kBetaG2; }
   [[nodiscard]] std::uint32_t bases_id() const { return id + 10; }
-  [[nodiscard]] std::size_t largest_log() const {
+  [[nodiscard]] std::size_t largest_log2() const {
     return static_cast<std::size_t>(std::countr_zero(std::bit_ceil(count)));
   }
   [[nodiscard]] std::uint64_t bases_bytes() const {
-    return has_bases() ? basis_offset(largest_log() + 1) : 0;
+    return has_bases() ? basis_offset(largest_log2() + 1) : 0;
   }
   // Returns where the basis for 2^log points begins in its section.
   static std::uint64_t basis_offset(std::size_t log) {

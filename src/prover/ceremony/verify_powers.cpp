@@ -101,7 +101,7 @@ class Verifier {
                        });
       return added;
     };
-    for (std::size_t log = 0, first = 0; log <= section.largest_log(); ++log) {
+    for (std::size_t log = 0, first = 0; log <= section.largest_log2(); ++log) {
       const std::size_t end = std::min(std::size_t{1} << log, section.count);
       ZKP_CHECK(
           reader_.read_points<Point>({layout_.file, section.id, first, end - first}, add_piece));

@@ -99,21 +99,21 @@ template <class Params>
 JacobianPoint<Params> sum_of_buckets(std::span<const AffinePoint<Params>> buckets, std::size_t log,
                                      MsmBuffers& buffers) {
   using Point = JacobianPoint<Params>;
-  constexpr std::size_t kMaxRowLog = 11;
-  const std::size_t row_log = std::min(log, kMaxRowLog);
-  std::vector<base::SecretVector<AffinePoint<Params>>> by_bit(buckets.size() >> row_log);
-  parallel::for_chunks(buckets.size(), std::size_t{1} << row_log, [&](auto begin, auto end) {
-    by_bit[begin >> row_log] =
-        buffers.adder<Params>().sum_by_bits(buckets.subspan(begin, end - begin), row_log);
+  constexpr std::size_t kMaxRowLog2 = 11;
+  const std::size_t row_log2 = std::min(log, kMaxRowLog2);
+  std::vector<base::SecretVector<AffinePoint<Params>>> by_bit(buckets.size() >> row_log2);
+  parallel::for_chunks(buckets.size(), std::size_t{1} << row_log2, [&](auto begin, auto end) {
+    by_bit[begin >> row_log2] =
+        buffers.adder<Params>().sum_by_bits(buckets.subspan(begin, end - begin), row_log2);
   });
   Point rows = Point::infinity(), total = Point::infinity();
   // After an exception in another part of a proof, oneTBB skips tasks.
   if (std::ranges::any_of(by_bit, [](const auto& sums) { return sums.empty(); })) return total;
   for (std::size_t row = by_bit.size(); row-- > 0;) {
     total = total + rows;
-    rows = rows + by_bit[row].reveal()[row_log];
+    rows = rows + by_bit[row].reveal()[row_log2];
   }
-  for (std::size_t bit = row_log; bit-- > 0;) {
+  for (std::size_t bit = row_log2; bit-- > 0;) {
     total = total.doubled();
     for (const auto& sums : by_bit) total = total + sums.reveal()[bit];
   }

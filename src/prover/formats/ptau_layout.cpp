@@ -16,13 +16,13 @@ constexpr std::uint32_t kMaxPower = 28;  // Fr has roots of unity up to order 2^
 
 }  // namespace
 
-base::Result<PtauLayout> PtauLayout::parse(base::ByteView bytes, std::uint32_t domain_log) {
+base::Result<PtauLayout> PtauLayout::parse(base::ByteView bytes, std::uint32_t domain_log2) {
   ZKP_TRY(Container container, Container::parse(bytes, kPtauFile));
   PtauLayout layout(std::move(container));
   ZKP_CHECK(layout.parse_header());
-  if (domain_log > layout.power) {
+  if (domain_log2 > layout.power) {
     return layout.file.error(
-        fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", layout.power, domain_log),
+        fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", layout.power, domain_log2),
         base::Reason::too_few_powers);
   }
   ZKP_CHECK(layout.find_powers());

@@ -18,8 +18,8 @@ namespace zkp::prover::formats::inline ZKP_CURVE {
 // sizes that the header implies, and allocate nothing else.
 struct PtauLayout {
   // Reads only the sections that a Groth16 setup needs. Fails with invalid_argument if the file is
-  // not ready for phase 2, or is too small for a domain of 2^domain_log points.
-  static base::Result<PtauLayout> parse(base::ByteView bytes, std::uint32_t domain_log);
+  // not ready for phase 2, or is too small for a domain of 2^domain_log2 points.
+  static base::Result<PtauLayout> parse(base::ByteView bytes, std::uint32_t domain_log2);
   // Reads only the header and the contributions. `import response --nopoints` writes no more.
   static base::Result<PtauLayout> parse_history(base::ByteView bytes);
   // Reads sections 1 to 7.

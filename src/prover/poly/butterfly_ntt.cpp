@@ -12,8 +12,8 @@ namespace {
 
 using backend::FieldKernels;
 
-constexpr std::size_t kLeafLog = 11;  // A leaf's 64 KiB of values fit into the L2 cache.
-constexpr std::size_t kLeaf = std::size_t{1} << kLeafLog;
+constexpr std::size_t kLeafLog2 = 11;  // A leaf's 64 KiB of values fit into the L2 cache.
+constexpr std::size_t kLeaf = std::size_t{1} << kLeafLog2;
 constexpr std::size_t kMaxRows = 32;
 constexpr std::size_t kStrip = 16;  // With this many columns, kMaxRows rows fit into the L1 cache.
 

@@ -9,11 +9,11 @@ namespace {
 
 using backend::FuzzInput;
 
-// A matrix with 2^row_log rows. Intermediate values grow with the length of a row or column until
+// A matrix with 2^row_log2 rows. Intermediate values grow with the length of a row or column until
 // their first reduction, which comes at a length of at most 2^11 (see kSteps in ntt_layers.h). The
 // exception is the first pass over the columns, whose length of 2^13 would take too long here.
 struct Shape {
-  std::size_t log_size, row_log;
+  std::size_t log_size, row_log2;
 };
 constexpr std::array<Shape, 6> kShapes = {{{6, 3}, {7, 4}, {9, 4}, {9, 6}, {14, 3}, {14, 11}}};
 
@@ -29,7 +29,7 @@ struct Transforms {
     for (const backend::Kernels* kernels : backend::tested_kernels()) {
       tested.push_back(tables_of(*kernels).ntt == nullptr
                            ? make_butterfly_ntt(shape.log_size, *kernels)
-                           : make_lane_ntt(shape.log_size, shape.row_log, *kernels));
+                           : make_lane_ntt(shape.log_size, shape.row_log2, *kernels));
     }
   }
 };

@@ -97,16 +97,16 @@ class LanePowers {
 
 class LaneNtt final : public Ntt {
  public:
-  LaneNtt(std::size_t log, std::size_t row_log, const NttKernel& kernel,
+  LaneNtt(std::size_t log, std::size_t row_log2, const NttKernel& kernel,
           const backend::FieldKernels<Fr>& field)
       : kernel_(kernel) {
-    const std::size_t column_log = log - row_log;
-    plan_.rows = power_of_two(row_log);
-    plan_.columns = power_of_two(column_log);
-    plan_.coarse = power_of_two(column_log / 2);
+    const std::size_t column_log2 = log - row_log2;
+    plan_.rows = power_of_two(row_log2);
+    plan_.columns = power_of_two(column_log2);
+    plan_.coarse = power_of_two(column_log2 / 2);
     plan_.fine = plan_.columns / plan_.coarse;
     const std::size_t longest =
-        std::max(row_log, column_log);  // The shorter transforms use a prefix of the factors.
+        std::max(row_log2, column_log2);  // The shorter transforms use a prefix of the factors.
     const Fr root = root_of_order(longest);
     dif_ = twiddles(kernel, bit_reversed_powers(power_of_two(longest) / 2, root, Fr::one()));
     dit_ = twiddles(kernel, layered_powers(power_of_two(longest), root.inverse()));
@@ -213,9 +213,9 @@ std::unique_ptr<const Ntt> make_ntt(std::size_t log_size, const backend::Kernels
   return make_lane_ntt(log_size, log_size / 2, kernels);
 }
 
-std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_log,
+std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_log2,
                                          const backend::Kernels& kernels) {
-  return std::make_unique<LaneNtt>(log_size, row_log, *tables_of(kernels).ntt,
+  return std::make_unique<LaneNtt>(log_size, row_log2, *tables_of(kernels).ntt,
                                    tables_of(kernels).fr);
 }
 

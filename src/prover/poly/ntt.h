@@ -33,10 +33,10 @@ std::unique_ptr<const Ntt> make_ntt(std::size_t log_size, const backend::Kernels
 std::unique_ptr<const Ntt> make_butterfly_ntt(std::size_t log_size,
                                               const backend::Kernels& kernels);
 
-// Returns an implementation that uses NttKernel on a matrix with 2^row_log rows. Tests choose the
+// Returns an implementation that uses NttKernel on a matrix with 2^row_log2 rows. Tests choose the
 // shape, because long rows and columns have the largest intermediate values.
 // REQUIRES: the matrix has at least 8 rows and 8 columns.
-std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_log,
+std::unique_ptr<const Ntt> make_lane_ntt(std::size_t log_size, std::size_t row_log2,
                                          const backend::Kernels& kernels);
 
 }  // namespace zkp::prover::poly::inline ZKP_CURVE

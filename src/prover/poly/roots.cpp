@@ -23,15 +23,15 @@ std::size_t reverse_bits(std::size_t value, std::size_t bits) {
   return static_cast<std::size_t>(reversed_word(value) >> (64 - bits));
 }
 
-constexpr std::size_t kTileLog = 4;  // A tile takes 8 KiB.
-using Tile = std::array<std::array<Fr, 1U << kTileLog>, 1U << kTileLog>;
+constexpr std::size_t kTileLog2 = 4;  // A tile takes 8 KiB.
+using Tile = std::array<std::array<Fr, 1U << kTileLog2>, 1U << kTileLog2>;
 
 struct Tiles {
   Fr* values;
-  std::size_t side, side_log, row_shift;
+  std::size_t side, side_log2, row_shift;
 
   [[nodiscard]] Fr* row(std::size_t middle, std::size_t index) const {
-    return values + (index << row_shift) + (middle << side_log);
+    return values + (index << row_shift) + (middle << side_log2);
   }
   void load(std::size_t middle, Tile& tile) const {
     for (std::size_t i = 0; i < side; ++i) std::copy_n(row(middle, i), side, tile[i].data());
@@ -39,8 +39,8 @@ struct Tiles {
   void store_reversed(const Tile& tile, std::size_t middle) const {
     for (std::size_t i = 0; i < side; ++i) {
       Fr* const to = row(middle, i);
-      const std::size_t column = reverse_bits(i, side_log);
-      for (std::size_t j = 0; j < side; ++j) to[j] = tile[reverse_bits(j, side_log)][column];
+      const std::size_t column = reverse_bits(i, side_log2);
+      for (std::size_t j = 0; j < side; ++j) to[j] = tile[reverse_bits(j, side_log2)][column];
     }
   }
 };
@@ -80,11 +80,11 @@ std::vector<Fr> bit_reversed_powers(std::size_t size, const Fr& base, const Fr& 
 // rather than in single values.
 void bit_reverse(std::span<Fr> values) {
   const auto log = static_cast<std::size_t>(__builtin_ctzll(values.size()));
-  const std::size_t side_log = std::min(kTileLog, log / 2);
-  const std::size_t middle_log = log - 2 * side_log;
-  const Tiles tiles{values.data(), std::size_t{1} << side_log, side_log, middle_log + side_log};
-  parallel::for_each(std::size_t{1} << middle_log, [&](std::size_t middle) {
-    const std::size_t other = reverse_bits(middle, middle_log);
+  const std::size_t side_log2 = std::min(kTileLog2, log / 2);
+  const std::size_t middle_log2 = log - 2 * side_log2;
+  const Tiles tiles{values.data(), std::size_t{1} << side_log2, side_log2, middle_log2 + side_log2};
+  parallel::for_each(std::size_t{1} << middle_log2, [&](std::size_t middle) {
+    const std::size_t other = reverse_bits(middle, middle_log2);
     if (middle > other) return;
     Tile tile;
     Tile other_tile;

@@ -34,7 +34,7 @@ base::Result<ReadyCircuit> CircuitLookup::find(const statement::CircuitId& id) {
     const auto cached = verifiers_.find(circuit.key_digest);
     if (cached != verifiers_.end()) return ReadyCircuit{std::move(circuit), cached->second};
   }
-  auto verifier = proofs_.verifier(circuit.verification_key_json);
+  auto verifier = checker_.verifier(circuit.verification_key_json);
   if (!verifier.ok()) {
     return base::Error{base::ErrorCode::data_loss,
                        fmt::format("circuit {}: its record is damaged: {}", id.to_string(),

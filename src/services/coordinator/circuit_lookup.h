@@ -22,8 +22,8 @@ struct ReadyCircuit {
 class CircuitLookup {
  public:
   // REQUIRES: the arguments outlive this object.
-  CircuitLookup(network::store::CircuitStore& store, const prover::Checker& proofs)
-      : store_(store), proofs_(proofs) {}
+  CircuitLookup(network::store::CircuitStore& store, const prover::Checker& checker)
+      : store_(store), checker_(checker) {}
 
   // An entry is not_found if the circuit has no key yet, and data_loss if its record is damaged.
   using Found = std::map<statement::CircuitId, base::Result<ReadyCircuit>>;
@@ -34,7 +34,7 @@ class CircuitLookup {
   base::Result<ReadyCircuit> find(const statement::CircuitId& id);
 
   network::store::CircuitStore& store_;
-  const prover::Checker& proofs_;
+  const prover::Checker& checker_;
   std::mutex mutex_;
   // The key of this map is the digest of the proving key.
   std::map<std::string, std::shared_ptr<const prover::Verifier>> verifiers_;

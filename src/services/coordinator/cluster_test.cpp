@@ -103,7 +103,7 @@ std::unique_ptr<Coordinator> CoordinatorTest::lead(std::uint64_t term, Coordinat
   auto coordinator = ok(Coordinator::start(options, {.store = connection_,
                                                      .artifacts = *artifacts_,
                                                      .consensus = consensus,
-                                                     .proofs = proofs_,
+                                                     .checker = checker_,
                                                      .random = random_}));
   wait_until_leading(*coordinator);
   return coordinator;
@@ -123,13 +123,13 @@ std::string CoordinatorTest::upload(const base::Bytes& file) {
 void CoordinatorTest::publish_key() {
   const std::string r1cs = upload(TestKey::get().r1cs), zkey = upload(TestKey::get().zkey);
   EXPECT_TRUE(store_->take_leadership({1}).ok());
-  const auto record = ok(check_setup(kCircuit, {r1cs, zkey}, proofs_, *artifacts_));
+  const auto record = ok(check_setup(kCircuit, {r1cs, zkey}, checker_, *artifacts_));
   EXPECT_TRUE(store_->circuits().publish_circuit({1}, record).ok());
 }
 
 statement::ExpectedSignals CoordinatorTest::expected_of(const std::string& number) {
   return ok(
-      proofs_.expected_signals({kCircuit}, circuit::write_inputs(inputs_of(number)).reveal(), {}));
+      checker_.expected_signals({kCircuit}, circuit::write_inputs(inputs_of(number)).reveal(), {}));
 }
 
 TaskId CoordinatorTest::submit(const std::string& number) {

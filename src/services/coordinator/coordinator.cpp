@@ -39,27 +39,27 @@ struct Overloaded : Lambdas... {
 // The event loop owns all state. Only cluster() reads it from other threads, under mutex_.
 class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationHandler {
  public:
-  Node(const CoordinatorOptions& options, CoordinatorPorts ports, std::unique_ptr<EventLoop> loop)
+  Node(const CoordinatorOptions& options, CoordinatorPorts deps, std::unique_ptr<EventLoop> loop)
       : options_(options),
-        ports_(ports),
+        deps_(deps),
         loop_(std::move(loop)),
-        clock_(ports.store, *loop_),
-        work_(ports.store, ports.artifacts, ports.proofs, clock_),
-        watch_(options.watch, clock_, ports.consensus, *loop_),
-        membership_(options.watch, ports.consensus, *loop_) {}
+        clock_(deps.store, *loop_),
+        work_(deps.store, deps.artifacts, deps.checker, clock_),
+        watch_(options.watch, clock_, deps.consensus, *loop_),
+        membership_(options.watch, deps.consensus, *loop_) {}
   Node(const Node&) = delete;
   Node& operator=(const Node&) = delete;
   ~Node() override { stop(); }
 
   base::Status open() {
-    return ports_.consensus.start([this](const consensus::State& state) {
+    return deps_.consensus.start([this](const consensus::State& state) {
       loop_->post([this, state] { on_consensus(state); });
     });
   }
 
   void stop() override {
     if (std::exchange(stopped_, true)) return;
-    ports_.consensus.stop();
+    deps_.consensus.stop();
     loop_->post([this] {
       subscription_.reset();
       term_work_.reset();
@@ -78,12 +78,12 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
 
   ClusterState cluster() const override {
     const std::lock_guard lock(mutex_);
-    ClusterState state = describe_cluster(ports_.consensus, watch_.problem(), scheduler_.get());
+    ClusterState state = describe_cluster(deps_.consensus, watch_.problem(), scheduler_.get());
     if (state.problem.empty()) {
       state.problem = membership_.problem();
       state.problem_is_of_raft = !state.problem.empty();
     }
-    state.proofs = ports_.proofs.counts();
+    state.proofs = deps_.checker.counts();
     state.store_retries = retries_;
     state.measured = work_.measured();
     std::ranges::move(clock_.latency().collect(), std::back_inserter(state.measured));
@@ -126,18 +126,18 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   }
 
   void add_coordinator(const v1::CoordinatorAddress& coordinator, Done done) override {
-    ports_.consensus.add_member({.id = coordinator.id(),
-                                 .raft_address = coordinator.raft_address(),
-                                 .worker_address = coordinator.worker_address(),
-                                 .http_address = coordinator.http_address(),
-                                 .voter = coordinator.voter()},
-                                std::move(done));
+    deps_.consensus.add_member({.id = coordinator.id(),
+                                .raft_address = coordinator.raft_address(),
+                                .worker_address = coordinator.worker_address(),
+                                .http_address = coordinator.http_address(),
+                                .voter = coordinator.voter()},
+                               std::move(done));
   }
   void remove_coordinator(const std::string& id, Done done) override {
-    ports_.consensus.remove_member(id, std::move(done));
+    deps_.consensus.remove_member(id, std::move(done));
   }
   void transfer_leadership(const std::string& id, Done done) override {
-    ports_.consensus.transfer(id, std::move(done));
+    deps_.consensus.transfer(id, std::move(done));
   }
   void drain_worker(const std::string& id, Done done) override {
     loop_->post([this, worker = WorkerId{id}, done = std::move(done)] {
@@ -179,7 +179,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
 
   void take_over(Term term) {
     term_ = term;
-    subscription_ = ports_.store.subscribe([this](const store::Notification& notification) {
+    subscription_ = deps_.store.subscribe([this](const store::Notification& notification) {
       if (!concerns_leader(notification)) return;
       loop_->post([this, notification] { on_notification(notification); });
     });
@@ -198,10 +198,10 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     {
       const std::lock_guard lock(mutex_);
       scheduler::Options options = options_.scheduler;
-      options.seed = ports_.random.next_u64();
+      options.seed = deps_.random.next_u64();
       scheduler_ = std::make_unique<scheduler::Scheduler>(options);
     }
-    event.workers = read_records(*ports_.consensus.agreement());
+    event.workers = read_records(*deps_.consensus.agreement());
     feed(std::move(event));
     release_parked();
   }
@@ -296,7 +296,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
         joined->worker.value, joined->slots, joined->running.size(), joined->version);
     sessions_.add(joined->worker, {session, hello.process_id()});
     feed(*std::move(joined));
-    if (!ports_.consensus.agreement()->workers.contains(hello.worker_id())) replicate_records();
+    if (!deps_.consensus.agreement()->workers.contains(hello.worker_id())) replicate_records();
   }
 
   // --- Replication of the workers' records ------------------------------------------------------
@@ -305,11 +305,11 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   // calls this again, so lost proposals are retried.
   void replicate_records() {
     if (!scheduler_ || proposals_ > 0 || changes_ > 0) return;
-    auto changes = commands_to_sync(*ports_.consensus.agreement(), scheduler_->worker_records());
+    auto changes = commands_to_sync(*deps_.consensus.agreement(), scheduler_->worker_records());
     changes.resize(std::min(changes.size(), kMaxProposals));
     proposals_ = changes.size();
     for (consensus::Command& change : changes) {
-      ports_.consensus.propose(std::move(change), [this](const base::Status& status) {
+      deps_.consensus.propose(std::move(change), [this](const base::Status& status) {
         loop_->post([this, ok = status.ok()] {
           --proposals_;
           if (ok) replicate_records();
@@ -335,14 +335,14 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     }
     change(known->second);
     ++changes_;
-    ports_.consensus.propose({worker.value, write_record(known->second)},
-                             [this, event, done](const base::Status& s) {
-                               loop_->post([this, event, done, s] {
-                                 --changes_;
-                                 if (s.ok() && scheduler_) feed(event);
-                                 done(s);
-                               });
-                             });
+    deps_.consensus.propose({worker.value, write_record(known->second)},
+                            [this, event, done](const base::Status& s) {
+                              loop_->post([this, event, done, s] {
+                                --changes_;
+                                if (s.ok() && scheduler_) feed(event);
+                                done(s);
+                              });
+                            });
   }
 
   void redirect(const std::shared_ptr<rpc::Session>& session) {
@@ -478,7 +478,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   }
 
   const CoordinatorOptions options_;
-  const CoordinatorPorts ports_;
+  const CoordinatorPorts deps_;
   const std::unique_ptr<EventLoop> loop_;
   StoreClock clock_;
   LeaderWork work_;
@@ -513,9 +513,9 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
 }  // namespace
 
 base::Result<std::unique_ptr<Coordinator>> Coordinator::start(const CoordinatorOptions& options,
-                                                              CoordinatorPorts ports,
+                                                              CoordinatorPorts deps,
                                                               std::unique_ptr<EventLoop> loop) {
-  auto node = std::make_unique<Node>(options, ports, std::move(loop));
+  auto node = std::make_unique<Node>(options, deps, std::move(loop));
   ZKP_CHECK(node->open());
   return std::unique_ptr<Coordinator>(std::move(node));
 }

@@ -38,7 +38,7 @@ struct CoordinatorPorts {
   network::store::Store& store;
   network::store::ArtifactStore& artifacts;
   network::consensus::Consensus& consensus;
-  const prover::Checker& proofs;
+  const prover::Checker& checker;
   base::Random& random;
 };
 
@@ -68,7 +68,7 @@ class Coordinator {
  public:
   // Starts the coordinator and its consensus. stop() and the destructor stop both.
   static base::Result<std::unique_ptr<Coordinator>> start(
-      const CoordinatorOptions& options, CoordinatorPorts ports,
+      const CoordinatorOptions& options, CoordinatorPorts deps,
       std::unique_ptr<EventLoop> loop = start_threads());
   virtual ~Coordinator() = default;
 

@@ -303,14 +303,14 @@ TEST_F(CoordinatorTest, AWorkersKeyMustPassTheChecksOfARegisteredCircuit) {
   const std::size_t size = TestKey::get().zkey.size();
   base::Bytes longer = TestKey::get().zkey;
   longer.push_back(0);
-  const auto refused = check_setup("test/1", {r1cs, upload(longer)}, proofs_, *artifacts_);
+  const auto refused = check_setup("test/1", {r1cs, upload(longer)}, checker_, *artifacts_);
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(refused.error().message, fmt::format("the key has {} bytes, want {}", size + 1, size));
   const auto problem = [&](const auto& change) -> std::string {
     auto key = groth16::read_zkey(TestKey::get().zkey, formats::PointChecks::none).value();
     change(key);
     const auto checked =
-        check_setup("test/1", {r1cs, upload(groth16::write_zkey(key))}, proofs_, *artifacts_);
+        check_setup("test/1", {r1cs, upload(groth16::write_zkey(key))}, checker_, *artifacts_);
     return checked.ok() ? "none" : checked.error().message;
   };
   EXPECT_EQ(problem([](auto&) {}), "none");

@@ -263,7 +263,7 @@ struct LeaderWork::EffectVisitor {
   Result<Answers> operator()(const scheduler::PublishSetup& e) const {
     scheduler::SetupChecked event{.circuit = e.circuit, .worker = e.worker};
     auto circuit =
-        check_setup(e.circuit, {e.r1cs_digest, e.zkey_digest}, work.proofs_, work.artifacts_);
+        check_setup(e.circuit, {e.r1cs_digest, e.zkey_digest}, work.checker_, work.artifacts_);
     if (!circuit.ok()) {
       if (circuit.error().code == ErrorCode::unavailable) return circuit.error();
       event.problem = circuit.error().message;

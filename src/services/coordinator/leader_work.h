@@ -29,12 +29,12 @@ class LeaderWork {
  public:
   // REQUIRES: the arguments outlive this object.
   LeaderWork(network::store::Store& store, network::store::ArtifactStore& artifacts,
-             const prover::Checker& proofs, const base::Clock& clock)
+             const prover::Checker& checker, const base::Clock& clock)
       : store_(store),
         artifacts_(artifacts),
-        proofs_(proofs),
+        checker_(checker),
         clock_(clock),
-        lookup_(store.circuits(), proofs) {}
+        lookup_(store.circuits(), checker) {}
 
   // Records the new term in the store, which then refuses older leaders. Returns the scheduler's
   // first event.
@@ -75,7 +75,7 @@ class LeaderWork {
 
   network::store::Store& store_;
   network::store::ArtifactStore& artifacts_;
-  const prover::Checker& proofs_;
+  const prover::Checker& checker_;
   const base::Clock& clock_;
   CircuitLookup lookup_;
   status::Durations stages_ = status::stage_durations();

@@ -22,12 +22,12 @@ TEST_F(CoordinatorTest, FilesWithoutACircuitAreRemovedAfterADay) {
   ASSERT_EQ(used.size(), 2U);
   const std::string unused = upload({1, 2, 3});
 
-  LeaderWork today(*store_, *artifacts_, proofs_, clock_);
+  LeaderWork today(*store_, *artifacts_, checker_, clock_);
   today.remove_unused_files();
   EXPECT_TRUE(artifacts_->size_bytes(unused).ok());
 
   const ClockOfTomorrow tomorrow;
-  LeaderWork later(*store_, *artifacts_, proofs_, tomorrow);
+  LeaderWork later(*store_, *artifacts_, checker_, tomorrow);
   later.remove_unused_files();
   EXPECT_EQ(artifacts_->size_bytes(unused).error().code, base::ErrorCode::not_found);
   for (const std::string& digest : used) EXPECT_TRUE(artifacts_->size_bytes(digest).ok());
@@ -38,7 +38,7 @@ TEST_F(CoordinatorTest, MeasuresTheStagesOfATaskAndPassesItsTraceOn) {
   constexpr network::task::Term kTerm{1};
   publish_key();
   const auto id = submit("7");
-  LeaderWork work(*store_, *artifacts_, proofs_, clock_);
+  LeaderWork work(*store_, *artifacts_, checker_, clock_);
   ASSERT_TRUE(work.take_over(kTerm).ok());
 
   const network::task::Task task = find(id);

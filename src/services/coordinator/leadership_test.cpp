@@ -19,7 +19,7 @@ class LeadershipTest : public CoordinatorTest {
     auto coordinator = Coordinator::start(options, {.store = connection_,
                                                     .artifacts = *artifacts_,
                                                     .consensus = consensus_,
-                                                    .proofs = proofs_,
+                                                    .checker = checker_,
                                                     .random = random_});
     EXPECT_TRUE(coordinator.ok());
     return std::move(coordinator).value();
@@ -261,7 +261,7 @@ TEST_F(LeadershipTest, AQuarantineIsAgreedOnAndTheNextLeaderKeepsIt) {
   const auto next = Coordinator::start({}, {.store = *store_,
                                             .artifacts = *artifacts_,
                                             .consensus = other,
-                                            .proofs = proofs_,
+                                            .checker = checker_,
                                             .random = random_})
                         .value();
   other.lead(2);

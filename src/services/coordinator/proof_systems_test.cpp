@@ -44,7 +44,7 @@ class ProofSystemTest : public CoordinatorTest, public testing::WithParamInterfa
  protected:
   // Submits a task without expected signals, so that only verification can detect a wrong signal.
   TaskId submit_product() {
-    const auto key = proofs_.check_key({.key = base::as_bytes(zkey_)}, {}).value();
+    const auto key = checker_.check_key({.key = base::as_bytes(zkey_)}, {}).value();
     const network::store::Circuit circuit{.key_digest = "sha256:product",
                                           .proof_system = key.proof_system,
                                           .verification_key_json = key.verification_key_json,
@@ -100,7 +100,7 @@ TEST_P(ProofSystemTest, TheLeaderRejectsAProofWithAnyElementOrSignalChanged) {
   constexpr network::task::Term kTerm{1};
   const network::task::Task task = find(submit_product());
   const scheduler::AttemptRef ref{task.id, {1}};
-  LeaderWork work(*store_, *artifacts_, proofs_, clock_);
+  LeaderWork work(*store_, *artifacts_, checker_, clock_);
   ASSERT_TRUE(work.take_over(kTerm).ok());
   ASSERT_TRUE(work.claim(kTerm, {{ref, {"worker"}, task.project, task.statement, {}}}).ok());
   const auto verdict_on = [&](const Proof& proof) {

@@ -28,18 +28,18 @@ Result<base::Bytes> read_file(const std::string& digest, std::uint64_t size,
 }  // namespace
 
 Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
-                                            const SetupFiles& files, const prover::Checker& proofs,
+                                            const SetupFiles& files, const prover::Checker& checker,
                                             network::store::ArtifactStore& artifacts) {
   const statement::Shape* shape = circuit.shape();
   if (shape == nullptr) return invalid_setup("workers make no keys for registered circuits");
-  ZKP_TRY(const auto expected, proofs.files_of(*shape));
+  ZKP_TRY(const auto expected, checker.files_of(*shape));
   if (files.r1cs_digest != base::digest_name(base::sha256(expected.constraints))) {
     return invalid_setup("the constraint system is not this circuit's");
   }
   ZKP_CHECK(artifacts.size_bytes(files.r1cs_digest));
   ZKP_TRY(const base::Bytes key, read_file(files.zkey_digest, expected.key_bytes, artifacts));
   ZKP_TRY(auto checked,
-          proofs.check_key({.constraints = expected.constraints, .key = key, .program = {}}, {}));
+          checker.check_key({.constraints = expected.constraints, .key = key, .program = {}}, {}));
   if (!checked.forgeable.empty()) return invalid_setup(std::move(checked.forgeable));
   return network::store::Circuit{
       .id = circuit,

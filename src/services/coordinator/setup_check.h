@@ -18,7 +18,7 @@ struct SetupFiles {
 // says what is wrong with the files. Can block for seconds. Thread-safe.
 base::Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
                                                   const SetupFiles& files,
-                                                  const prover::Checker& proofs,
+                                                  const prover::Checker& checker,
                                                   network::store::ArtifactStore& artifacts);
 
 }  // namespace zkp::services::coordinator

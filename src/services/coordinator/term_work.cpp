@@ -69,7 +69,7 @@ struct Step {
 // Code that runs in a lane must not use `this`, which may have been destroyed by then.
 class BatchedWork final : public TermWork {
  public:
-  BatchedWork(Term term, Ports ports) : term_(term), ports_(std::move(ports)) {
+  BatchedWork(Term term, Dependencies deps) : term_(term), deps_(std::move(deps)) {
     take_over(kFirstRetry);
   }
 
@@ -100,8 +100,8 @@ class BatchedWork final : public TermWork {
   // Runs the call in a lane, and gives its result to `done` on the loop.
   template <class T>
   void run(EventLoop::Lane lane, std::function<T()> call, std::function<void(T)> done) {
-    ports_.loop.run_blocking(lane, [&loop = ports_.loop, alive = std::weak_ptr(alive_),
-                                    call = std::move(call), done = std::move(done)]() mutable {
+    deps_.loop.run_blocking(lane, [&loop = deps_.loop, alive = std::weak_ptr(alive_),
+                                   call = std::move(call), done = std::move(done)]() mutable {
       if (alive.expired()) return;
       loop.post([alive, done = std::move(done), result = call()]() mutable {
         if (!alive.expired()) done(std::move(result));
@@ -113,13 +113,13 @@ class BatchedWork final : public TermWork {
   void retry(const base::Error& error, const std::string& what, const base::LogFields& fields,
              base::Duration pause, const std::function<void(base::Duration)>& again) {
     if (error.code == base::ErrorCode::failed_precondition) {
-      ports_.loop.post(in_term(ports_.on_fenced));
+      deps_.loop.post(in_term(deps_.on_fenced));
       return;
     }
-    ++ports_.retries;
+    ++deps_.retries;
     base::log_warning(fields, "The store did not answer; retry in {} ms: {}: {}", pause.count(),
                       what, error.message);
-    ports_.loop.after(pause, in_term([again, pause] { again(std::min(2 * pause, kMaxRetry)); }));
+    deps_.loop.after(pause, in_term([again, pause] { again(std::min(2 * pause, kMaxRetry)); }));
   }
 
   // --- Batches ----------------------------------------------------------------------------------
@@ -142,8 +142,8 @@ class BatchedWork final : public TermWork {
         begin_batch(step);
       });
     });
-    if (step.batch_delay.count() == 0) return ports_.loop.post(std::move(begin));
-    ports_.loop.after(step.batch_delay, std::move(begin));
+    if (step.batch_delay.count() == 0) return deps_.loop.post(std::move(begin));
+    deps_.loop.after(step.batch_delay, std::move(begin));
   }
 
   template <class Job, class Result>
@@ -174,11 +174,11 @@ class BatchedWork final : public TermWork {
     run<Results>(EventLoop::Lane::work, [call = step.call, jobs] { return call(*jobs); }, done);
   }
 
-  void pass_on(scheduler::Event answer) const { ports_.on_answer(std::move(answer)); }
+  void pass_on(scheduler::Event answer) const { deps_.on_answer(std::move(answer)); }
   void pass_on(ProofCheck proof) {
     run<CheckedProof>(
         EventLoop::Lane::proofs,
-        [&work = ports_.work, proof = std::move(proof)] { return work.check(proof); },
+        [&work = deps_.work, proof = std::move(proof)] { return work.check(proof); },
         [this](CheckedProof checked) { add(verdicts_, std::move(checked)); });
   }
 
@@ -186,47 +186,47 @@ class BatchedWork final : public TermWork {
 
   void take_over(base::Duration pause) {
     using Taken = base::Result<scheduler::TookOver>;
-    run<Taken>(EventLoop::Lane::work, ports_.take_over, [this, pause](Taken taken) {
+    run<Taken>(EventLoop::Lane::work, deps_.take_over, [this, pause](Taken taken) {
       if (!taken.ok()) {
         retry(taken.error(), fmt::format("take over in term {}", term_.value), {}, pause,
               [this](base::Duration next) { take_over(next); });
         return;
       }
-      ports_.on_taken_over(*std::move(taken));
+      deps_.on_taken_over(*std::move(taken));
       remove_files();
     });
   }
 
   void remove_files() {
-    ports_.loop.run_blocking(EventLoop::Lane::files, [&work = ports_.work, &loop = ports_.loop,
-                                                      again = in_term([this] { remove_files(); })] {
+    deps_.loop.run_blocking(EventLoop::Lane::files, [&work = deps_.work, &loop = deps_.loop,
+                                                     again = in_term([this] { remove_files(); })] {
       work.remove_unused_files();
       loop.after(kRemoveFilesEvery, again);
     });
   }
 
   const Term term_;
-  const Ports ports_;
+  const Dependencies deps_;
   // Callbacks hold weak pointers to this token, to find out whether this object still exists.
   const std::shared_ptr<const int> alive_ = std::make_shared<int>();
 
-  Step<scheduler::Claim> claims_{std::bind_front(&LeaderWork::claim, &ports_.work, term_)};
+  Step<scheduler::Claim> claims_{std::bind_front(&LeaderWork::claim, &deps_.work, term_)};
   Step<scheduler::RecordStart> starts_{
-      std::bind_front(&LeaderWork::record_starts, &ports_.work, term_)};
+      std::bind_front(&LeaderWork::record_starts, &deps_.work, term_)};
   Step<scheduler::Progress> progress_{
-      std::bind_front(&LeaderWork::report_progress, &ports_.work, term_), kProgressDelay};
+      std::bind_front(&LeaderWork::report_progress, &deps_.work, term_), kProgressDelay};
   Step<scheduler::Verify, ProofCheck> proofs_{
-      std::bind_front(&LeaderWork::begin_checks, &ports_.work)};
-  Step<CheckedProof> verdicts_{std::bind_front(&LeaderWork::store_verdicts, &ports_.work, term_)};
-  Step<scheduler::Effect> others_{[&work = ports_.work, term = term_](const auto& effects) {
+      std::bind_front(&LeaderWork::begin_checks, &deps_.work)};
+  Step<CheckedProof> verdicts_{std::bind_front(&LeaderWork::store_verdicts, &deps_.work, term_)};
+  Step<scheduler::Effect> others_{[&work = deps_.work, term = term_](const auto& effects) {
     return work.carry_out(term, effects.front());
   }};
 };
 
 }  // namespace
 
-std::unique_ptr<TermWork> TermWork::start(Term term, Ports ports) {
-  return std::make_unique<BatchedWork>(term, std::move(ports));
+std::unique_ptr<TermWork> TermWork::start(Term term, Dependencies deps) {
+  return std::make_unique<BatchedWork>(term, std::move(deps));
 }
 
 }  // namespace zkp::services::coordinator

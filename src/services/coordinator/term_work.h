@@ -22,7 +22,7 @@ namespace zkp::services::coordinator {
 class TermWork {
  public:
   // REQUIRES: the references outlive the loop. Only on_fenced may destroy the TermWork.
-  struct Ports {
+  struct Dependencies {
     LeaderWork& work;
     EventLoop& loop;
     std::atomic<std::uint64_t>& retries;  // The number of calls that were retried.
@@ -33,7 +33,7 @@ class TermWork {
     std::function<void()> on_fenced;
   };
   // Takes over in the store. From then on, it also removes unused files every hour.
-  [[nodiscard]] static std::unique_ptr<TermWork> start(network::task::Term term, Ports ports);
+  [[nodiscard]] static std::unique_ptr<TermWork> start(network::task::Term term, Dependencies deps);
   virtual ~TermWork() = default;
 
   // REQUIRES: the effect concerns the store.

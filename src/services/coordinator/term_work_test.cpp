@@ -47,7 +47,7 @@ TEST_F(CoordinatorTest, AClaimThatAlwaysFailsHoldsUpNoOther) {
   others.insert(submit().to_string());
   network::consensus::Solo solo({.node_id = "coordinator-1", .address = "", .term = 1});
   const auto coordinator =
-      Coordinator::start({}, {store, *artifacts_, solo, proofs_, random_}).value();
+      Coordinator::start({}, {store, *artifacts_, solo, checker_, random_}).value();
   const WorkerPtr worker = join(*coordinator, hello("worker-1", 3));
   EXPECT_EQ((std::set{next_assignment(worker).task_id(), next_assignment(worker).task_id()}),
             others);

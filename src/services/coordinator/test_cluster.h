@@ -85,7 +85,7 @@ class CoordinatorTest : public testing::Test {
   std::condition_variable store_changed_;
   base::SystemClock clock_;
   base::SystemRandom random_;
-  const prover::CircomChecker proofs_{
+  const prover::CircomChecker checker_{
       {.kernels = prover::backend::portable_kernels(), .random = random_}};
   std::unique_ptr<network::store::Store> store_;
   // The store as the coordinators of lead() see it. Random calls fail, except for claims: after a

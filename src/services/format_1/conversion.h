@@ -12,11 +12,11 @@
 // in network/store/format_1.h. This second step does what SQL cannot do.
 namespace zkp::services::format_1 {
 
-struct Ports {
+struct Dependencies {
   network::store::Store& store;
   std::unique_ptr<network::store::Unconverted> unconverted;
   network::store::ArtifactStore& artifacts;
-  const prover::Checker& proofs;
+  const prover::Checker& checker;
   const std::optional<SharedKey>& key;
   const InputSeal& seal;
   base::Random& random;
@@ -27,6 +27,6 @@ struct Ports {
 // interrupted and repeated, even by several processes at once. If the key does not decrypt a task's
 // inputs, the task stays held and the log says so. Fails with failed_precondition if tasks are held
 // and there is no key.
-base::Status finish_conversion(const Ports& ports, const std::stop_token& stop);
+base::Status finish_conversion(const Dependencies& deps, const std::stop_token& stop);
 
 }  // namespace zkp::services::format_1

@@ -62,7 +62,7 @@ Needs described_needs() {
 class AccessTest : public GatewayTest {
  protected:
   AccessTest() {
-    options_.access = {.needs_api_keys = true, .reread_keys = 10ms};
+    options_.access = {.needs_api_keys = true, .key_refresh_interval = 10ms};
     options_.cors_origins = {kShop};
   }
 
@@ -660,22 +660,22 @@ TEST_F(SessionTest, Ends) {
 TEST(RateLimit, AllowsTheRequestsOfOneSecondAtOnce) {
   RateLimit::Clock::time_point now{};
   RateLimit limit(2, now);
-  EXPECT_TRUE(limit.allows(now));
-  EXPECT_TRUE(limit.allows(now));
-  EXPECT_FALSE(limit.allows(now));
-  EXPECT_FALSE(limit.allows(now + 499ms));
-  EXPECT_TRUE(limit.allows(now + 501ms));
-  EXPECT_FALSE(limit.allows(now + 501ms));
-  EXPECT_FALSE(limit.allows(now));  // Another thread may have read the clock earlier.
+  EXPECT_TRUE(limit.try_acquire(now));
+  EXPECT_TRUE(limit.try_acquire(now));
+  EXPECT_FALSE(limit.try_acquire(now));
+  EXPECT_FALSE(limit.try_acquire(now + 499ms));
+  EXPECT_TRUE(limit.try_acquire(now + 501ms));
+  EXPECT_FALSE(limit.try_acquire(now + 501ms));
+  EXPECT_FALSE(limit.try_acquire(now));  // Another thread may have read the clock earlier.
   now += 1h;
-  EXPECT_TRUE(limit.allows(now));
-  EXPECT_TRUE(limit.allows(now));
-  EXPECT_FALSE(limit.allows(now));
+  EXPECT_TRUE(limit.try_acquire(now));
+  EXPECT_TRUE(limit.try_acquire(now));
+  EXPECT_FALSE(limit.try_acquire(now));
 }
 
 TEST(RateLimit, ZeroMeansNoLimit) {
   RateLimit limit(0, {});
-  for (int i = 0; i < 1000; ++i) EXPECT_TRUE(limit.allows({}));
+  for (int i = 0; i < 1000; ++i) EXPECT_TRUE(limit.try_acquire({}));
 }
 
 }  // namespace

@@ -14,7 +14,7 @@ using testing::HasSubstr;
 class ApiKeyTest : public GatewayTest {
  protected:
   ApiKeyTest() {
-    options_.access = {.needs_api_keys = true, .reread_keys = 10ms};
+    options_.access = {.needs_api_keys = true, .key_refresh_interval = 10ms};
     options_.cors_origins = {"https://shop.example"};
   }
 
@@ -91,7 +91,7 @@ TEST_F(ApiKeyTest, AProjectKeepsAnAdministrator) {
 TEST_F(ApiKeyTest, ARevokedKeyCreatesNoOther) {
   const std::string admin = issue("shop", Role::admin), other = issue("shop", Role::admin);
   // With these times, the gateway's cache does not notice the revocation.
-  options_.access.reread_keys = options_.access.trust_keys = 1h;
+  options_.access.key_refresh_interval = options_.access.trust_keys = 1h;
   start();
   ASSERT_EQ(send(admin, "GET", kKeys).status, 200U);
   ASSERT_TRUE(store_->accounts().revoke_api_key(id_of(admin), {}, clock_.now()).ok());

@@ -75,54 +75,55 @@ base::Result<std::uint64_t> memory_for_requests(const Gateway::Options& options)
                            min_mib)};
 }
 
-std::size_t max_small_witness_bytes(const Gateway::Options& options, const Gateway::Ports& ports) {
+std::size_t max_small_witness_bytes(const Gateway::Options& options,
+                                    const Gateway::Dependencies& deps) {
   if (options.max_small_witness_bytes != 0) return options.max_small_witness_bytes;
-  return ports.artifacts.is_object_storage() ? 1 << 20 : kMaxHeldWitnessBytes;
+  return deps.artifacts.is_object_storage() ? 1 << 20 : kMaxHeldWitnessBytes;
 }
 
 class HttpGateway final : public Gateway {
  public:
-  HttpGateway(const Options& options, const Ports& ports)
+  HttpGateway(const Options& options, const Dependencies& deps)
       : options_(options),
-        ports_(ports),
+        deps_(deps),
         lanes_({options.store_threads, RegistrationHandler::kMaxUploads,
-                ports.artifacts.is_object_storage()}),
+                deps.artifacts.is_object_storage()}),
         probe_pool_(2),
-        access_(options.access, {ports.store.accounts(), ports.fingerprints, ports.clock}),
-        tokens_(access_.tokens(), ports.clock, ports.random, options.cors_origins),
-        keys_(ports.store, ports.random),
-        watch_(ports.store),
-        wait_reasons_(ports.store, ports.cluster, ports.clock),
+        access_(options.access, {deps.store.accounts(), deps.fingerprints, deps.clock}),
+        tokens_(access_.tokens(), deps.clock, deps.random, options.cors_origins),
+        keys_(deps.store, deps.random),
+        watch_(deps.store),
+        wait_reasons_(deps.store, deps.cluster, deps.clock),
         submissions_({options.max_pending, options.max_project_bytes},
-                     {ports.store, ports.proofs, ports.seal, ports.clock, ports.random}),
-        directory_(ports.store.circuits(), ports.proofs),
-        uploads_({options.upload_part_bytes, options.max_witness_bytes, options.max_circuit_bytes,
-                  options.max_project_bytes},
-                 {ports.store, ports.artifacts, ports.proofs, ports.seal, ports.fingerprints,
-                  ports.random}),
+                     {deps.store, deps.checker, deps.seal, deps.clock, deps.random}),
+        directory_(deps.store.circuits(), deps.checker),
+        uploads_(
+            {options.upload_part_bytes, options.max_witness_bytes, options.max_circuit_bytes,
+             options.max_project_bytes},
+            {deps.store, deps.artifacts, deps.checker, deps.seal, deps.fingerprints, deps.random}),
         upload_requests_(
             {uploads_, std::bind_front(&HttpGateway::circuit_of_upload, this), lanes_}),
-        witnesses_({options.max_witness_bytes, max_small_witness_bytes(options, ports)},
-                   {ports.store.tasks(), ports.proofs, directory_, ports.fingerprints, submissions_,
+        witnesses_({options.max_witness_bytes, max_small_witness_bytes(options, deps)},
+                   {deps.store.tasks(), deps.checker, directory_, deps.fingerprints, submissions_,
                     uploads_, lanes_}),
-        registry_({ports.store.circuits(), ports.artifacts, ports.proofs, ports.clock, submissions_,
-                   pins_},
-                  {options.max_project_versions, options.max_project_bytes}),
-        proofs_(
-            {options.max_body_bytes, options.reread, options.heartbeat, options.max_stream_time},
-            {ports.store.tasks(), ports.proofs, directory_, ports.fingerprints, ports.clock,
-             submissions_, witnesses_, lanes_, watch_, access_, wait_reasons_}),
-        batches_({ports.store, ports.proofs, directory_, ports.fingerprints, submissions_},
+        registry_(
+            {deps.store.circuits(), deps.artifacts, deps.checker, deps.clock, submissions_, pins_},
+            {options.max_project_versions, options.max_project_bytes}),
+        proofs_({options.max_body_bytes, options.poll_interval, options.heartbeat,
+                 options.max_stream_time},
+                {deps.store.tasks(), deps.checker, directory_, deps.fingerprints, deps.clock,
+                 submissions_, witnesses_, lanes_, watch_, access_, wait_reasons_}),
+        batches_({deps.store, deps.checker, directory_, deps.fingerprints, submissions_},
                  options.max_batch_time),
-        circuits_(directory_, ports.store, ports.proofs, options.compatibility),
-        file_sizes_(ports.artifacts),
-        deletions_({ports.store, ports.artifacts, directory_, file_sizes_, pins_}),
-        usage_({ports.store.accounts(), file_sizes_, ports.clock}, options.max_project_bytes),
+        circuits_(directory_, deps.store, deps.checker, options.compatibility),
+        file_sizes_(deps.artifacts),
+        deletions_({deps.store, deps.artifacts, directory_, file_sizes_, pins_}),
+        usage_({deps.store.accounts(), file_sizes_, deps.clock}, options.max_project_bytes),
         cluster_({options.max_pending, options.version,
                   options.certificate ? options.certificate->certificate : "",
                   !options.pools.empty(), options.is_open},
-                 {ports.store, ports.cluster, submissions_, ports.clock}),
-        statistics_(options.reuse_statistics, ports.store.tasks(), ports.clock),
+                 {deps.store, deps.cluster, submissions_, deps.clock}),
+        statistics_(options.reuse_statistics, deps.store.tasks(), deps.clock),
         registrations_({options.upload_folder, options.max_body_bytes, options.max_circuit_bytes,
                         options.compatibility},
                        {access_, directory_, registry_, uploads_, lanes_}) {}
@@ -154,8 +155,8 @@ class HttpGateway final : public Gateway {
     options.on_exchange = [this](const http::Exchange& exchange) {
       request_metrics_.count(exchange);
     };
-    ZKP_TRY(server_, http::Server::start(std::move(options), std::move(router), ports_.random));
-    sweeper_.emplace(ports_.store, ports_.artifacts, options_.sweep);
+    ZKP_TRY(server_, http::Server::start(std::move(options), std::move(router), deps_.random));
+    sweeper_.emplace(deps_.store, deps_.artifacts, options_.sweep);
     return {};
   }
 
@@ -183,7 +184,7 @@ class HttpGateway final : public Gateway {
       return in_lane(lane, call, request);
     });
   }
-  http::Task<Reply> in_lane(Lane lane, const Call& call, const Request& request) {
+  http::Awaitable<Reply> in_lane(Lane lane, const Call& call, const Request& request) {
     co_return co_await lanes_.run(lane, request.owner, [&] { return call(request); });
   }
 
@@ -196,8 +197,8 @@ class HttpGateway final : public Gateway {
           return with_json(call, request, body);
         });
   }
-  http::Task<Reply> with_json(const JsonCall& call, const Request& request,
-                              http::BodySource& body) {
+  http::Awaitable<Reply> with_json(const JsonCall& call, const Request& request,
+                                   http::BodySource& body) {
     if (!has_json_body(request)) co_return unsupported_media_type(request);
     const std::size_t max_bytes = caller_of(request).max_bytes(options_.max_body_bytes);
     auto whole = co_await http::read_buffered_body(body, max_bytes);
@@ -234,12 +235,12 @@ class HttpGateway final : public Gateway {
     add_json(router, "/api/v1/proofs", std::bind_front(&BatchHandler::accept, &batches_));
     add_json(router, "/api/v1/verify",
              [this](const Request& request, std::string_view json, http::BodySource&) {
-               return verify_proof(request, json, directory_, ports_.proofs);
+               return verify_proof(request, json, directory_, deps_.checker);
              });
 
     add_blocking(router, Lane::quick, "PUT", "/api/v1/circuits/{type}/current",
                  [this](const Request& request) {
-                   return change_current_version(request, directory_, ports_.store,
+                   return change_current_version(request, directory_, deps_.store,
                                                  options_.compatibility);
                  });
     add_blocking(router, Lane::heavy, "DELETE", "/api/v1/circuits/{type}",
@@ -265,9 +266,9 @@ class HttpGateway final : public Gateway {
     add_blocking(router, Lane::quick, "DELETE", "/api/v1/api-keys/{key_id}",
                  [this](const Request& request) { return keys_.revoke(request); });
     add_blocking(router, Lane::heavy, "GET", "/api/v1/audit-log", [this](const Request& request) {
-      return show_audit_log(request, ports_.store.accounts());
+      return show_audit_log(request, deps_.store.accounts());
     });
-    router.add("GET", "/api/v1/cluster", [this](const Request& request) -> http::Task<Reply> {
+    router.add("GET", "/api/v1/cluster", [this](const Request& request) -> http::Awaitable<Reply> {
       const auto arrived = std::chrono::steady_clock::now();
       co_return co_await lanes_.run(Lane::cluster, request.owner,
                                     [&] { return cluster_.get(request, arrived); });
@@ -276,13 +277,13 @@ class HttpGateway final : public Gateway {
                  [this](const Request& request) { return statistics_.get(request); });
     add_blocking(router, Lane::quick, "POST", "/api/v1/tokens",
                  [this](const Request& request) { return tokens_.issue(request); });
-    router.add("GET", "/api/v1/session", [](const Request& request) -> http::Task<Reply> {
+    router.add("GET", "/api/v1/session", [](const Request& request) -> http::Awaitable<Reply> {
       co_return TokenHandler::show_session(request);
     });
-    router.add("POST", "/api/v1/session", [this](const Request& request) -> http::Task<Reply> {
+    router.add("POST", "/api/v1/session", [this](const Request& request) -> http::Awaitable<Reply> {
       co_return tokens_.log_in(request);
     });
-    router.add("DELETE", "/api/v1/session", [](const Request& request) -> http::Task<Reply> {
+    router.add("DELETE", "/api/v1/session", [](const Request& request) -> http::Awaitable<Reply> {
       co_return TokenHandler::log_out(request);
     });
   }
@@ -301,13 +302,13 @@ class HttpGateway final : public Gateway {
                                                           const std::string& name,
                                                           statement::InputKind kind) const {
     return find_for_witness(name, kind,
-                            known_circuits(ports_.proofs, directory_, caller_of(request)));
+                            known_circuits(deps_.checker, directory_, caller_of(request)));
   }
 
   void add_service(http::Router& router) {
     router.add("GET", "/", [this](const Request& request) { return root(request); });
     router.add("GET", "/assets/{file}", &HttpGateway::asset);
-    router.add("GET", "/docs", [](const Request&) -> http::Task<Reply> {
+    router.add("GET", "/docs", [](const Request&) -> http::Awaitable<Reply> {
       co_return http::Response{.status = 308,
                                .content_type = "text/plain; charset=utf-8",
                                .headers = {{"Location", "/docs/"}},
@@ -317,10 +318,10 @@ class HttpGateway final : public Gateway {
     router.add("GET", "/docs/{page}", &HttpGateway::page);
     router.add_probe("/health", [this](const Request&) { return health(); });
     // Probes have their own threads, so that they do not wait for the calls of clients.
-    router.add_probe("/ready", [this](const Request& request) -> http::Task<Reply> {
+    router.add_probe("/ready", [this](const Request& request) -> http::Awaitable<Reply> {
       co_return co_await probe_pool_.run([&] { return ready(request); });
     });
-    router.add_probe("/metrics", [this](const Request& request) -> http::Task<Reply> {
+    router.add_probe("/metrics", [this](const Request& request) -> http::Awaitable<Reply> {
       if (sees_all_metrics(request))
         co_return co_await probe_pool_.run([&] { return all_metrics(); });
       co_return co_await lanes_.run(Lane::heavy, request.owner,
@@ -328,7 +329,7 @@ class HttpGateway final : public Gateway {
     });
   }
 
-  http::Task<Reply> health() {
+  http::Awaitable<Reply> health() {
     co_return json_reply(
         200,
         {{"status", "healthy"}, {"service", "zkp-api-gateway"}, {"version", options_.version}});
@@ -352,7 +353,7 @@ class HttpGateway final : public Gateway {
       unready_details_ = fmt::format("{}: {}", problem, details);
       return Error{ErrorCode::unavailable, fmt::format("{}. {}", problem, advice)};
     };
-    const base::Status store = ports_.store.check();
+    const base::Status store = deps_.store.check();
     if (!store.ok()) {
       return unavailable("the database cannot be used", store.error().message,
                          "Check that it and its synchronous standby run, that the gateway can "
@@ -360,7 +361,7 @@ class HttpGateway final : public Gateway {
                          "The gateway's log has the details")
           .with(base::Reason::database_failed);
     }
-    const ClusterState state = ports_.cluster.cluster();
+    const ClusterState state = deps_.cluster.cluster();
     if (state.leader_id.empty()) {
       return Error{ErrorCode::unavailable,
                    "no coordinator leads at present. More than half of them must run and reach "
@@ -378,7 +379,7 @@ class HttpGateway final : public Gateway {
   // Adds no values after an error, so that autoscalers do not mistake the pools for idle.
   void add_pools(status::Metrics& metrics) const {
     if (options_.pools.empty()) return;
-    const auto backlog = ports_.store.tasks().backlog();
+    const auto backlog = deps_.store.tasks().backlog();
     if (backlog.ok()) options_.pools.add_metrics(*backlog, metrics);
   }
 
@@ -388,7 +389,7 @@ class HttpGateway final : public Gateway {
                 status::Metrics::Type::Gauge);
     metrics.value(options_.is_open ? 1 : 0);
     // If the store does not answer, the remaining metrics are still returned.
-    if (const auto counts = ports_.store.tasks().counts(); counts.ok()) {
+    if (const auto counts = deps_.store.tasks().counts(); counts.ok()) {
       add_counts(*counts, metrics);
       (void)usage_.add_metrics(std::nullopt, metrics);
       add_pools(metrics);
@@ -403,7 +404,7 @@ class HttpGateway final : public Gateway {
     return metrics_reply(metrics);
   }
 
-  http::Task<Reply> root(const Request& request) {
+  http::Awaitable<Reply> root(const Request& request) {
     const bool browser =
         request.header("Accept").value_or("").find("text/html") != std::string_view::npos;
     if (browser) {
@@ -414,12 +415,12 @@ class HttpGateway final : public Gateway {
     co_return json_reply(200, {{"service", "zkp-api-gateway"}, {"version", options_.version}});
   }
 
-  static http::Task<Reply> asset(const Request& request) {
+  static http::Awaitable<Reply> asset(const Request& request) {
     co_return embedded_file(dashboard_files(), request.parameter("file"), request,
                             Scripts::javascript);
   }
 
-  static http::Task<Reply> page(const Request& request) {
+  static http::Awaitable<Reply> page(const Request& request) {
     const auto page = request.parameters.find("page");
     co_return embedded_file(documentation_files(),
                             page == request.parameters.end() ? "index.html" : page->second, request,
@@ -427,7 +428,7 @@ class HttpGateway final : public Gateway {
   }
 
   const Options options_;
-  const Ports ports_;
+  const Dependencies deps_;
   RequestMetrics request_metrics_;
   Lanes lanes_;
   http::BlockingPool probe_pool_;
@@ -463,11 +464,12 @@ class HttpGateway final : public Gateway {
 
 }  // namespace
 
-base::Result<std::unique_ptr<Gateway>> Gateway::start(const Options& options, const Ports& ports) {
-  auto gateway = std::make_unique<HttpGateway>(options, ports);
-  const auto restored_at = ports.store.restored_at();
+base::Result<std::unique_ptr<Gateway>> Gateway::start(const Options& options,
+                                                      const Dependencies& deps) {
+  auto gateway = std::make_unique<HttpGateway>(options, deps);
+  const auto restored_at = deps.store.restored_at();
   if (const auto problem =
-          find_restore(restored_at.ok() ? *restored_at : std::nullopt, ports.clock.now())) {
+          find_restore(restored_at.ok() ? *restored_at : std::nullopt, deps.clock.now())) {
     base::log_warning("{} {}", problem->message, problem->advice);
   }
   if (options.is_open) base::log_warning("{} {}", open_gateway().message, open_gateway().advice);

@@ -66,7 +66,7 @@ class Gateway {
     std::filesystem::path upload_folder = "/tmp";  // Registrations keep their files here.
     std::size_t store_threads = 16;  // A project may run this many quick calls at a time.
     // Requests that wait for a task read it at least this often, because notifications can be lost.
-    std::chrono::milliseconds reread{2'000};
+    std::chrono::milliseconds poll_interval{2'000};
     std::chrono::milliseconds heartbeat{15'000};  // Idle event streams get a comment this often.
     // An event stream ends after this time. The client reconnects, and its token is checked again.
     std::chrono::milliseconds max_stream_time{300'000};
@@ -81,24 +81,24 @@ class Gateway {
     std::function<status::Metrics()> more_metrics;
   };
   // REQUIRES: all of these objects outlive the gateway.
-  struct Ports {
+  struct Dependencies {
     network::store::Store& store;
     network::store::ArtifactStore& artifacts;
     const InputSeal& seal;
     const Fingerprints& fingerprints;
     const ClusterView& cluster;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const base::Clock& clock;
     base::Random& random;
   };
 
-  static base::Result<std::unique_ptr<Gateway>> start(const Options& options, const Ports& ports);
+  static base::Result<std::unique_ptr<Gateway>> start(const Options& options,
+                                                      const Dependencies& deps);
   virtual ~Gateway() = default;  // The destructor calls stop().
 
   // Returns HOST:PORT, with the port that is actually in use.
   [[nodiscard]] virtual std::string address() const = 0;
-  // Responds to waiting requests, and stops. After this returns, the gateway does not use the
-  // objects in Ports.
+  // Responds to waiting requests, and stops. Afterwards the gateway does not use its Dependencies.
   virtual void stop() = 0;
 };
 

@@ -49,7 +49,7 @@ TEST_F(ServiceTest, RejectsRequestsOfOtherWebsites) {
 TEST_F(ServiceTest, NeedsMemoryForTheLargestRequest) {
   options_.max_memory_bytes = 10 * options_.max_body_bytes;
   const auto refused = Gateway::start(
-      options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_, *proofs_, clock_, random_});
+      options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_, *checker_, clock_, random_});
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(refused.error().code, base::ErrorCode::invalid_argument);
 }
@@ -186,7 +186,7 @@ TEST_F(ServiceTest, ReturnsTheDocumentation) {
 TEST_F(ServiceTest, FailsIfTheAddressIsInUse) {
   options_.listen = gateway_->address();
   const auto second = Gateway::start(
-      options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_, *proofs_, clock_, random_});
+      options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_, *checker_, clock_, random_});
   ASSERT_FALSE(second.ok());
   EXPECT_EQ(second.error().code, base::ErrorCode::unavailable);
 }

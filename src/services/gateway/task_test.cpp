@@ -140,7 +140,7 @@ TEST_F(TaskTest, WaitsForTheRequestedTime) {
 
 TEST_F(TaskTest, WaitingRequestsReturnWhenTheTaskEnds) {
   const auto store = std::exchange(store_, std::make_unique<network::store::FaultyStore>(*store_));
-  options_.reread = 1h;  // Only a notification can then wake the requests before their timeout.
+  options_.poll_interval = 1h;  // Only a notification can then wake the requests in time.
   start();
   publish(proved_addition());
   const auto id = submit(kAddition);
@@ -182,7 +182,7 @@ TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {
 class RereadTest : public TaskTest {
  protected:
   void SetUp() override {
-    options_.reread = 10ms;
+    options_.poll_interval = 10ms;
     options_.heartbeat = 20ms;
     start();
   }

@@ -113,12 +113,12 @@ class GatewayTest : public testing::Test {
 
   void start() {
     gateway_.reset();
-    proofs_ = std::make_unique<prover::CircomChecker>(
+    checker_ = std::make_unique<prover::CircomChecker>(
         prover::CircomChecker::Options{.kernels = prover::backend::portable_kernels(),
                                        .random = random_,
                                        .trusted_powers = trusted_powers_});
     auto gateway = Gateway::start(options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_,
-                                             *proofs_, clock_, random_});
+                                             *checker_, clock_, random_});
     ASSERT_TRUE(gateway.ok()) << gateway.error().message;
     gateway_ = *std::move(gateway);
   }
@@ -185,7 +185,7 @@ class GatewayTest : public testing::Test {
   TestClock clock_;
   base::SystemRandom random_;
   base::ByteView trusted_powers_;
-  std::unique_ptr<prover::Checker> proofs_;
+  std::unique_ptr<prover::Checker> checker_;
   std::unique_ptr<Gateway> gateway_;
 };
 

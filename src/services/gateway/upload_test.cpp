@@ -21,7 +21,8 @@ class PartsTest : public GatewayTest {
   static constexpr const char* kOrigin = "https://shop.example";
 
   PartsTest() {
-    options_.access = {.needs_api_keys = true, .reread_keys = std::chrono::milliseconds(10)};
+    options_.access = {.needs_api_keys = true,
+                       .key_refresh_interval = std::chrono::milliseconds(10)};
     options_.cors_origins = {kOrigin};
     options_.upload_part_bytes = kPart;
     options_.max_small_witness_bytes = 300;

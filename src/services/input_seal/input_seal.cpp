@@ -70,8 +70,8 @@ base::Status InputSeal::write_file(const path& file) const {
   return base::write_file(file, base::as_bytes(base::write_hpke_public_key(key_)));
 }
 
-base::Result<base::Bytes> InputSeal::close(const InputOwner& owner, ByteView inputs,
-                                           base::Random& random) const {
+base::Result<base::Bytes> InputSeal::encrypt(const InputOwner& owner, ByteView inputs,
+                                             base::Random& random) const {
   ZKP_TRY(const base::Bytes message,
           base::hpke_seal(key_, inputs, context_of(serialize(owner)), random));
   base::Bytes sealed = key_id_;

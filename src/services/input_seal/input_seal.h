@@ -67,14 +67,14 @@ class InputSeal {
   [[nodiscard]] base::Status write_file(const std::filesystem::path& file) const;
 
   // Encrypts inputs. Fails with invalid_argument as base::hpke_seal() does.
-  [[nodiscard]] base::Result<base::Bytes> close(const InputOwner& owner, base::ByteView inputs,
-                                                base::Random& random) const;
+  [[nodiscard]] base::Result<base::Bytes> encrypt(const InputOwner& owner, base::ByteView inputs,
+                                                  base::Random& random) const;
   // Encrypts a share so that only workers with the .zkey of this digest can decrypt it. Otherwise
   // an attacker who replaces the key of all operators could learn values of the witness.
-  [[nodiscard]] base::Result<SealedShare> close_share(const ShareHeader& header,
-                                                      const base::Sha256Digest& zkey,
-                                                      base::ByteView share,
-                                                      base::Random& random) const;
+  [[nodiscard]] base::Result<SealedShare> encrypt_share(const ShareHeader& header,
+                                                        const base::Sha256Digest& zkey,
+                                                        base::ByteView share,
+                                                        base::Random& random) const;
   // Returns the key's id as 16 hexadecimal digits, for logs.
   [[nodiscard]] std::string key_id() const;
 

@@ -11,11 +11,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       {}, statement::kDefaultProject, statement::CircuitId(statement::Shape{"test", {1}})};
   static const base::Bytes inputs = [] {
     base::SeededRandom random(1);
-    return keys.seal().close(owner, base::as_bytes("secret"), random).value();
+    return keys.seal().encrypt(owner, base::as_bytes("secret"), random).value();
   }();
   static const base::Bytes share = [] {
     base::SeededRandom random(1);
-    return keys.seal().close_share({.expires_s = 1}, {}, base::as_bytes("secret"), random)->bytes;
+    return keys.seal().encrypt_share({.expires_s = 1}, {}, base::as_bytes("secret"), random)->bytes;
   }();
   ZKP_ASSERT(!services::test_shared_key().open({}, {data, size}).ok());
   if (const auto parts = services::read_parts_reference({data, size})) {

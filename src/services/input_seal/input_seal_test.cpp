@@ -56,10 +56,10 @@ TEST_F(InputSealTest, ALaterFormatIsNamed) {
 TEST_F(InputSealTest, OnlyTheWorkersKeyOpensInputs) {
   const InputKeys keys = new_key();
   const InputSeal seal = keys.seal();
-  const base::Bytes sealed = seal.close(owner_, inputs_, random_).value();
+  const base::Bytes sealed = seal.encrypt(owner_, inputs_, random_).value();
   EXPECT_EQ(base::as_text(sealed).find("secret1"), std::string::npos);
   EXPECT_EQ(base::as_text(keys.open(owner_, sealed).value().reveal()), "secret1");
-  EXPECT_NE(seal.close(owner_, inputs_, random_).value(), sealed);
+  EXPECT_NE(seal.encrypt(owner_, inputs_, random_).value(), sealed);
   const auto other = new_key().open(owner_, sealed);
   ASSERT_FALSE(other.ok());
   EXPECT_EQ(other.error().code, ErrorCode::not_found);
@@ -68,7 +68,7 @@ TEST_F(InputSealTest, OnlyTheWorkersKeyOpensInputs) {
 
 TEST_F(InputSealTest, RejectsAnotherOwner) {
   const InputKeys keys = new_key();
-  const base::Bytes sealed = keys.seal().close(owner_, inputs_, random_).value();
+  const base::Bytes sealed = keys.seal().encrypt(owner_, inputs_, random_).value();
   InputOwner task = owner_, project = owner_, circuit = owner_;
   task.task = TaskId::make(base::from_unix_ms(1), random_);
   project.project = {"other"};
@@ -87,7 +87,7 @@ TEST_F(InputSealTest, RejectsOtherFilesOfARegisteredCircuit) {
   owner.circuit = "default:vote@1";
   owner.key_digest = "one";
   owner.program_digest = "two";
-  const base::Bytes sealed = keys.seal().close(owner, inputs_, random_).value();
+  const base::Bytes sealed = keys.seal().encrypt(owner, inputs_, random_).value();
   EXPECT_TRUE(keys.open(owner, sealed).ok());
   InputOwner key = owner, program = owner;
   key.key_digest = "two";
@@ -99,7 +99,7 @@ TEST_F(InputSealTest, RejectsOtherFilesOfARegisteredCircuit) {
 
 TEST_F(InputSealTest, TheKeyOfABuiltInCircuitCanBeMadeLater) {
   const InputKeys keys = new_key();
-  const base::Bytes sealed = keys.seal().close(owner_, inputs_, random_).value();
+  const base::Bytes sealed = keys.seal().encrypt(owner_, inputs_, random_).value();
   InputOwner later = owner_;
   later.key_digest = "new";
   EXPECT_TRUE(keys.open(later, sealed).ok());
@@ -107,7 +107,7 @@ TEST_F(InputSealTest, TheKeyOfABuiltInCircuitCanBeMadeLater) {
 
 TEST_F(InputSealTest, RejectsChangedBytes) {
   const InputKeys keys = new_key();
-  const base::Bytes sealed = keys.seal().close(owner_, inputs_, random_).value();
+  const base::Bytes sealed = keys.seal().encrypt(owner_, inputs_, random_).value();
   for (std::size_t i = 0; i < sealed.size(); ++i) {
     base::Bytes changed = sealed;
     changed[i] ^= 1;
@@ -118,9 +118,9 @@ TEST_F(InputSealTest, RejectsChangedBytes) {
 
 // During a rotation, the workers have both keys while tasks with the old key wait.
 TEST_F(InputSealTest, WorkersAcceptSeveralKeys) {
-  const base::Bytes old = new_key().seal().close(owner_, inputs_, random_).value();
+  const base::Bytes old = new_key().seal().encrypt(owner_, inputs_, random_).value();
   const std::string old_pem = base::read_file(file()).value();
-  const base::Bytes current = new_key().seal().close(owner_, inputs_, random_).value();
+  const base::Bytes current = new_key().seal().encrypt(owner_, inputs_, random_).value();
   const InputKeys both = read(base::read_file(file()).value() + old_pem).value();
   EXPECT_TRUE(both.open(owner_, old).ok());
   EXPECT_TRUE(both.open(owner_, current).ok());
@@ -135,7 +135,7 @@ TEST_F(InputSealTest, ReadsTheFilesOfOpenssl) {
   std::ofstream(folder_.path() / "public.pem") << kPublicPem;
   const InputSeal seal = InputSeal::read_file(folder_.path() / "public.pem").value();
   EXPECT_EQ(seal.key_id(), keys.seal().key_id());
-  EXPECT_TRUE(keys.open(owner_, seal.close(owner_, inputs_, random_).value()).ok());
+  EXPECT_TRUE(keys.open(owner_, seal.encrypt(owner_, inputs_, random_).value()).ok());
   ASSERT_TRUE(keys.seal().write_file(file()).ok());
   EXPECT_EQ(base::read_file(file()).value(), kPublicPem);
 }

@@ -18,7 +18,7 @@ class SealedPartsTest : public testing::Test {
     for (std::size_t n = 0; n < parts_.count(); ++n) {
       owner.part = InputOwner::Part{n, n + 1 == parts_.count()};
       const auto part = base::ByteView(inputs_).subspan(n * part_bytes, parts_.bytes_of(n));
-      sealed_.push_back(keys_.seal().close(owner, part, random_).value());
+      sealed_.push_back(keys_.seal().encrypt(owner, part, random_).value());
     }
   }
   base::Result<base::SecretBytes> open() {

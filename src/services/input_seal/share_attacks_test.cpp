@@ -45,7 +45,7 @@ class ShareAttacks : public testing::Test {
       const base::SecretBytes share = proving::write_share(attempt.shares[i]);
       return operators_[i]
           .seal()
-          .close_share(kHeader, digest_of(key), share.reveal(), random_)
+          .encrypt_share(kHeader, digest_of(key), share.reveal(), random_)
           .value();
     };
     return {close_one(0), close_one(1), close_one(2)};

@@ -55,9 +55,9 @@ base::Result<ShareHeader> share_header_of(ByteView sealed) {
   return header;
 }
 
-base::Result<SealedShare> InputSeal::close_share(const ShareHeader& header,
-                                                 const base::Sha256Digest& zkey, ByteView share,
-                                                 base::Random& random) const {
+base::Result<SealedShare> InputSeal::encrypt_share(const ShareHeader& header,
+                                                   const base::Sha256Digest& zkey, ByteView share,
+                                                   base::Random& random) const {
   const Bytes clear = bytes_of(header);
   const Bytes associated = concatenate(clear, zkey);
   SealedShare sealed{concatenate(key_id_, clear), {}};

@@ -25,7 +25,7 @@ class ShareSealTest : public testing::Test {
   const base::Sha256Digest zkey_ = base::sha256(base::as_bytes("vote.zkey"));
   const ShareHeader header_{.attempt = {1, 2, 3}, .expires_s = 1000};
   const SealedShare sealed_ =
-      keys_.seal().close_share(header_, zkey_, base::as_bytes("share"), random_).value();
+      keys_.seal().encrypt_share(header_, zkey_, base::as_bytes("share"), random_).value();
 };
 
 // Clients in other languages write these bytes, too.

@@ -34,15 +34,15 @@ class HttpStatusServer final : public StatusServer {
   [[nodiscard]] std::string address() const override { return server_->address(); }
 
  private:
-  http::Task<Reply> health() { co_return http::Response{.body = pages_.health()}; }
+  http::Awaitable<Reply> health() { co_return http::Response{.body = pages_.health()}; }
 
-  http::Task<Reply> ready(const Request& request) {
+  http::Awaitable<Reply> ready(const Request& request) {
     auto body = co_await pool_.run([this] { return pages_.ready(); });
     if (!body.ok()) co_return readiness_.answer(body.error(), request);
     co_return readiness_.answer(http::Response{.body = *std::move(body)}, request);
   }
 
-  http::Task<Reply> metrics() {
+  http::Awaitable<Reply> metrics() {
     co_return http::Response{.content_type = "text/plain; version=0.0.4; charset=utf-8",
                              .body = pages_.metrics()};
   }

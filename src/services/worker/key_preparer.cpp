@@ -50,7 +50,7 @@ void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
     if (used.error().code == base::ErrorCode::not_found) continue;
     base::log_warning("The cache of the key {} is removed, and will be made again: {}", digest,
                       used.error().message);
-    ports_.files.remove_derived(name_of(*key, basis));
+    deps_.files.remove_derived(name_of(*key, basis));
     key->proofs_left = 0;
     ++discarded;
   }
@@ -60,12 +60,12 @@ void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
 }
 
 base::Status KeyPreparer::use_stored(const Key& key, Basis basis) const {
-  ZKP_TRY(base::MappedFile cache, ports_.files.find_derived(name_of(key, basis)));
+  ZKP_TRY(base::MappedFile cache, deps_.files.find_derived(name_of(key, basis)));
   if (key.file->memory_bytes() + cache.bytes().size() > max_key_bytes_) {
     return base::Error{base::ErrorCode::resource_exhausted,
                        "it does not fit into the memory for keys"};
   }
-  return ports_.prover.use_cache(*key.file, base::SharedBytes::of(std::move(cache)));
+  return deps_.prover.use_cache(*key.file, base::SharedBytes::of(std::move(cache)));
 }
 
 void KeyPreparer::drop(const std::string& id) {
@@ -85,7 +85,7 @@ void KeyPreparer::count_proof(const std::string& digest, const Constraints& cons
   const bool begins = key->proofs_left == 0 && basis > in_use && !key->is_preparing;
   if (begins) key->is_preparing = true;
   lock.unlock();
-  if (in_use != Basis::none) ports_.files.mark_used(name_of(*key, in_use));
+  if (in_use != Basis::none) deps_.files.mark_used(name_of(*key, in_use));
   if (!begins) return;
   background_.add([this, waiting = std::weak_ptr(key), basis,
                    used = basis == Basis::constraints ? constraints : Constraints{}](
@@ -101,7 +101,7 @@ void KeyPreparer::discard_refuted(Key& key) {
       "The cache of the key {} gave an invalid proof, which no task got. It is removed, and {}",
       key.digest,
       key.was_refuted ? "the key stays unprepared" : "will be made again without the .r1cs");
-  ports_.files.remove_derived(name_of(key, key.in_use));
+  deps_.files.remove_derived(name_of(key, key.in_use));
   key.in_use = Basis::none;
   key.best = key.was_refuted ? Basis::none : Basis::key;
   key.was_refuted = true;
@@ -125,7 +125,7 @@ void KeyPreparer::run(Key& key, Basis basis, const Constraints& constraints,
   const base::Status status = catch_bad_alloc([&] { return prepare(key, constraints, running); });
   const bool was_stopped = running.stop.stop_requested();
   if (status.ok()) {
-    ports_.on_key_grown();
+    deps_.on_key_grown();
   } else if (!was_stopped) {
     base::log_warning("The key {} is not prepared{}: {}", key.digest,
                       basis == Basis::constraints ? " with its .r1cs" : "", status.error().message);
@@ -154,12 +154,12 @@ base::Status KeyPreparer::prepare(const Key& key, const Constraints& constraints
       .key = *key.file, .built_in = constraints.built_in, .memory_bytes = running.memory_bytes};
   std::optional<base::MappedFile> r1cs;
   if (!task.built_in && !constraints.r1cs_digest.empty()) {
-    ZKP_TRY(r1cs, ports_.files.get(constraints.r1cs_digest, stop));
+    ZKP_TRY(r1cs, deps_.files.get(constraints.r1cs_digest, stop));
     task.constraints = r1cs->bytes();
   }
   const auto pause = [&](prover::Stage, double) { wait_for_idle_time(stop); };
   ZKP_TRY(base::SharedBytes cache,
-          ports_.prover.make_cache(task, {.threads = 1, .stop = stop, .progress = pause}));
+          deps_.prover.make_cache(task, {.threads = 1, .stop = stop, .progress = pause}));
   const Basis basis = task.built_in || task.constraints ? Basis::constraints : Basis::key;
   return store_and_use(key, basis, std::move(cache), stop);
 }
@@ -167,7 +167,7 @@ base::Status KeyPreparer::prepare(const Key& key, const Constraints& constraints
 // Prefers the mapped file to the copy in memory, because the kernel can free the pages of a file.
 base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, base::SharedBytes cache,
                                         const std::stop_token& stop) {
-  auto stored = ports_.files.store_derived(name_of(key, basis), cache.bytes, stop);
+  auto stored = deps_.files.store_derived(name_of(key, basis), cache.bytes, stop);
   if (stored.ok()) {
     cache = base::SharedBytes::of(*std::move(stored));
   } else if (stop.stop_requested()) {
@@ -176,7 +176,7 @@ base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, base::Share
     base::log_warning("The cache of the key {} is kept in memory only: {}", key.digest,
                       stored.error().message);
   }
-  ZKP_CHECK(ports_.prover.use_cache(*key.file, cache));
+  ZKP_CHECK(deps_.prover.use_cache(*key.file, cache));
   base::log_info("The key {} is prepared, {} .r1cs. Its cache has {} KiB", key.digest,
                  basis == Basis::constraints ? "with its" : "without a", cache.bytes.size() >> 10);
   return {};

@@ -27,15 +27,15 @@ class KeyPreparer {
     unsigned pausing_computations = 1;
     std::uint64_t memory_bytes = 0;  // The limit for all computations and the preparation together.
   };
-  struct Ports {
+  struct Dependencies {
     const prover::Prover& prover;
     ArtifactFiles& files;
     std::function<void()> on_key_grown;
   };
   // A key may use `max_key_bytes` together with its cache, or with its preparation.
-  // REQUIRES: the objects in `ports` outlive this object.
-  KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Ports ports)
-      : options_(options), max_key_bytes_(max_key_bytes), ports_(std::move(ports)) {}
+  // REQUIRES: the objects in `deps` outlive this object.
+  KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Dependencies deps)
+      : options_(options), max_key_bytes_(max_key_bytes), deps_(std::move(deps)) {}
 
   // The source of the constraints of a task's circuit. Both members can be empty.
   struct Constraints {
@@ -100,7 +100,7 @@ class KeyPreparer {
 
   const Options options_;
   const std::uint64_t max_key_bytes_;
-  const Ports ports_;
+  const Dependencies deps_;
 
   mutable std::mutex mutex_;
   std::condition_variable_any idle_;

@@ -49,7 +49,7 @@ inline v1::Instruction assignment(const v1::AttemptRef& ref, const std::string& 
   const InputOwner owner{network::task::TaskId::parse(ref.task_id()).value(),
                          statement::kDefaultProject, statement::CircuitId::parse(circuit).value()};
   const base::Bytes sealed =
-      test_inputs().seal().close(owner, base::as_bytes(inputs), random).value();
+      test_inputs().seal().encrypt(owner, base::as_bytes(inputs), random).value();
   v1::Instruction instruction;
   v1::Assign& assign = *instruction.mutable_assign();
   *assign.mutable_ref() = ref;

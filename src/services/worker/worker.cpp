@@ -59,13 +59,13 @@ struct Setup {
 // The threads and the I/O around the state machine, which makes all decisions.
 class GrpcWorker final : public Worker, network::rpc::LinkHandler {
  public:
-  GrpcWorker(WorkerOptions options, const WorkerPorts& ports, Outbox outbox)
+  GrpcWorker(WorkerOptions options, const WorkerPorts& deps, Outbox outbox)
       : options_(std::move(options)),
-        prover_(ports.prover),
-        inputs_(ports.inputs),
-        random_(ports.random),
-        receipts_(ports.receipts),
-        process_id_(fmt::format("{:016x}", ports.random.next_u64())),
+        prover_(deps.prover),
+        inputs_(deps.inputs),
+        random_(deps.random),
+        receipts_(deps.receipts),
+        process_id_(fmt::format("{:016x}", deps.random.next_u64())),
         outbox_(std::move(outbox)),
         first_keys_(options_.data_dir / "first-keys"),
         machine_({.id = options_.id,
@@ -296,11 +296,11 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       if (statement.inputs == statement::InputKind::share) {
         return answer_share(open_inputs, std::move(receipt), get_file, options);
       }
-      ZKP_TRY(statement::Proof made, prover_.prove({statement, open_inputs}, get_file, options));
-      receipt.result = {{"proof", nlohmann::json::parse(made.proof_json)},
-                        {"public_signals", nlohmann::json::parse(made.public_signals_json)}};
-      made.receipt = sign(std::move(receipt));
-      return made;
+      ZKP_TRY(statement::Proof result, prover_.prove({statement, open_inputs}, get_file, options));
+      receipt.result = {{"proof", nlohmann::json::parse(result.proof_json)},
+                        {"public_signals", nlohmann::json::parse(result.public_signals_json)}};
+      result.receipt = sign(std::move(receipt));
+      return result;
     });
     if (!proof.ok() && is_upload_wrong) {
       return network::task::Failure{network::task::FailureCode::invalid_input,
@@ -478,12 +478,12 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 }  // namespace
 
 base::Result<std::unique_ptr<Worker>> Worker::start(WorkerOptions options,
-                                                    const WorkerPorts& ports) {
+                                                    const WorkerPorts& deps) {
   ZKP_ASSERT(options.slots > 0 && options.threads > 0 && options.cores > 0);
   constexpr std::uint64_t kFolderFormat = 2;
-  ZKP_CHECK(base::claim_folder_format(options.data_dir, "worker", kFolderFormat));
+  ZKP_CHECK(base::check_or_write_folder_format(options.data_dir, "worker", kFolderFormat));
   ZKP_TRY(Outbox outbox, Outbox::open(options.data_dir / "results"));
-  auto worker = std::make_unique<GrpcWorker>(std::move(options), ports, std::move(outbox));
+  auto worker = std::make_unique<GrpcWorker>(std::move(options), deps, std::move(outbox));
   ZKP_CHECK(worker->open());
   return std::unique_ptr<Worker>(std::move(worker));
 }

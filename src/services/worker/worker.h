@@ -66,7 +66,7 @@ struct WorkerState {
 class Worker {
  public:
   static base::Result<std::unique_ptr<Worker>> start(WorkerOptions options,
-                                                     const WorkerPorts& ports);
+                                                     const WorkerPorts& deps);
   // Stops all attempts. Results that are not acknowledged stay in the data folder, and the next
   // process sends them.
   virtual ~Worker() = default;

@@ -32,8 +32,9 @@ class Bench {
     v1::Instruction setup;
     setup.mutable_setup()->set_circuit_id(circuit_);
     leader_.send(std::move(setup));
-    const auto made = leader_.find([](const auto& event) { return event.has_setup_succeeded(); });
-    if (made) zkey_ = made->setup_succeeded().zkey_digest();
+    const auto success =
+        leader_.find([](const auto& event) { return event.has_setup_succeeded(); });
+    if (success) zkey_ = success->setup_succeeded().zkey_digest();
     inputs_ = "\"1\"";
     for (int i = 1; i < leaves; ++i) inputs_ += ",\"1\"";
     inputs_ = R"({"public_inputs":[)" + inputs_ + R"(],"private_inputs":[]})";

@@ -289,7 +289,7 @@ TEST_F(WorkerTest, AnswersAShareForItsClientOnly) {
   const SealedShare sealed =
       test_inputs()
           .seal()
-          .close_share(header, digest, private_proving::write_share(v).reveal(), random)
+          .encrypt_share(header, digest, private_proving::write_share(v).reveal(), random)
           .value();
 
   v1::Instruction instruction =
@@ -336,8 +336,8 @@ TEST_F(WorkerTest, TheReceiptOfAnAnswerIsForTheClientOnly) {
     const SealedShare sealed =
         test_inputs()
             .seal()
-            .close_share({.expires_s = ~std::uint64_t{0}},
-                         base::parse_digest_name(key.zkey_digest()).value(), share, random)
+            .encrypt_share({.expires_s = ~std::uint64_t{0}},
+                           base::parse_digest_name(key.zkey_digest()).value(), share, random)
             .value();
     v1::Instruction instruction =
         assignment(ref_of(value + 1U), "test/2", key.zkey_digest(), base::to_string(sealed.bytes));

@@ -76,7 +76,7 @@ class Network {
   }
 
   void check_tasks() const {
-    const auto verifier = proofs_.verifier("").value();
+    const auto verifier = checker_.verifier("").value();
     const std::vector<task::Task> tasks = store_->tasks().list({}).value();
     for (const task::Task& listed : tasks) {
       const task::Task found = store_->tasks().find(listed.id).value();
@@ -132,7 +132,7 @@ class Network {
   const Faults faults_{};
   StoreTime time_{schedule_};
   base::SeededRandom random_{1};
-  const SquareChecker proofs_;
+  const SquareChecker checker_;
   const std::unique_ptr<store::Store> store_ = store::make_memory_store(
       {.clock = &time_, .notifications = store::Notifier::Delivery::at_once});
   const std::unique_ptr<store::ArtifactStore> artifacts_ = store::make_memory_artifacts();
@@ -143,7 +143,7 @@ class Network {
                                       {.store = *store_,
                                        .artifacts = *artifacts_,
                                        .consensus = *consensus_,
-                                       .proofs = proofs_,
+                                       .checker = checker_,
                                        .random = random_},
                                       std::make_unique<SimulatedLoop>(schedule_, faults_))
           .value();

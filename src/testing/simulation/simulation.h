@@ -93,7 +93,7 @@ class Simulation {
   StoreTime store_time_{schedule_};
   base::SeededRandom random_;
   const InputKeys keys_ = test_input_keys();
-  const SquareChecker proofs_;
+  const SquareChecker checker_;
   std::unique_ptr<store::Store> store_;
   std::unique_ptr<store::ArtifactStore> artifacts_;
   std::unique_ptr<store::Store::Subscription> subscription_;

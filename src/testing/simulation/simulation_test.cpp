@@ -106,7 +106,7 @@ void Simulation::start(Machine& machine) {
                                       {.store = *machine.store,
                                        .artifacts = *artifacts_,
                                        .consensus = *machine.consensus,
-                                       .proofs = proofs_,
+                                       .checker = checker_,
                                        .random = random_},
                                       std::make_unique<SimulatedLoop>(schedule_, faults_))
           .value();
@@ -161,7 +161,7 @@ task::TaskId Simulation::submit(const statement::CircuitName& name) {
   submission.expected = {prove_square(inputs)->public_signals_json};
   if (schedule_.chance(large_inputs_)) inputs.resize(kLargeInputs, ' ');
   const InputOwner owner{submission.id, name.project, circuit.id, circuit.key_digest};
-  submission.sealed_inputs = keys_.seal().close(owner, base::as_bytes(inputs), random_).value();
+  submission.sealed_inputs = keys_.seal().encrypt(owner, base::as_bytes(inputs), random_).value();
   submission.options.priority = static_cast<int>(schedule_.draw(10));
   if (!faults_ended_ && schedule_.chance(0.1)) {
     submission.options.deadline = std::chrono::ceil<base::Duration>(schedule_.draw(1s, 20s));

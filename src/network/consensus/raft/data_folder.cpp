@@ -69,7 +69,7 @@ std::string recovery_instructions(const fs::path& folder, const std::string& nod
 
 base::Result<DataFolder> DataFolder::open(fs::path path, const Owner& owner) {
   ZKP_TRY(base::FolderLock lock, base::FolderLock::take(path));
-  ZKP_CHECK(base::claim_folder_format(path, "raft", kFolderFormat));
+  ZKP_CHECK(base::check_or_write_folder_format(path, "raft", kFolderFormat));
   ZKP_CHECK(base::remove_unfinished_files(path));
   DataFolder folder(std::move(path), std::move(lock));
   ZKP_CHECK(folder.claim(owner));

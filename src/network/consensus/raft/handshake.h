@@ -32,8 +32,7 @@ struct HandshakeContext {
 class Handshake final : public Channel::Owner {
  public:
   struct Outcome {
-    std::unique_ptr<Channel>
-        channel;  // The channel, or null on failure. `done` must set its owner.
+    std::unique_ptr<Channel> channel;  // The channel, whose owner `done` must set, or null.
     Member peer;
   };
   using Done = std::function<void(Outcome)>;

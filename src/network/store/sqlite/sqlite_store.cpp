@@ -68,7 +68,8 @@ base::Result<std::unique_ptr<Store>> open_sqlite_store(const std::filesystem::pa
       std::make_unique<FileDatabase>(std::move(lock), file, std::move(connection)));
 }
 
-base::Result<std::unique_ptr<Store>> open_used_sqlite_store(const std::filesystem::path& folder) {
+base::Result<std::unique_ptr<Store>> open_sqlite_store_without_lock(
+    const std::filesystem::path& folder) {
   const std::filesystem::path file = folder / kSqliteFile;
   ZKP_TRY(std::unique_ptr<Connection> connection, Connection::open(file, Connection::Mode::write));
   ZKP_CHECK(sqlite::check_version(*connection));

@@ -24,7 +24,7 @@ inline constexpr const char* kArtifactsFolder = "artifacts";
 // Opens the store for a command that runs beside the process that has locked the folder. That
 // process gets no notifications of the command's writes. Fails with failed_precondition if the
 // schema is not the current one.
-[[nodiscard]] base::Result<std::unique_ptr<Store>> open_used_sqlite_store(
+[[nodiscard]] base::Result<std::unique_ptr<Store>> open_sqlite_store_without_lock(
     const std::filesystem::path& folder);
 
 }  // namespace zkp::network::store

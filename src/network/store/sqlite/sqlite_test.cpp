@@ -60,7 +60,7 @@ TEST_F(SqliteTest, ACommandCanAddAnApiKeyBesideARunningNetwork) {
   const auto store = open();
   ApiKey key;
   issue_api_key(key, random_);
-  const auto command = open_used_sqlite_store(folder_);
+  const auto command = open_sqlite_store_without_lock(folder_);
   ASSERT_TRUE(command.ok()) << command.error().message;
   EXPECT_TRUE((*command)->accounts().add_api_key(key, {"operator ann"}).ok());
   EXPECT_THAT(store->accounts().api_keys(std::nullopt).value(), testing::ElementsAre(key));

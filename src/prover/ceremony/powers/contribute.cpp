@@ -180,10 +180,11 @@ base::Result<PowersContribution> import_response(const Import& import, base::New
   ZKP_CHECK(next.begin());
   const PieceReader reader(import.response, pieces, job);
   ZKP_CHECK(read_encoded(reader, response.points, layout.power, Form::compressed, add));
-  ZKP_TRY(PowersContribution made,
+  ZKP_TRY(PowersContribution contribution,
           next.finish(response.proofs, {.name = import.name, .beacon = {}}, job, pieces));
-  if (import.with_checks) ZKP_CHECK(verify_powers_contribution(made, before, "the response", job));
-  return made;
+  if (import.with_checks)
+    ZKP_CHECK(verify_powers_contribution(contribution, before, "the response", job));
+  return contribution;
 }
 
 }  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -36,7 +36,7 @@ void LagrangeWriter::lay_out(Bases bases) {
     const bool keeps = bases == Bases::largest;
     Part& part = add_part(section.bases_id(),
                           keeps ? *layout_.file.section(section.bases_id()) : base::ByteView());
-    for (std::size_t log = keeps ? layout_.power + 1 : 0; log <= section.largest_log(); ++log) {
+    for (std::size_t log = keeps ? layout_.power + 1 : 0; log <= section.largest_log2(); ++log) {
       tasks_.push_back(
           {{powers, section.count, cosets_of_domain(log), size_bytes_, section.name}, point_bytes});
       part.size_bytes += point_bytes << log;

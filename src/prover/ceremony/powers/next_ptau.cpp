@@ -11,7 +11,7 @@ namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
 NextPtau::NextPtau(History history, Source source, base::NewFile& out)
     : history_(std::move(history)), source_(source), out_(out) {
-  made_.before_proofs = continue_hash(begin_hash(), history_.last().next_challenge);
+  contribution_.before_proofs = continue_hash(begin_hash(), history_.last().next_challenge);
 }
 
 base::Status NextPtau::begin() {
@@ -23,7 +23,7 @@ template <class Params>
 base::Status NextPtau::add(const PowersSection<Params>& section, std::size_t first,
                            std::span<const curve::AffinePoint<Params>> points,
                            base::ByteView compressed) {
-  made_.before_proofs = continue_hash(made_.before_proofs, compressed);
+  contribution_.before_proofs = continue_hash(contribution_.before_proofs, compressed);
   for (std::size_t i = 0; i < points.size() && first + i < 2; ++i) {
     keep_start(section.id, first + i, points[i]);
   }
@@ -34,14 +34,14 @@ base::Status NextPtau::add(const PowersSection<Params>& section, std::size_t fir
 }
 
 void NextPtau::keep_start(std::uint32_t section, std::size_t index, const G1Affine& point) {
-  if (section == ptau_section::kTauG1 && index == 1) made_.tau_g1 = point;
-  if (section == ptau_section::kAlphaTauG1 && index == 0) made_.alpha_g1 = point;
-  if (section == ptau_section::kBetaTauG1 && index == 0) made_.beta_g1 = point;
+  if (section == ptau_section::kTauG1 && index == 1) contribution_.tau_g1 = point;
+  if (section == ptau_section::kAlphaTauG1 && index == 0) contribution_.alpha_g1 = point;
+  if (section == ptau_section::kBetaTauG1 && index == 0) contribution_.beta_g1 = point;
 }
 
 void NextPtau::keep_start(std::uint32_t section, std::size_t index, const G2Affine& point) {
-  if (section == ptau_section::kTauG2 && index == 1) made_.tau_g2 = point;
-  if (section == ptau_section::kBetaG2) made_.beta_g2 = point;
+  if (section == ptau_section::kTauG2 && index == 1) contribution_.tau_g2 = point;
+  if (section == ptau_section::kBetaG2) contribution_.beta_g2 = point;
 }
 
 // The saved hash uses 96 bytes of its block. The other 32 mean nothing, but snarkjs stores what its
@@ -63,7 +63,7 @@ base::Result<TranscriptHash> NextPtau::hash_points(const Job& job, const Pieces&
   const PieceReader reader(written.bytes(), {pieces.max_bytes, true}, job);
   ProgressMeter meter(job.progress, static_cast<double>(powers_bytes(history_.power)));
   Transcript hash;
-  hash.add(made_.response);
+  hash.add(contribution_.response);
   base::ByteView rest = written.bytes().subspan(file_head({0, 0}).size());
   const auto add_section = [&]<class Params>(const PowersSection<Params>& section) {
     using Point = curve::AffinePoint<Params>;
@@ -85,19 +85,19 @@ base::Result<PowersContribution> NextPtau::finish(const KnowledgeProofs& proofs,
                                                   const Parameters& parameters, const Job& job,
                                                   const Pieces& pieces) {
   constexpr std::size_t kUsedBytes = 96;
-  std::ranges::copy(leftover_, made_.before_proofs.begin() + kUsedBytes);
-  made_.proofs = proofs;
-  made_.parameters = parameters;
-  made_.response = resume_hash(made_.before_proofs, uncompressed_proofs(proofs));
-  made_.next_challenge = kUnknownChallenge;
+  std::ranges::copy(leftover_, contribution_.before_proofs.begin() + kUsedBytes);
+  contribution_.proofs = proofs;
+  contribution_.parameters = parameters;
+  contribution_.response = resume_hash(contribution_.before_proofs, uncompressed_proofs(proofs));
+  contribution_.next_challenge = kUnknownChallenge;
   if (has_points()) {
-    ZKP_TRY(made_.next_challenge, hash_points(job, pieces));
+    ZKP_TRY(contribution_.next_challenge, hash_points(job, pieces));
   }
-  history_.contributions.push_back(made_);
+  history_.contributions.push_back(contribution_);
   const base::Bytes contributions = write_powers_contributions(history_.contributions);
   ZKP_CHECK(out_.append(section_head(ptau_section::kContributions, contributions.size())));
   ZKP_CHECK(out_.append(contributions));
-  return made_;
+  return contribution_;
 }
 
 template base::Status NextPtau::add(const PowersSection<curve::G1Params>&, std::size_t,

@@ -49,7 +49,7 @@ class NextPtau {
   History history_;
   Source source_;
   base::NewFile& out_;
-  PowersContribution made_;
+  PowersContribution contribution_;
   base::Bytes leftover_;
 };
 

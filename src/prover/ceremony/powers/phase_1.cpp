@@ -32,8 +32,8 @@ class Phase1 final : public PowersOfTau {
                                   base::NewFile& out, const Job& job,
                                   const Pieces& pieces) const override {
     ChaCha generator(seed.reveal());
-    ZKP_TRY(PowersRecord made, powers::contribute(ptau, generator, parameters, out, job, pieces));
-    return made;
+    ZKP_TRY(PowersRecord record, powers::contribute(ptau, generator, parameters, out, job, pieces));
+    return record;
   }
   Result<PowersReport> verify(ByteView ptau, const Job& job, const Pieces& pieces) const override {
     return verify_powers(ptau, job, pieces);
@@ -49,8 +49,8 @@ class Phase1 final : public PowersOfTau {
   }
   Result<PowersRecord> import_response(const Import& import, base::NewFile& out, const Job& job,
                                        const Pieces& pieces) const override {
-    ZKP_TRY(PowersRecord made, powers::import_response(import, out, job, pieces));
-    return made;
+    ZKP_TRY(PowersRecord record, powers::import_response(import, out, job, pieces));
+    return record;
   }
   Result<std::unique_ptr<const BasesWriter>> plan_bases(ByteView ptau, BasesWriter::Bases bases,
                                                         const Job& job,

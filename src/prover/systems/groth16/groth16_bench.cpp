@@ -23,13 +23,13 @@ struct Fixture {
 
 // Returns a circuit and key that are generated only once for each size.
 const Fixture& fixture(std::size_t constraint_count) {
-  static std::map<std::size_t, Fixture> made;
-  const auto found = made.find(constraint_count);
-  if (found != made.end()) return found->second;
+  static std::map<std::size_t, Fixture> fixtures;
+  const auto found = fixtures.find(constraint_count);
+  if (found != fixtures.end()) return found->second;
   SyntheticCircuit circuit = synthetic_circuit(constraint_count, 1);
   base::SystemRandom random;
   auto key = setup(circuit.system, {.kernels = kernels(), .random = random});
-  return made.emplace(constraint_count, Fixture{std::move(circuit.witness), *std::move(key)})
+  return fixtures.emplace(constraint_count, Fixture{std::move(circuit.witness), *std::move(key)})
       .first->second;
 }
 

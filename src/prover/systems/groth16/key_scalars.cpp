@@ -20,12 +20,12 @@ void add_columns(const circuit::SparseMatrix& matrix, std::span<const Fr> at_row
 //   L_{2i+1}(X) = L_i(X / s) * (X^n - 1) / -2, with s of order 2 n.
 // At the odd points the first factor is the Lagrange polynomial of size n, and the second one is 1.
 // At the even points the second factor is 0.
-base::SecretVector<Fr> quotient_scalars(const poly::Domain& domain, std::uint32_t domain_log,
+base::SecretVector<Fr> quotient_scalars(const poly::Domain& domain, std::uint32_t domain_log2,
                                         const Trapdoor& trapdoor, const backend::Kernels& kernels) {
-  const Fr shift = poly::root_of_order(domain_log + 1);
+  const Fr shift = poly::root_of_order(domain_log2 + 1);
   base::SecretVector<Fr> h(domain.lagrange_at(trapdoor.tau * shift.inverse()));
   base::Secret<Fr> power(trapdoor.tau);
-  for (std::uint32_t i = 0; i < domain_log; ++i) {
+  for (std::uint32_t i = 0; i < domain_log2; ++i) {
     power.reveal_mutable() = power.reveal().squared();
   }
   const base::Secret<Fr> factor((power.reveal() - Fr::one()) *
@@ -37,16 +37,16 @@ base::SecretVector<Fr> quotient_scalars(const poly::Domain& domain, std::uint32_
 
 }  // namespace
 
-KeyScalars key_scalars(const circuit::ConstraintSystem& system, std::uint32_t domain_log,
+KeyScalars key_scalars(const circuit::ConstraintSystem& system, std::uint32_t domain_log2,
                        const Trapdoor& trapdoor, const backend::Kernels& kernels) {
-  const poly::Domain domain(domain_log, kernels);
+  const poly::Domain domain(domain_log2, kernels);
   const base::SecretVector<Fr> lagrange(domain.lagrange_at(trapdoor.tau));
   const std::span<const Fr> at_row = lagrange.reveal();
 
   KeyScalars scalars{base::SecretVector<Fr>(system.wire_count),
                      base::SecretVector<Fr>(system.wire_count),
                      base::SecretVector<Fr>(system.wire_count),
-                     quotient_scalars(domain, domain_log, trapdoor, kernels)};
+                     quotient_scalars(domain, domain_log2, trapdoor, kernels)};
   const std::span<Fr> a = scalars.a.reveal_mutable();
   const std::span<Fr> b = scalars.b.reveal_mutable();
   const std::span<Fr> c = scalars.c.reveal_mutable();

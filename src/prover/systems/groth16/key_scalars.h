@@ -15,8 +15,8 @@ struct KeyScalars {
   base::SecretVector<Fr> h;  // L_{2i+1}(tau) / delta, where L is a Lagrange basis of twice the size
 };
 
-// REQUIRES: the system is well formed, and `domain_log` is domain_log_of(system).
-KeyScalars key_scalars(const circuit::ConstraintSystem& system, std::uint32_t domain_log,
+// REQUIRES: the system is well formed, and `domain_log2` is domain_log2_of(system).
+KeyScalars key_scalars(const circuit::ConstraintSystem& system, std::uint32_t domain_log2,
                        const Trapdoor& trapdoor, const backend::Kernels& kernels);
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -80,8 +80,8 @@ KeyTerm key_term(std::uint32_t matrix, std::size_t row, const circuit::Term& ter
 }
 
 // Computes floor(log2(constraints + public_count)) + 1 with log2(0) = 0, like snarkjs' zkey_new.js.
-base::Result<std::uint32_t> domain_log_of(std::uint64_t constraint_count,
-                                          std::uint32_t public_count) {
+base::Result<std::uint32_t> domain_log2_of(std::uint64_t constraint_count,
+                                           std::uint32_t public_count) {
   const std::uint64_t last_row = constraint_count + public_count;
   const auto log = std::max(1U, static_cast<std::uint32_t>(std::bit_width(last_row)));
   // The odd coset is part of the domain of twice the size.
@@ -94,15 +94,15 @@ base::Result<std::uint32_t> domain_log_of(std::uint64_t constraint_count,
   return log;
 }
 
-base::Result<std::uint32_t> domain_log_of(const circuit::ConstraintSystem& system) {
-  return domain_log_of(system.constraint_count(), system.public_count());
+base::Result<std::uint32_t> domain_log2_of(const circuit::ConstraintSystem& system) {
+  return domain_log2_of(system.constraint_count(), system.public_count());
 }
 
 base::Result<KeySizes> key_sizes_of(const circuit::ConstraintSystem& system) {
-  ZKP_TRY(const std::uint32_t domain_log, domain_log_of(system));
+  ZKP_TRY(const std::uint32_t domain_log2, domain_log2_of(system));
   return KeySizes{.wire_count = system.wire_count,
                   .public_count = system.public_count(),
-                  .domain_size = std::uint64_t{1} << domain_log,
+                  .domain_size = std::uint64_t{1} << domain_log2,
                   .coefficient_count = term_count_of(system)};
 }
 
@@ -111,7 +111,7 @@ base::Result<ProvingKey> key_without_points(const circuit::ConstraintSystem& sys
   ProvingKey key;
   key.wire_count = system.wire_count;
   key.public_count = system.public_count();
-  ZKP_TRY(key.domain_log, domain_log_of(system));
+  ZKP_TRY(key.domain_log2, domain_log2_of(system));
   ZKP_TRY(key.terms, key_terms(system));
   return key;
 }

@@ -52,9 +52,9 @@ struct ProvingKeyHeader {
   G1Affine beta1, delta1;
   std::uint32_t wire_count = 0;
   std::uint32_t public_count = 0;  // The count excludes wire 0.
-  std::uint32_t domain_log = 0;
+  std::uint32_t domain_log2 = 0;
 
-  [[nodiscard]] std::size_t domain_size() const { return std::size_t{1} << domain_log; }
+  [[nodiscard]] std::size_t domain_size() const { return std::size_t{1} << domain_log2; }
 };
 
 // The key for proving one circuit, in memory. Its lists have these numbers of points:

@@ -130,7 +130,7 @@ TEST(Prove, EqualsTheDefinitionForKnownSecrets) {
     ASSERT_TRUE(proof.ok());
 
     const KeyScalars scalars =
-        key_scalars(made.system, key->domain_log, trapdoor.reveal(), kernels());
+        key_scalars(made.system, key->domain_log2, trapdoor.reveal(), kernels());
     const std::size_t wires = made.witness.size();
     const Fr a = alpha + sum_over(scalars.a, made.witness, 0, wires) + blinding.r * delta;
     const Fr b = beta + sum_over(scalars.b, made.witness, 0, wires) + blinding.s * delta;
@@ -167,7 +167,7 @@ TEST(Prove, HidesAnAThatIsInfinity) {
   const Instance made = random_instance(7, 15, 2);
   auto trapdoor = random_trapdoor(7);
   const KeyScalars scalars =
-      key_scalars(made.system, *domain_log_of(made.system), trapdoor.reveal(), kernels());
+      key_scalars(made.system, *domain_log2_of(made.system), trapdoor.reveal(), kernels());
   trapdoor.reveal_mutable().alpha = -sum_over(scalars.a, made.witness, 0, made.witness.size());
   base::SeededRandom random(1);
   const ProvingKey key = setup_with_trapdoor(made.system, trapdoor, {kernels(), random}).value();

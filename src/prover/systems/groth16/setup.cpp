@@ -74,7 +74,7 @@ base::Result<ProvingKey> setup_with_trapdoor(const circuit::ConstraintSystem& sy
                                              const Job& options) {
   ZKP_TRY(ProvingKey key, key_without_points(system));
   const KeyScalars scalars =
-      key_scalars(system, key.domain_log, trapdoor.reveal(), options.kernels);
+      key_scalars(system, key.domain_log2, trapdoor.reveal(), options.kernels);
   set_constants(trapdoor.reveal(), key);
 
   const auto wires = static_cast<double>(key.wire_count);

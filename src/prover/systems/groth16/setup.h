@@ -8,13 +8,13 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 // Generates a key for development. The key is not trustworthy: this function wipes the trapdoor
 // (tau, alpha, beta, delta), but the person who runs it could keep the trapdoor and forge proofs.
 // As in all keys of snarkjs, gamma is the generator. Returns `cancelled` after a stop request, and
-// invalid_argument if the system is malformed or too large (see domain_log_of()).
+// invalid_argument if the system is malformed or too large (see domain_log2_of()).
 base::Result<ProvingKey> setup(const circuit::ConstraintSystem& system, const Job& options);
 
 // Returns log2 of ProvingKey::domain_size(), or invalid_argument if there are at least
 // 2^(kTwoAdicity - 1) constraints and public signals together, which is 2^27 on BN254.
-base::Result<std::uint32_t> domain_log_of(std::uint64_t constraint_count,
-                                          std::uint32_t public_count);
-base::Result<std::uint32_t> domain_log_of(const circuit::ConstraintSystem& system);
+base::Result<std::uint32_t> domain_log2_of(std::uint64_t constraint_count,
+                                           std::uint32_t public_count);
+base::Result<std::uint32_t> domain_log2_of(const circuit::ConstraintSystem& system);
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

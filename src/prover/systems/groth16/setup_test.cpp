@@ -36,11 +36,11 @@ TEST(DomainLog, IsTheSmallestPowerOfTwoAboveConstraintsAndSignals) {
   };
   for (const Case& c : {Case{0, 0, 1}, Case{1, 0, 1}, Case{1, 1, 2}, Case{2, 1, 2}, Case{3, 0, 2},
                         Case{3, 1, 3}, Case{4, 0, 3}, Case{65520, 15, 16}, Case{65520, 16, 17}}) {
-    EXPECT_EQ(*domain_log_of(empty_system(c.constraints, c.public_count)), c.log)
+    EXPECT_EQ(*domain_log2_of(empty_system(c.constraints, c.public_count)), c.log)
         << c.constraints << ' ' << c.public_count;
   }
-  EXPECT_EQ(*domain_log_of(empty_system(0, (1U << 27) - 1)), 27U);
-  EXPECT_EQ(code_of(domain_log_of(empty_system(0, 1U << 27))), ErrorCode::invalid_argument);
+  EXPECT_EQ(*domain_log2_of(empty_system(0, (1U << 27) - 1)), 27U);
+  EXPECT_EQ(code_of(domain_log2_of(empty_system(0, 1U << 27))), ErrorCode::invalid_argument);
 }
 
 TEST(Setup, RefusesMalformedSystems) {
@@ -64,7 +64,7 @@ TEST(Setup, GivesAValidKeyOfTheRightSizes) {
   ASSERT_TRUE(key.ok());
   EXPECT_TRUE(check_key_points(key->verifying).ok());
   EXPECT_EQ(key->verifying.gamma2, curve::g2_generator());
-  EXPECT_EQ(key->domain_log, 4U);
+  EXPECT_EQ(key->domain_log2, 4U);
   EXPECT_EQ(key->a.size(), made.system.wire_count);
   EXPECT_EQ(key->c.size(), made.system.wire_count - 3);
   EXPECT_EQ(key->verifying.ic.size(), 3U);

@@ -10,13 +10,13 @@ using field::Fr;
 SyntheticCircuit synthetic_circuit(std::size_t constraint_count, std::uint64_t seed) {
   ZKP_ASSERT(constraint_count > 0 && constraint_count < std::size_t{1} << 31);
   const auto count = static_cast<std::uint32_t>(constraint_count);
-  SyntheticCircuit made;
-  made.system.wire_count = count + 3;
-  made.system.public_output_count = 1;
-  made.system.private_input_count = 2;
-  made.system.label_count = made.system.wire_count;
-  made.witness = circuit::Witness(made.system.wire_count);
-  const std::span<field::Uint256> values = made.witness.reveal_mutable();
+  SyntheticCircuit result;
+  result.system.wire_count = count + 3;
+  result.system.public_output_count = 1;
+  result.system.private_input_count = 2;
+  result.system.label_count = result.system.wire_count;
+  result.witness = circuit::Witness(result.system.wire_count);
+  const std::span<field::Uint256> values = result.witness.reveal_mutable();
   values[0] = {1, 0, 0, 0};
 
   // Wire 1 is the last value of the chain, and the other values follow in order.
@@ -32,11 +32,11 @@ SyntheticCircuit synthetic_circuit(std::size_t constraint_count, std::uint64_t s
     last = next;
     values[wire(i + 2)] = next.to_standard();
     const Term x0{wire(i), Fr::one()}, x1{wire(i + 1), Fr::one()}, x2{wire(i + 2), Fr::one()};
-    made.system.a.append_row({&x1, 1});
-    made.system.b.append_row(std::initializer_list<Term>{x1, x0});
-    made.system.c.append_row({&x2, 1});
+    result.system.a.append_row({&x1, 1});
+    result.system.b.append_row(std::initializer_list<Term>{x1, x0});
+    result.system.c.append_row({&x2, 1});
   }
-  return made;
+  return result;
 }
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

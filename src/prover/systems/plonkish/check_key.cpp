@@ -16,7 +16,7 @@ using Evict = std::function<void(base::ByteView)>;
 
 // Each polynomial's values must match its coefficients. One random combination checks all.
 base::Status check_extensions(const Key& key, const Evict& evict, const Job& job) {
-  const poly::Domain extended(key.table().domain_log + 2, job.kernels);
+  const poly::Domain extended(key.table().domain_log2 + 2, job.kernels);
   Polynomial coefficients(extended.size()), values(extended.size());
   for (const FixedPolynomial& polynomial : key.fixed) {
     const Fr factor = Fr::random(job.random);

@@ -8,8 +8,8 @@ namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 Cosets::Cosets(const Table& table, const Job& job)
     : job_(job),
-      domain_(table.domain_log, job.kernels),
-      shift_(poly::root_of_order(table.domain_log + 2)) {
+      domain_(table.domain_log2, job.kernels),
+      shift_(poly::root_of_order(table.domain_log2 + 2)) {
   for (std::size_t coset = 0; coset <= kCount; ++coset) {
     points_.emplace_back(domain_.root(), domain_.size(), shift_.power(coset));
   }

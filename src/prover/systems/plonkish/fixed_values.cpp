@@ -8,11 +8,11 @@ base::Result<FixedValues> FixedValues::of(const circuit::ConstraintSystem& const
                                           const Dialect& dialect) {
   Gates gates = gates_of(constraints, dialect.zero_terms);
   Table table{.public_count = gates.public_count};
-  while (table.size() < gates.rows.size() + dialect.blinding_rows) ++table.domain_log;
-  if (table.domain_log > kMaxDomainLog) {
+  while (table.size() < gates.rows.size() + dialect.blinding_rows) ++table.domain_log2;
+  if (table.domain_log2 > kMaxDomainLog2) {
     return fault_in(base::Subject::r1cs, base::Reason::malformed,
                     fmt::format("the circuit has {} gates, {} can have 2^{}", gates.rows.size(),
-                                dialect.title, kMaxDomainLog));
+                                dialect.title, kMaxDomainLog2));
   }
   auto permutation = copy_permutation(gates, table.size() - dialect.blinding_rows, table.size());
   return FixedValues{std::move(gates), table, std::move(permutation)};

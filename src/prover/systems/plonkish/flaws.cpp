@@ -30,7 +30,7 @@ base::Result<safety::Flaws> System::find_flaws(const safety::Evidence& evidence)
     findings.add_root_of_unity();
   }
   if (findings.is_thorough() &&
-      safety::is_root_of_unity(key.tau, curve::g2_generator(), key.table.domain_log + 2)) {
+      safety::is_root_of_unity(key.tau, curve::g2_generator(), key.table.domain_log2 + 2)) {
     findings.add_root_of_unity();
   }
   if (has_unit_tau(key) || cancels_blinding(powers, key.table, dialect_)) {

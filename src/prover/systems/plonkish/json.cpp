@@ -66,7 +66,7 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
           formats::parse_document(text, {kSubject, telling.name, dialect.name}));
   ZKP_CHECK(formats::check_curve(document, kSubject));
   JsonReader reader;
-  VerifyingKey key{.table = {.domain_log = read_count(document, "/power", reader),
+  VerifyingKey key{.table = {.domain_log2 = read_count(document, "/power", reader),
                              .public_count = read_count(document, "/nPublic", reader),
                              .k1 = reader.at<Fr>(document, "/k1"),
                              .k2 = reader.at<Fr>(document, "/k2")}};
@@ -95,7 +95,7 @@ std::string write_verification_key_json(const VerifyingKey& key, const Dialect& 
   document["protocol"] = dialect.name;
   document["curve"] = curve_constants::kName;
   document["nPublic"] = key.table.public_count;
-  document["power"] = key.table.domain_log;
+  document["power"] = key.table.domain_log2;
   document["k1"] = json_of(key.table.k1);
   document["k2"] = json_of(key.table.k2);
   auto commitment = key.commitments.begin();

@@ -74,7 +74,7 @@ base::Result<HeaderNumbers> parse_header(const Dialect& dialect, Key& key) {
   if (!std::has_single_bit(numbers.rows)) {
     return file.error(fmt::format("header has {} rows, want a power of two", numbers.rows));
   }
-  key.verifying.table = {.domain_log = static_cast<std::uint32_t>(std::countr_zero(numbers.rows)),
+  key.verifying.table = {.domain_log2 = static_cast<std::uint32_t>(std::countr_zero(numbers.rows)),
                          .public_count = numbers.public_count,
                          .k1 = {formats::load_limbs(&header[kCosetsAt])},
                          .k2 = {formats::load_limbs(&header[kCosetsAt + sizeof(Fr)])}};

@@ -7,13 +7,13 @@
 namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
-constexpr std::size_t kChunkLog = 10, kChunkSize = std::size_t{1} << kChunkLog;
+constexpr std::size_t kChunkLog2 = 10, kChunkSize = std::size_t{1} << kChunkLog2;
 
 // Returns for each chunk the value at x of the polynomial whose coefficients start with that chunk,
 // and a final 0. It repeatedly folds the upper half of a chunk onto the lower half, which suits the
 // kernels better than Horner's rule.
 Polynomial values_of_tails(Elements p, const Fr& x, const backend::Kernels& kernels) {
-  std::array<Fr, kChunkLog + 1> powers = {x};
+  std::array<Fr, kChunkLog2 + 1> powers = {x};
   for (std::size_t i = 1; i < powers.size(); ++i) powers[i] = powers[i - 1].squared();
   Polynomial tails((p.size() + kChunkSize - 1) / kChunkSize + 1);
   parallel::for_chunks(p.size(), kChunkSize, [&](std::size_t begin, std::size_t end) {

@@ -47,7 +47,7 @@ TEST(Cosets, FindTheQuotient) {
   base::SeededRandom random(3);
   const Job job{**backend::choose_kernels(), random};
   for (const std::uint32_t log : {3U, 7U}) {
-    const Table table{.domain_log = log};
+    const Table table{.domain_log2 = log};
     const std::size_t n = table.size();
     const Cosets cosets(table, job);
     const auto t = random_elements(3 * n + 6, random), addend = random_elements(n, random);

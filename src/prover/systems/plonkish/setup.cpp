@@ -64,8 +64,8 @@ base::Result<std::array<Polynomial, kFixedCount>> write_polynomials(
   const std::size_t n = circuit.table.size();
   const std::uint64_t each_bytes = std::uint64_t{n} * (1 + kExtension) * sizeof(Fr);
   const std::size_t lagrange_count = std::max(1U, circuit.table.public_count);
-  const poly::Domain rows(circuit.table.domain_log, job.kernels);
-  const poly::Domain extended(circuit.table.domain_log + 2, job.kernels);
+  const poly::Domain rows(circuit.table.domain_log2, job.kernels);
+  const poly::Domain extended(circuit.table.domain_log2 + 2, job.kernels);
   ProgressMeter meter(job.progress, static_cast<double>(kFixedCount + lagrange_count));
   const auto write = [&](Polynomial p) -> base::Result<Polynomial> {
     ZKP_CHECK(rows.inverse(p.span(), job.stop));

@@ -322,7 +322,7 @@ TEST_P(BothSystems, RefusesATauWhosePowerIsARow) {
   const Fr cube_root =
       Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();
   const Fr row = Table{}.root();
-  for (const Fr& tau : {Table{.domain_log = Table{}.domain_log + 2}.root(), row * cube_root}) {
+  for (const Fr& tau : {Table{.domain_log2 = Table{}.domain_log2 + 2}.root(), row * cube_root}) {
     const Bytes key = set_up(constraints, known_powers(tau, 6)).value();
     EXPECT_THAT(message_of(prove(key, witness)),
                 HasSubstr(name == "plonk" ? "no error" : "would not hide"));

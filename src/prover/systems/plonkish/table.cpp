@@ -9,12 +9,12 @@
 
 namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
-Fr Table::root() const { return poly::root_of_order(domain_log); }
+Fr Table::root() const { return poly::root_of_order(domain_log2); }
 
 std::string Table::find_fault() const {
-  if (domain_log < kMinDomainLog || domain_log > kMaxDomainLog) {
-    return fmt::format("has 2^{} rows, want 2^{} to 2^{}", domain_log, kMinDomainLog,
-                       kMaxDomainLog);
+  if (domain_log2 < kMinDomainLog2 || domain_log2 > kMaxDomainLog2) {
+    return fmt::format("has 2^{} rows, want 2^{} to 2^{}", domain_log2, kMinDomainLog2,
+                       kMaxDomainLog2);
   }
   if (public_count > size()) {
     return fmt::format("has {} public signals, but only {} rows", public_count, size());

@@ -11,9 +11,9 @@
 // order n. The identities are templates, because provers evaluate blocks and verifiers one point.
 namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
-inline constexpr std::uint32_t kMinDomainLog = 3;
+inline constexpr std::uint32_t kMinDomainLog2 = 3;
 // Keys have values at the 4n-th roots of unity, and BN254 has no root of an order above 2^28.
-inline constexpr std::uint32_t kMaxDomainLog = curve_constants::FrParams::kTwoAdicity - 2;
+inline constexpr std::uint32_t kMaxDomainLog2 = curve_constants::FrParams::kTwoAdicity - 2;
 
 // The values at a point x that a verifier computes by itself.
 struct TableAt {
@@ -24,14 +24,14 @@ struct TableAt {
 };
 
 struct Table {
-  std::uint32_t domain_log = kMinDomainLog;
+  std::uint32_t domain_log2 = kMinDomainLog2;
   std::uint32_t public_count = 0;
   // The places (cells) of the three columns have the labels w^i, k1 w^i and k2 w^i.
   Fr k1 = Fr::from_u64(2), k2 = Fr::from_u64(3);
 
   // Returns what is wrong with the members, or an empty string, which the other methods require.
   [[nodiscard]] std::string find_fault() const;
-  [[nodiscard]] std::size_t size() const { return std::size_t{1} << domain_log; }
+  [[nodiscard]] std::size_t size() const { return std::size_t{1} << domain_log2; }
   [[nodiscard]] Fr root() const;
   [[nodiscard]] TableAt at(const Fr& x, std::span<const Fr> public_signals) const;
 };

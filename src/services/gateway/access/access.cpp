@@ -64,13 +64,13 @@ const statement::ProjectId& project_of(const http::Request& request) {
   return caller_of(request).project;
 }
 
-Access::Access(const Options& options, const Ports& ports)
+Access::Access(const Options& options, const Dependencies& deps)
     : open_metrics_(options.open_metrics),
-      clock_(ports.clock),
-      tokens_(ports.fingerprints, ports.clock) {
+      clock_(deps.clock),
+      tokens_(deps.fingerprints, deps.clock) {
   if (!options.needs_api_keys) return;
-  keys_ = std::make_unique<KnownKeys>(ports.store,
-                                      KnownKeys::Times{options.reread_keys, options.trust_keys});
+  keys_ = std::make_unique<KnownKeys>(
+      deps.store, KnownKeys::Times{options.key_refresh_interval, options.trust_keys});
 }
 
 struct Access::Credentials {
@@ -118,8 +118,8 @@ Access::Credentials Access::take_credentials(http::Request& request) const {
   return credentials;
 }
 
-http::Task<std::optional<http::Response>> Access::admit(http::Request& request,
-                                                        const Operation& operation) {
+http::Awaitable<std::optional<http::Response>> Access::admit(http::Request& request,
+                                                             const Operation& operation) {
   const Credentials credentials = take_credentials(request);
   if (!operation.role) co_return std::nullopt;
   if (open_metrics_ && operation.pattern == "/metrics") co_return std::nullopt;
@@ -159,14 +159,15 @@ http::Task<std::optional<http::Response>> Access::admit(http::Request& request,
 }
 
 // Without API keys, tokens come from the key with the empty id.
-http::Task<base::Result<std::shared_ptr<KnownKeys::Key>>> Access::find_key(const std::string& id) {
+http::Awaitable<base::Result<std::shared_ptr<KnownKeys::Key>>> Access::find_key(
+    const std::string& id) {
   if (keys_) co_return co_await keys_->find(id);
   if (!id.empty()) co_return std::shared_ptr<KnownKeys::Key>();
   co_return std::make_shared<KnownKeys::Key>(
       network::store::ApiKey{.project = statement::kDefaultProject, .role = Role::admin});
 }
 
-http::Task<base::Status> Access::check_again(const Caller& caller) {
+http::Awaitable<base::Status> Access::check_again(const Caller& caller) {
   const auto key = co_await find_key(caller.key_id);
   if (!key.ok()) co_return key.error();
   if (*key) co_return base::Status();
@@ -193,11 +194,11 @@ std::optional<http::Response> Access::refusal(const http::Request& request,
       return forbid("this token is for pages of another origin");
     }
     if (!token_rates_.rate_of(credentials.token, *credentials.grant, clock_.now())
-             ->allows(RateLimit::Clock::now())) {
+             ->try_acquire(RateLimit::Clock::now())) {
       return limit("token", limits.max_requests_per_second);
     }
   }
-  if (!key.rate.allows(RateLimit::Clock::now())) {
+  if (!key.rate.try_acquire(RateLimit::Clock::now())) {
     return limit("API key", key.key.max_requests_per_second);
   }
   if (key.key.role >= *operation.role) return std::nullopt;

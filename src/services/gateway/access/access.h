@@ -75,17 +75,17 @@ class Access {
     // If this is true, everybody may read /metrics.
     bool open_metrics = false;
     // The keys are reloaded at this interval, so a revoked key can still work for this long.
-    std::chrono::milliseconds reread_keys{1'000};
+    std::chrono::milliseconds key_refresh_interval{1'000};
     // If the database does not answer, the cached keys keep working for this long.
     std::chrono::milliseconds trust_keys{30'000};
   };
   // REQUIRES: all of these objects outlive the Access object. The store is not used after stop().
-  struct Ports {
+  struct Dependencies {
     network::store::AccountStore& store;
     const Fingerprints& fingerprints;
     const base::Clock& clock;
   };
-  Access(const Options& options, const Ports& ports);
+  Access(const Options& options, const Dependencies& deps);
 
   // Checks that the sender may use the operation. If so, sets request.sender and returns nullopt.
   // Otherwise returns an error response:
@@ -94,11 +94,11 @@ class Access {
   //   429  the key or the token has reached its rate limit
   //   503  the database does not answer
   // Removes the key from the request, so that it cannot get into logs or responses.
-  network::http::Task<std::optional<network::http::Response>> admit(network::http::Request& request,
-                                                                    const Operation& operation);
+  network::http::Awaitable<std::optional<network::http::Response>> admit(
+      network::http::Request& request, const Operation& operation);
 
   // Fails with permission_denied if the caller's key was revoked during a long request.
-  network::http::Task<base::Status> check_again(const Caller& caller);
+  network::http::Awaitable<base::Status> check_again(const Caller& caller);
 
   [[nodiscard]] const Tokens& tokens() const { return tokens_; }
 
@@ -110,7 +110,7 @@ class Access {
   [[nodiscard]] Credentials take_credentials(network::http::Request& request) const;
 
   // Returns null if there is no such key.
-  network::http::Task<base::Result<std::shared_ptr<KnownKeys::Key>>> find_key(
+  network::http::Awaitable<base::Result<std::shared_ptr<KnownKeys::Key>>> find_key(
       const std::string& id);
   [[nodiscard]] std::optional<network::http::Response> refusal(
       const network::http::Request& request, const Operation& operation,

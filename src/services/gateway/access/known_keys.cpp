@@ -18,7 +18,7 @@ KnownKeys::KnownKeys(network::store::AccountStore& store, const Times& times)
       times_(times),
       thread_([this](const std::stop_token& stop) { reload_periodically(stop); }) {}
 
-network::http::Task<base::Result<std::shared_ptr<KnownKeys::Key>>> KnownKeys::find(
+network::http::Awaitable<base::Result<std::shared_ptr<KnownKeys::Key>>> KnownKeys::find(
     const std::string& id) {
   const auto asked_at = Clock::now();
   while (true) {

@@ -34,7 +34,7 @@ class KnownKeys {
 
   // Returns null if there is no such key. A new key may not be cached yet, so this waits for the
   // next reload before it returns null. Fails with unavailable if the cache is too old.
-  network::http::Task<base::Result<std::shared_ptr<Key>>> find(const std::string& id);
+  network::http::Awaitable<base::Result<std::shared_ptr<Key>>> find(const std::string& id);
 
  private:
   using Clock = std::chrono::steady_clock;

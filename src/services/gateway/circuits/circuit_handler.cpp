@@ -108,7 +108,7 @@ CircuitHandler::Reply CircuitHandler::list(const Request& request) {
   if (network::store::end_page(circuits, limit))
     body["next_cursor"] = circuits.back().id.name().name;
   if (last.empty()) {
-    for (const prover::Family& family : proofs_.families()) {
+    for (const prover::Family& family : checker_.families()) {
       ZKP_TRY(body["circuits"].emplace_back(), family_with_circuits(family));
     }
   }
@@ -138,7 +138,7 @@ CircuitHandler::Reply CircuitHandler::get_registered(const Request& request,
   ZKP_TRY(const auto versions, circuits_of(circuit.id.name()));
   ordered_json json = circuit_json(circuit, compatibility_);
   ZKP_TRY(const auto warnings,
-          proofs_.key_warnings(circuit.verification_key_json, circuit.setup_kind));
+          checker_.key_warnings(circuit.verification_key_json, circuit.setup_kind));
   if (!warnings.empty()) json["key_warnings"] = warnings;
   json["input_schema"] = input_schema(circuit.inputs);
   json["versions"] = ordered_json::array();
@@ -180,7 +180,7 @@ CircuitHandler::Reply CircuitHandler::solidity_verifier_of_digest(const Request&
 
 CircuitHandler::Reply CircuitHandler::solidity_of(const std::string& key_json,
                                                   statement::SetupKind label) const {
-  ZKP_TRY(std::string contract, proofs_.solidity_contract(key_json, label));
+  ZKP_TRY(std::string contract, checker_.solidity_contract(key_json, label));
   return http::Response{.content_type = "text/plain; charset=utf-8", .body = std::move(contract)};
 }
 

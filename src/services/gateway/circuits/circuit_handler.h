@@ -14,8 +14,8 @@ class CircuitHandler {
  public:
   // REQUIRES: the arguments outlive the handler.
   CircuitHandler(const CircuitDirectory& directory, network::store::Store& store,
-                 const prover::Checker& proofs, Compatibility compatibility)
-      : directory_(directory), store_(store), proofs_(proofs), compatibility_(compatibility) {}
+                 const prover::Checker& checker, Compatibility compatibility)
+      : directory_(directory), store_(store), checker_(checker), compatibility_(compatibility) {}
 
   using Request = network::http::Request;
   using Reply = base::Result<network::http::Response>;
@@ -42,7 +42,7 @@ class CircuitHandler {
 
   const CircuitDirectory& directory_;
   network::store::Store& store_;
-  const prover::Checker& proofs_;
+  const prover::Checker& checker_;
   const Compatibility compatibility_;
 };
 

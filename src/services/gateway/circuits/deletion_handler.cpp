@@ -37,8 +37,8 @@ base::Result<network::http::Response> DeletionHandler::remove(
 base::Result<DeletionHandler::Circuits> DeletionHandler::find(
     const statement::CircuitReference& wanted) const {
   if (!wanted.version)
-    return ports_.store.circuits().circuits_of(wanted.name, network::store::kNoLimit);
-  auto one = ports_.store.circuits().find_circuit(
+    return deps_.store.circuits().circuits_of(wanted.name, network::store::kNoLimit);
+  auto one = deps_.store.circuits().find_circuit(
       statement::RegisteredCircuit{wanted.name, *wanted.version});
   if (one.ok()) return Circuits{*std::move(one)};
   if (one.error().code == base::ErrorCode::not_found) return Circuits();
@@ -47,25 +47,25 @@ base::Result<DeletionHandler::Circuits> DeletionHandler::find(
 
 base::Result<network::http::Response> DeletionHandler::remove(const Caller& caller,
                                                               const Circuits& versions) const {
-  ZKP_TRY(const base::Time now, ports_.store.now());
+  ZKP_TRY(const base::Time now, deps_.store.now());
   network::store::Deletion deletion{versions.front().id.name(), {}, caller.author(), now};
   nlohmann::ordered_json reply;
   std::multiset<std::string> uses;  // A digest occurs once per version that uses the file.
   for (const network::store::Circuit& circuit : versions) {
     const std::set<std::string> files = files_of(circuit);
     uses.insert(files.begin(), files.end());
-    ZKP_TRY(deletion.versions[circuit.id.registered()->version], ports_.sizes.sum_of(files));
+    ZKP_TRY(deletion.versions[circuit.id.registered()->version], deps_.sizes.sum_of(files));
     reply["deleted"].push_back(circuit.id.id_in_project());
   }
   const std::set<std::string> files(uses.begin(), uses.end());
-  ZKP_TRY(const auto inventory, ports_.store.circuits().inventory(caller.project, files));
+  ZKP_TRY(const auto inventory, deps_.store.circuits().inventory(caller.project, files));
   std::set<std::string> freed;
   for (const auto& [digest, file] : inventory.files) {
     if (file.uses <= uses.count(digest)) freed.insert(digest);
   }
-  ZKP_TRY(reply["freed_bytes"], ports_.sizes.sum_of(freed));
+  ZKP_TRY(reply["freed_bytes"], deps_.sizes.sum_of(freed));
 
-  ZKP_CHECK(ports_.store.circuits().delete_circuits(deletion));
+  ZKP_CHECK(deps_.store.circuits().delete_circuits(deletion));
   base::log_info("Project {}: {}", caller.project.value, deletion.audit_entry().change);
   if (const base::Status removed = remove_if_unused(caller.project, files); !removed.ok()) {
     base::log_warning("The leader will remove the files of {} later: {}", deletion.name.name,
@@ -76,13 +76,13 @@ base::Result<network::http::Response> DeletionHandler::remove(const Caller& call
 
 base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project,
                                              const std::string& name) const {
-  if (const prover::Family* family = ports_.directory.find_family(name)) {
+  if (const prover::Family* family = deps_.directory.find_family(name)) {
     return {base::ErrorCode::conflict,
             fmt::format("{} is a built-in circuit, which all projects share: it cannot be deleted, "
                         "because other projects may use it",
                         family->entry.name)};
   }
-  const auto found = ports_.directory.find_registered(project, name);  // The error suggests a name.
+  const auto found = deps_.directory.find_registered(project, name);  // The error suggests a name.
   if (!found.ok()) return found.error();
   return {base::ErrorCode::not_found,
           fmt::format("want a name or a version, such as {}", found->id.id_in_project())};
@@ -92,12 +92,12 @@ base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project
 // `now`, or find that it is gone. A registration that has released its pin is in the inventory.
 base::Status DeletionHandler::remove_if_unused(const statement::ProjectId& project,
                                                const std::set<std::string>& digests) const {
-  ZKP_TRY(const base::Time now, ports_.store.now());
+  ZKP_TRY(const base::Time now, deps_.store.now());
   std::set<std::string> free = digests;
-  std::erase_if(free, [&](const std::string& digest) { return ports_.pins.has(digest); });
-  ZKP_TRY(const auto inventory, ports_.store.circuits().inventory(project, free));
+  std::erase_if(free, [&](const std::string& digest) { return deps_.pins.has(digest); });
+  ZKP_TRY(const auto inventory, deps_.store.circuits().inventory(project, free));
   for (const auto& [digest, file] : inventory.files) {
-    if (!file.is_used) ZKP_CHECK(ports_.artifacts.remove(digest, now));
+    if (!file.is_used) ZKP_CHECK(deps_.artifacts.remove(digest, now));
   }
   return {};
 }

@@ -16,14 +16,14 @@ namespace zkp::services::gateway {
 class DeletionHandler {
  public:
   // REQUIRES: all of these objects outlive the handler.
-  struct Ports {
+  struct Dependencies {
     network::store::Store& store;
     network::store::ArtifactStore& artifacts;
     const CircuitDirectory& directory;
     FileSizes& sizes;
     const FilePins& pins;
   };
-  explicit DeletionHandler(const Ports& ports) : ports_(ports) {}
+  explicit DeletionHandler(const Dependencies& deps) : deps_(deps) {}
 
   // This call blocks.
   [[nodiscard]] base::Result<network::http::Response> remove(
@@ -39,7 +39,7 @@ class DeletionHandler {
   [[nodiscard]] base::Status remove_if_unused(const statement::ProjectId& project,
                                               const std::set<std::string>& digests) const;
 
-  const Ports ports_;
+  const Dependencies deps_;
 };
 
 }  // namespace zkp::services::gateway

@@ -88,15 +88,15 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
                   .program_digest = upload.wasm->digest()};
   // Checking a large key takes minutes, so this may be the retry of a client that has timed out.
   if (!upload.sym && !upload.example) {
-    ZKP_TRY(const auto versions, ports_.store.circuits_of({upload.caller.project, upload.name}, 1));
+    ZKP_TRY(const auto versions, deps_.store.circuits_of({upload.caller.project, upload.name}, 1));
     if (!versions.empty() && have_same_files(versions.back(), circuit) &&
         versions.back().setup_kind != statement::SetupKind::insecure &&
         versions.back().wire_count > 0) {
-      auto known = ports_.store.find_circuit(versions.back().id);
+      auto known = deps_.store.find_circuit(versions.back().id);
       if (known.ok() || known.error().code != ErrorCode::not_found) return known;
     }
   }
-  ZKP_TRY(auto key, ports_.proofs.check_key(files.to_check(upload),
+  ZKP_TRY(auto key, deps_.checker.check_key(files.to_check(upload),
                                             {.stop = stop, .evict = &MappedFile::evict}));
   ZKP_CHECK(check_key_policy(key, upload.allow_insecure_setup));
   circuit.proof_system = std::move(key.proof_system);
@@ -114,16 +114,16 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
 base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
   ZKP_TRY(const auto limits, check_quota(upload));
   ZKP_TRY(Circuit circuit, check(upload, stop));
-  circuit.created_at = ports_.clock.now();
+  circuit.created_at = deps_.clock.now();
 
   Registration registration;
   ZKP_TRY(const MappedFile zkey, upload.zkey->map());
-  ZKP_TRY(registration.key_warnings, ports_.proofs.key_warnings(zkey.bytes()));
+  ZKP_TRY(registration.key_warnings, deps_.checker.key_warnings(zkey.bytes()));
   ZKP_TRY(registration.circuit, store(upload, circuit, limits, stop));
   registration.is_new = registration.circuit.created_at == circuit.created_at;
   // A known version may now get the names of its inputs. It may also just have been deleted.
   if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {
-    const base::Status named = ports_.store.set_inputs(registration.circuit.id, circuit.inputs);
+    const base::Status named = deps_.store.set_inputs(registration.circuit.id, circuit.inputs);
     if (!named.ok() && named.error().code != ErrorCode::not_found) return named.error();
     registration.circuit.inputs = circuit.inputs;
   }
@@ -131,8 +131,8 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
     const auto submit_trial = [&]() -> base::Result<network::task::Task> {
       ZKP_TRY(const ProofRequest trial,
               make_request(registration.circuit, statement::InputKind::signals,
-                           base::SecretBytes::copy_of(upload.example->reveal()), ports_.proofs));
-      return ports_.submissions.submit(upload.caller, upload.trace, trial, {});
+                           base::SecretBytes::copy_of(upload.example->reveal()), deps_.checker));
+      return deps_.submissions.submit(upload.caller, upload.trace, trial, {});
     };
     registration.trial = submit_trial();
   }
@@ -142,7 +142,7 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
 base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
                                             const statement::CircuitId& id) const {
   Registration registration;
-  ZKP_TRY(registration.circuit, ports_.store.find_circuit(id));
+  ZKP_TRY(registration.circuit, deps_.store.find_circuit(id));
   const Circuit& circuit = registration.circuit;
   const auto is_other = [](const std::optional<TemporaryFile>& file, const std::string& digest) {
     return file && file->digest() != digest;
@@ -152,7 +152,7 @@ base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
     return Error{ErrorCode::not_found, "the uploads were used for another circuit"};
   }
   ZKP_TRY(registration.key_warnings,
-          ports_.proofs.key_warnings(circuit.verification_key_json, circuit.setup_kind));
+          deps_.checker.key_warnings(circuit.verification_key_json, circuit.setup_kind));
   return registration;
 }
 
@@ -160,7 +160,7 @@ base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
 base::Status Registry::check_file_size(const statement::ProjectId& project,
                                        std::uint64_t size_bytes) const {
   if (size_bytes <= quota_.max_bytes) return {};
-  ZKP_TRY(const auto inventory, ports_.store.inventory(project, {}));
+  ZKP_TRY(const auto inventory, deps_.store.inventory(project, {}));
   if (size_bytes <= inventory.file_bytes) return {};
   return network::store::VersionLimits{.max_bytes = quota_.max_bytes}.check(inventory, size_bytes);
 }
@@ -178,13 +178,13 @@ base::Result<network::store::VersionLimits> Registry::check_quota(
     limits.file_bytes[(*file)->digest()] = (*file)->size_bytes();
     digests.insert((*file)->digest());
   }
-  ZKP_TRY(const auto inventory, ports_.store.inventory(upload.caller.project, digests));
+  ZKP_TRY(const auto inventory, deps_.store.inventory(upload.caller.project, digests));
   const std::uint64_t more_bytes = limits.more_bytes(inventory);
   const base::Status room = limits.check(inventory, more_bytes);
   if (room.ok()) return limits;
   if (more_bytes > 0) return room.error();
   ZKP_TRY(const auto versions,
-          ports_.store.circuits_of({upload.caller.project, upload.name}, quota_.max_versions));
+          deps_.store.circuits_of({upload.caller.project, upload.name}, quota_.max_versions));
   const auto has_these_files = [&](const Circuit& version) {
     return network::store::files_of(version) == digests;
   };
@@ -197,11 +197,11 @@ base::Result<Circuit> Registry::store(const CircuitUpload& upload, const Circuit
                                       const network::store::VersionLimits& limits,
                                       const std::stop_token& stop) {
   constexpr int kMaxTries = 5;
-  const FilePins::Pin pin(ports_.pins, network::store::files_of(circuit));
+  const FilePins::Pin pin(deps_.pins, network::store::files_of(circuit));
   for (int tries = 0; tries < kMaxTries; ++tries) {
     ZKP_CHECK(store_files(upload, stop));
-    auto registered = ports_.store.register_circuit({upload.caller.project, upload.name}, circuit,
-                                                    upload.caller.author(), limits);
+    auto registered = deps_.store.register_circuit({upload.caller.project, upload.name}, circuit,
+                                                   upload.caller.author(), limits);
     if (registered.ok() || registered.error().code != ErrorCode::not_found) return registered;
   }
   return Error{ErrorCode::unavailable, "circuits with the same files are being deleted; try again"};
@@ -216,10 +216,10 @@ base::Status Registry::store_files(const CircuitUpload& upload, const std::stop_
 
 // Stores a file, unless it exists and the storage still has its bytes.
 base::Status Registry::store_file(const TemporaryFile& file, const std::stop_token& stop) {
-  const base::Status known = ports_.artifacts.touch(file.digest());
+  const base::Status known = deps_.artifacts.touch(file.digest());
   if (!known.ok() && known.error().code != ErrorCode::not_found) return known;
   ZKP_TRY(const auto upload,
-          known.ok() ? ports_.artifacts.begin_if_lost(file.digest()) : ports_.artifacts.begin());
+          known.ok() ? deps_.artifacts.begin_if_lost(file.digest()) : deps_.artifacts.begin());
   if (upload == nullptr) return {};
   ZKP_TRY(const MappedFile mapped, file.map());
   base::ByteView rest = mapped.bytes();

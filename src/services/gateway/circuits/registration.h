@@ -43,10 +43,10 @@ struct Registration {
 class Registry {
  public:
   // REQUIRES: all of these objects outlive the registry.
-  struct Ports {
+  struct Dependencies {
     network::store::CircuitStore& store;
     network::store::ArtifactStore& artifacts;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const base::Clock& clock;
     Submissions& submissions;
     FilePins& pins;
@@ -55,7 +55,7 @@ class Registry {
   struct Quota {
     std::uint64_t max_versions, max_bytes;
   };
-  Registry(const Ports& ports, const Quota& quota) : ports_(ports), quota_(quota) {}
+  Registry(const Dependencies& deps, const Quota& quota) : deps_(deps), quota_(quota) {}
 
   // Fails with resource_exhausted if a file of this size can never fit into the project's quota.
   // The check is cheap enough to run for each piece of a file that arrives or is unpacked.
@@ -86,7 +86,7 @@ class Registry {
   base::Status store_files(const CircuitUpload& upload, const std::stop_token& stop);
   base::Status store_file(const TemporaryFile& file, const std::stop_token& stop);
 
-  const Ports ports_;
+  const Dependencies deps_;
   const Quota quota_;
 };
 

@@ -92,11 +92,11 @@ Error hide_disk_error(const Error& error) {
 
 }  // namespace
 
-http::Task<RegistrationHandler::Reply> RegistrationHandler::put(const Request& request,
-                                                                http::BodySource& body) {
+http::Awaitable<RegistrationHandler::Reply> RegistrationHandler::put(const Request& request,
+                                                                     http::BodySource& body) {
   CircuitUpload upload{
       .caller = caller_of(request), .trace = request.trace, .name = request.parameter("type")};
-  const base::Status named = ports_.directory.check_new_name(upload.name);
+  const base::Status named = deps_.directory.check_new_name(upload.name);
   if (!named.ok()) co_return named.error();
   upload.allow_insecure_setup = request.query_value("allow_insecure_setup") == "true";
   upload.has_unsafe_powers = request.query_value("unsafe_powers") == "true";
@@ -114,10 +114,10 @@ http::Task<RegistrationHandler::Reply> RegistrationHandler::put(const Request& r
     co_return received.error();
   }
   // The upload may have taken hours.
-  const base::Status allowed = co_await ports_.access.check_again(upload.caller);
+  const base::Status allowed = co_await deps_.access.check_again(upload.caller);
   if (!allowed.ok()) co_return allowed.error();
   for (auto& [kind, id] : ids) id.resize(std::min(id.size(), id.find_first_of("\r\n")));
-  const auto registration = co_await ports_.lanes.run(
+  const auto registration = co_await deps_.lanes.run(
       Lane::registration, request.owner, [&] { return register_files(ids, upload, body); });
   if (!registration.ok()) co_return registration.error();
   co_return reply_to(*registration);
@@ -132,10 +132,10 @@ base::Result<Registration> RegistrationHandler::register_files(const UploadIds& 
     return repeated.ok() ? std::move(repeated) : collected.error();
   }
   ZKP_CHECK(unpack(upload, body));
-  ZKP_TRY(Registration registration, ports_.registry.add(upload, stop_.get_token()));
+  ZKP_TRY(Registration registration, deps_.registry.add(upload, stop_.get_token()));
   // Uploads are kept after a rejection, so that the client only has to resend the wrong file.
   for (const Uploads::Upload& used : upload.uploads) {
-    (void)ports_.uploads.mark_used(used, registration.circuit.id);  // On failure, it expires.
+    (void)deps_.uploads.mark_used(used, registration.circuit.id);  // On failure, it expires.
   }
   return registration;
 }
@@ -144,19 +144,19 @@ base::Result<Registration> RegistrationHandler::repeat(const UploadIds& ids, Cir
                                                        http::BodySource& body) const {
   std::set<std::optional<statement::CircuitId>> circuits;
   for (const auto& [kind, id] : ids) {
-    circuits.insert(ports_.uploads.find_circuit_that_used(upload.caller, id));
+    circuits.insert(deps_.uploads.find_circuit_that_used(upload.caller, id));
     file_of(upload, kind)->reset();  // The file that collect() has assembled is dropped.
   }
   if (circuits.size() != 1 || !*circuits.begin()) {
     return Error{ErrorCode::not_found, "no registration has used these uploads"};
   }
   ZKP_CHECK(unpack(upload, body));
-  return ports_.registry.repeat(upload, **circuits.begin());
+  return deps_.registry.repeat(upload, **circuits.begin());
 }
 
 // Receives the parts. Files are written in the transfer lane, because the disk can be slow.
-http::Task<base::Status> RegistrationHandler::receive(http::MultipartReader& parts,
-                                                      CircuitUpload& upload, UploadIds& ids) {
+http::Awaitable<base::Status> RegistrationHandler::receive(http::MultipartReader& parts,
+                                                           CircuitUpload& upload, UploadIds& ids) {
   using Parser = http::MultipartParser;
   std::string name;  // The name of the current part.
   while (true) {
@@ -173,7 +173,7 @@ http::Task<base::Status> RegistrationHandler::receive(http::MultipartReader& par
       }
     } else if (const auto* data = std::get_if<Parser::Data>(&*event)) {
       if (auto* file = file_of(upload, name)) {
-        status = co_await ports_.lanes.run(Lane::transfer, upload.caller.project.value, [&] {
+        status = co_await deps_.lanes.run(Lane::transfer, upload.caller.project.value, [&] {
           return append(upload, kind_of(name), **file, data->bytes);
         });
       } else if (name == "input") {
@@ -193,9 +193,9 @@ base::Status RegistrationHandler::begin_file(const std::string& name, CircuitUpl
   }
   std::optional<TemporaryFile>* const file = file_of(upload, name);
   if (file == nullptr || *file) return unexpected_part(name);
-  auto made = TemporaryFile::make(options_.upload_folder);
-  if (!made.ok()) return hide_disk_error(made.error());
-  file->emplace(*std::move(made));
+  auto temporary = TemporaryFile::make(options_.upload_folder);
+  if (!temporary.ok()) return hide_disk_error(temporary.error());
+  file->emplace(*std::move(temporary));
   return {};
 }
 
@@ -203,7 +203,7 @@ base::Status RegistrationHandler::collect(const UploadIds& ids, CircuitUpload& u
   std::uint64_t total_bytes = bytes_of_files(upload);
   for (const auto& [kind, id] : ids) {
     const std::string part = kind + std::string(kUploadSuffix);
-    auto found = ports_.uploads.find_complete(upload.caller, id);
+    auto found = deps_.uploads.find_complete(upload.caller, id);
     if (!found.ok()) return in_part(part, found.error());
     if (found->kind != kind || *file_of(upload, kind)) {
       return in_part(part,
@@ -223,7 +223,7 @@ base::Status RegistrationHandler::collect(const UploadIds& ids, CircuitUpload& u
     const auto write = [&](base::ByteView piece) {
       return append(upload, kind_of(sent.kind), **file_of(upload, sent.kind), base::as_text(piece));
     };
-    ZKP_CHECK(in_part(sent.kind, ports_.uploads.read(sent, write)));
+    ZKP_CHECK(in_part(sent.kind, deps_.uploads.read(sent, write)));
   }
   return {};
 }
@@ -234,7 +234,7 @@ base::Status RegistrationHandler::append(const CircuitUpload& upload, files::Kin
   if (stop_.stop_requested()) return Error{ErrorCode::cancelled, "the gateway stops"};
   if (kind != files::Kind::sym) {
     ZKP_CHECK(
-        ports_.registry.check_file_size(upload.caller.project, file.size_bytes() + piece.size()));
+        deps_.registry.check_file_size(upload.caller.project, file.size_bytes() + piece.size()));
   }
   const base::Status written = file.append(piece);
   return written.ok() ? written : hide_disk_error(written.error());

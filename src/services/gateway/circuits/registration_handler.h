@@ -31,19 +31,19 @@ class RegistrationHandler {
     Compatibility compatibility;
   };
   // REQUIRES: all of these objects outlive the handler.
-  struct Ports {
+  struct Dependencies {
     Access& access;
     const CircuitDirectory& directory;
     Registry& registry;
     Uploads& uploads;
     Lanes& lanes;
   };
-  RegistrationHandler(Options options, const Ports& ports)
-      : options_(std::move(options)), ports_(ports) {}
+  RegistrationHandler(Options options, const Dependencies& deps)
+      : options_(std::move(options)), deps_(deps) {}
 
   using Request = network::http::Request;
   using Reply = base::Result<network::http::Response>;
-  network::http::Task<Reply> put(const Request& request, network::http::BodySource& body);
+  network::http::Awaitable<Reply> put(const Request& request, network::http::BodySource& body);
 
   // Cancels the running checks.
   void stop() { stop_.request_stop(); }
@@ -51,8 +51,8 @@ class RegistrationHandler {
  private:
   class WindowMemory;
   using UploadIds = std::map<std::string, std::string>;  // The key is the kind of file.
-  network::http::Task<base::Status> receive(network::http::MultipartReader& parts,
-                                            CircuitUpload& upload, UploadIds& ids);
+  network::http::Awaitable<base::Status> receive(network::http::MultipartReader& parts,
+                                                 CircuitUpload& upload, UploadIds& ids);
   base::Status begin_file(const std::string& name, CircuitUpload& upload) const;
   // Assembles the parts of these uploads into the files of `upload`.
   base::Status collect(const UploadIds& ids, CircuitUpload& upload) const;
@@ -70,7 +70,7 @@ class RegistrationHandler {
   [[nodiscard]] network::http::Response reply_to(const Registration& registration) const;
 
   const Options options_;
-  const Ports ports_;
+  const Dependencies deps_;
   Permits uploads_{{.all = kMaxUploads, .per_owner = 2}};  // Each project is an owner.
   std::stop_source stop_;
 };

@@ -148,13 +148,13 @@ void add_totals(const std::vector<network::store::UsageTotal>& totals, status::M
 }  // namespace
 
 base::Result<http::Response> UsageHandler::get(const http::Request& request) const {
-  const Day today = day_of(ports_.clock.now());
+  const Day today = day_of(deps_.clock.now());
   ZKP_TRY(UsageFilter filter, usage_filter_of(request, today));
   const std::size_t limit = filter.limit++;  // An extra row shows that another page follows.
-  ZKP_TRY(const auto page, ports_.store.usage(filter));
+  ZKP_TRY(const auto page, deps_.store.usage(filter));
   ZKP_TRY(const auto circuits,
-          ports_.store.usage({filter.project, filter.first, filter.last, false}));
-  ZKP_TRY(const auto holdings, ports_.store.holdings(filter.project, filter.first));
+          deps_.store.usage({filter.project, filter.first, filter.last, false}));
+  ZKP_TRY(const auto holdings, deps_.store.holdings(filter.project, filter.first));
 
   Usage total;
   for (const auto& [key, usage] : circuits.rows) total.add(usage);
@@ -165,7 +165,7 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
     add_holding(holding, filter, today, rows);
     files.insert(holding.files.begin(), holding.files.end());
   }
-  ZKP_TRY(const std::uint64_t stored_bytes, ports_.sizes.sum_of(files));
+  ZKP_TRY(const std::uint64_t stored_bytes, deps_.sizes.sum_of(files));
 
   ordered_json body{{"project", filter.project.value}, {"from", date_text(filter.first)},
                     {"to", date_text(filter.last)},    {"complete", page.is_complete},
@@ -176,7 +176,7 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
     body["next_cursor"] = cursor_after(rows.rbegin()->first);
   }
   for (const auto& [key, row] : rows) {
-    ZKP_TRY(ordered_json json, row_json(key, row, ports_.sizes));
+    ZKP_TRY(ordered_json json, row_json(key, row, deps_.sizes));
     if (!filter.by_day) json.erase("day");
     body["usage"].push_back(std::move(json));
   }
@@ -185,17 +185,17 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
 
 base::Status UsageHandler::add_metrics(const std::optional<statement::ProjectId>& only,
                                        status::Metrics& metrics) const {
-  ZKP_TRY(const auto totals, ports_.store.usage_totals(kMaxSeries, only));
+  ZKP_TRY(const auto totals, deps_.store.usage_totals(kMaxSeries, only));
   add_totals(totals, metrics);
 
-  ZKP_TRY(const auto holdings, ports_.store.holdings(only, base::Time::max()));
+  ZKP_TRY(const auto holdings, deps_.store.holdings(only, base::Time::max()));
   std::map<std::string, std::set<std::string>> files;  // The key is the project.
   for (const Holding& holding : holdings) {
     files[holding.circuit.name.project.value].insert(holding.files.begin(), holding.files.end());
   }
   std::vector<std::pair<std::uint64_t, std::string>> largest;
   for (const auto& [project, digests] : files) {
-    ZKP_TRY(const std::uint64_t bytes, ports_.sizes.sum_of(digests));
+    ZKP_TRY(const std::uint64_t bytes, deps_.sizes.sum_of(digests));
     largest.emplace_back(bytes, project);
   }
   std::ranges::sort(largest, std::greater());

@@ -11,13 +11,13 @@ namespace zkp::services::gateway {
 class UsageHandler {
  public:
   // REQUIRES: all of these objects outlive the handler.
-  struct Ports {
+  struct Dependencies {
     network::store::AccountStore& store;
     FileSizes& sizes;
     const base::Clock& clock;
   };
-  UsageHandler(const Ports& ports, std::uint64_t max_project_bytes)
-      : ports_(ports), max_project_bytes_(max_project_bytes) {}
+  UsageHandler(const Dependencies& deps, std::uint64_t max_project_bytes)
+      : deps_(deps), max_project_bytes_(max_project_bytes) {}
 
   // Serves GET /api/v1/usage, for the caller's project.
   [[nodiscard]] base::Result<network::http::Response> get(
@@ -27,7 +27,7 @@ class UsageHandler {
                            status::Metrics& metrics) const;
 
  private:
-  const Ports ports_;
+  const Dependencies deps_;
   const std::uint64_t max_project_bytes_;
 };
 

@@ -109,33 +109,33 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   NetworkState state{.max_pending = options_.max_pending,
                      .has_pools = options_.has_pools,
                      .is_open = options_.is_open,
-                     .store_problem = ports_.submissions.store_problem(),
+                     .store_problem = deps_.submissions.store_problem(),
                      .version = options_.version,
                      .https_certificate = read_certificate(options_.https_certificate)};
-  const auto now = [&] { return ports_.clock.now(); };
+  const auto now = [&] { return deps_.clock.now(); };
   base::Time before = now();
-  state.cluster = ports_.cluster.cluster();
+  state.cluster = deps_.cluster.cluster();
   for (const auto& node : state.cluster.coordinators) {
     if (node.time) state.clocks.push_back({node.id, clock_offset(*node.time, before, now())});
   }
   before = now();
-  ZKP_TRY(const base::Time database, ports_.store.now());
+  ZKP_TRY(const base::Time database, deps_.store.now());
   state.now = now();
   state.clocks.push_back({"the database", clock_offset(database, before, state.now)});
 
-  ZKP_TRY(state.tasks, ports_.store.tasks().counts());
-  ZKP_TRY(const auto heads, ports_.store.tasks().queue_heads(1, database));
+  ZKP_TRY(state.tasks, deps_.store.tasks().counts());
+  ZKP_TRY(const auto heads, deps_.store.tasks().queue_heads(1, database));
   for (const auto& head : heads) {
     std::uint64_t& wanted = state.wanted_memory_bytes[head.proof_system];
     wanted = std::max(
         wanted, network::task::min_memory_bytes(head.memory_bytes, head.task.memory_floor_bytes));
   }
   // This call may write, so it can fail even though the database can be read.
-  const auto restored_at = ports_.store.restored_at();
+  const auto restored_at = deps_.store.restored_at();
   if (restored_at.ok()) state.restored_at = *restored_at;
   if (!restored_at.ok()) state.store_problem = restored_at.error().for_clients;
   // Only one version of each name is checked, because a replaced version is not a problem.
-  ZKP_TRY(state.failed_circuits, ports_.store.circuits().registered_circuits(
+  ZKP_TRY(state.failed_circuits, deps_.store.circuits().registered_circuits(
                                      {.project = project, .name = ""}, kMaxCircuits));
   std::erase_if(state.failed_circuits,
                 [](const Circuit& circuit) { return circuit.failure.empty(); });

@@ -33,14 +33,14 @@ class ClusterHandler {
     bool is_open;  // See NetworkState::is_open.
   };
   // REQUIRES: all of these objects outlive the handler.
-  struct Ports {
+  struct Dependencies {
     network::store::Store& store;
     const ClusterView& cluster;
     const Submissions& submissions;
     const base::Clock& clock;
   };
-  ClusterHandler(Options options, const Ports& ports)
-      : options_(std::move(options)), ports_(ports) {}
+  ClusterHandler(Options options, const Dependencies& deps)
+      : options_(std::move(options)), deps_(deps) {}
 
   // Returns a state that was read after the request had arrived.
   Reply get(const network::http::Request& request, std::chrono::steady_clock::time_point arrived);
@@ -54,7 +54,7 @@ class ClusterHandler {
   base::Result<NetworkState> read_state(const statement::ProjectId& project);
 
   const Options options_;
-  const Ports ports_;
+  const Dependencies deps_;
   std::mutex mutex_;  // The mutex guards the map, but not its entries.
   std::map<statement::ProjectId, Answer> answers_;
 };

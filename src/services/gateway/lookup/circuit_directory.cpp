@@ -29,7 +29,7 @@ std::string_view family_of(std::string_view name) { return name.substr(0, name.f
 }  // namespace
 
 const prover::Family* CircuitDirectory::find_family(std::string_view name) const {
-  const auto families = proofs_.families();
+  const auto families = checker_.families();
   const auto found = std::ranges::find(
       families, family_of(name), [](const prover::Family& family) { return family.entry.name; });
   return found == families.end() ? nullptr : &*found;
@@ -41,7 +41,7 @@ Result<Shape> CircuitDirectory::find_shape(std::string_view name) const {
   auto shape = Shape::parse(name);
   // An unknown family is reported before wrong sizes.
   const Shape checked = shape.ok() ? *shape : Shape{std::string(family), {}};
-  base::Status status = proofs_.check_shape(checked);
+  base::Status status = checker_.check_shape(checked);
   if (status.ok() && !shape.ok()) status = shape.error();
   if (status.ok()) return shape;
   Error error = std::move(status).error();
@@ -95,7 +95,7 @@ Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
 std::string CircuitDirectory::similar_name(const ProjectId& project, std::string_view name) const {
   constexpr std::size_t kMaxCompared = 200;
   std::vector<std::string> names;
-  for (const prover::Family& family : proofs_.families()) {
+  for (const prover::Family& family : checker_.families()) {
     names.emplace_back(family.entry.name);
   }
   const auto registered = store_.registered_circuits({project, ""}, kMaxCompared);

@@ -16,8 +16,8 @@ namespace zkp::services::gateway {
 class CircuitDirectory {
  public:
   // REQUIRES: the arguments outlive this object.
-  CircuitDirectory(network::store::CircuitStore& store, const prover::Checker& proofs)
-      : store_(store), proofs_(proofs) {}
+  CircuitDirectory(network::store::CircuitStore& store, const prover::Checker& checker)
+      : store_(store), checker_(checker) {}
 
   // Returns the family for its own name or the name of one of its circuits, or null.
   [[nodiscard]] const prover::Family* find_family(std::string_view name) const;
@@ -46,7 +46,7 @@ class CircuitDirectory {
                                          std::string_view name) const;
 
   network::store::CircuitStore& store_;
-  const prover::Checker& proofs_;
+  const prover::Checker& checker_;
 };
 
 // Returns a not_found error. It does not quote the name, which could be a misplaced private input.

@@ -32,9 +32,9 @@ base::Result<Fingerprints> Fingerprints::read_file(const std::filesystem::path& 
 base::Result<Fingerprints> Fingerprints::from_file(const std::filesystem::path& file,
                                                    base::Random& random) {
   ZKP_TRY(base::SecretBytes key, base::read_or_make_secret_file(file, [&] {
-            base::SecretBytes made(kKeyBytes);
-            random.fill(made.reveal_mutable());
-            return made;
+            base::SecretBytes new_key(kKeyBytes);
+            random.fill(new_key.reveal_mutable());
+            return new_key;
           }));
   return with_key(file, std::move(key));
 }

@@ -17,7 +17,7 @@ class RateLimit {
       : per_second_(static_cast<double>(per_second)), allowed_(per_second_), updated_at_(now) {}
 
   // Returns whether a request is allowed now, and counts it if so.
-  bool allows(Clock::time_point now) {
+  bool try_acquire(Clock::time_point now) {
     if (per_second_ == 0) return true;
     const std::lock_guard lock(mutex_);
     now = std::max(now, updated_at_);

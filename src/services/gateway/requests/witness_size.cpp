@@ -7,8 +7,8 @@ namespace zkp::services::gateway {
 using network::store::Circuit;
 
 base::Result<Circuit> built_in_circuit(const statement::Shape& shape,
-                                       const prover::Checker& proofs) {
-  ZKP_TRY(const prover::FamilySize size, proofs.size_of(shape));
+                                       const prover::Checker& checker) {
+  ZKP_TRY(const prover::FamilySize size, checker.size_of(shape));
   return Circuit{.id = shape, .wire_count = size.wire_count};
 }
 

@@ -11,7 +11,7 @@ namespace zkp::services::gateway {
 
 // Returns a built-in circuit with only its id and its wire count. Fails as Checker::check_shape().
 base::Result<network::store::Circuit> built_in_circuit(const statement::Shape& shape,
-                                                       const prover::Checker& proofs);
+                                                       const prover::Checker& checker);
 
 // Returns what the checker must know about a circuit. REQUIRES: the circuit outlives the result.
 prover::RegisteredKey key_of(const network::store::Circuit& circuit);

@@ -36,9 +36,9 @@ base::Status append_to(Part& part, std::string_view bytes, http::MultipartReader
 
 }  // namespace
 
-http::Task<base::Result<WitnessUpload>> receive_witness(http::MultipartReader& parts,
-                                                        WitnessUploadLimits limits,
-                                                        const DrainWitness& drain) {
+http::Awaitable<base::Result<WitnessUpload>> receive_witness(http::MultipartReader& parts,
+                                                             WitnessUploadLimits limits,
+                                                             const DrainWitness& drain) {
   using Parser = http::MultipartParser;
   WitnessUpload upload;
   Part part;

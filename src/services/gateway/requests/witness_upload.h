@@ -27,11 +27,11 @@ inline constexpr std::size_t kMaxHeldWitnessBytes = 32 << 20;
 
 // A callback that runs whenever the witness has grown. It may remove bytes from the beginning of
 // the witness, but must leave the last byte.
-using DrainWitness = std::function<network::http::Task<base::Status>(WitnessUpload& upload)>;
+using DrainWitness = std::function<network::http::Awaitable<base::Status>(WitnessUpload& upload)>;
 
 // Receives the parts `task` and either `witness` or `share`. Fails with invalid_argument if a part
 // is missing or unknown, with too_large if it exceeds its limit, or as `parts` and `drain` do.
-network::http::Task<base::Result<WitnessUpload>> receive_witness(
+network::http::Awaitable<base::Result<WitnessUpload>> receive_witness(
     network::http::MultipartReader& parts, WitnessUploadLimits limits, const DrainWitness& drain);
 
 }  // namespace zkp::services::gateway

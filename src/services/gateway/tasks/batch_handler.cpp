@@ -45,9 +45,9 @@ base::Status check_batch(const json& body) {
 // Looks up each circuit once per batch, so that all tasks with one name get the same version.
 class BatchCircuits {
  public:
-  BatchCircuits(const BatchHandler::Ports& ports, const Caller& caller, const json& tasks,
+  BatchCircuits(const BatchHandler::Dependencies& deps, const Caller& caller, const json& tasks,
                 http::BodySource& memory)
-      : ports_(ports), caller_(caller), tasks_(tasks), memory_(memory) {}
+      : deps_(deps), caller_(caller), tasks_(tasks), memory_(memory) {}
 
   base::Result<Circuit> find(const std::string& name) {
     if (const auto known = found_.find(name); known != found_.end()) return known->second;
@@ -55,7 +55,7 @@ class BatchCircuits {
       ZKP_TRY(const bool is_known, exists(without_version(name)));
       if (!is_known) return unknown_circuit();
     }
-    auto circuit = find_for_tasks(ports_.directory, caller_, name);
+    auto circuit = find_for_tasks(deps_.directory, caller_, name);
     if (circuit.ok()) {
       ZKP_CHECK(memory_.keep(circuit->verification_key_json.size() +
                              2 * circuit->inputs.size() * sizeof(statement::InputSignal)));
@@ -82,12 +82,12 @@ class BatchCircuits {
         if (statement::CircuitReference::parse(caller_.project, name).ok())
           names.push_back(std::move(name));
       }
-      ZKP_TRY(existing_, ports_.store.circuits().existing_names(caller_.project, names));
+      ZKP_TRY(existing_, deps_.store.circuits().existing_names(caller_.project, names));
     }
     return existing_->contains(wanted);
   }
 
-  const BatchHandler::Ports& ports_;
+  const BatchHandler::Dependencies& deps_;
   const Caller& caller_;
   const json& tasks_;
   http::BodySource& memory_;
@@ -179,14 +179,14 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
 
   const Caller& caller = caller_of(request);
   const std::vector<std::string> keys = keys_of_tasks(key, tasks.size());
-  ZKP_TRY(const auto admission, ports_.store.tasks().admission_state(caller.project, keys));
-  BatchLimiter limiter(caller, admission.pending, ports_.submissions.limits_of(caller), max_time_);
-  BatchCircuits found(ports_, caller, tasks, memory);
-  const KnownCircuits circuits{ports_.proofs, std::bind_front(&BatchCircuits::find, &found),
+  ZKP_TRY(const auto admission, deps_.store.tasks().admission_state(caller.project, keys));
+  BatchLimiter limiter(caller, admission.pending, deps_.submissions.limits_of(caller), max_time_);
+  BatchCircuits found(deps_, caller, tasks, memory);
+  const KnownCircuits circuits{deps_.checker, std::bind_front(&BatchCircuits::find, &found),
                                caller};
   const auto idempotency_of = [&](std::size_t index) -> Submissions::Idempotency {
     if (keys.empty()) return {};
-    return {keys[index], ports_.fingerprints.compute(base::write_json(tasks[index]).reveal())};
+    return {keys[index], deps_.fingerprints.compute(base::write_json(tasks[index]).reveal())};
   };
   BatchReply reply(tasks.size(), request.request_id);
   std::vector<Submissions::Item> items;
@@ -199,7 +199,7 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
                 : reply.refuse(index, task.error());
       continue;
     }
-    auto proof = parse_and_charge(tasks[index], circuits, limiter, ports_.submissions);
+    auto proof = parse_and_charge(tasks[index], circuits, limiter, deps_.submissions);
     if (!proof.ok() && ends_batch(proof.error())) return proof.error();
     if (!proof.ok()) {
       reply.refuse(index, std::move(proof).error());
@@ -211,7 +211,7 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
   }
   if (items.empty()) return std::move(reply).finish();
 
-  ZKP_TRY(const auto results, ports_.submissions.submit_all(caller, request.trace, items));
+  ZKP_TRY(const auto results, deps_.submissions.submit_all(caller, request.trace, items));
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (results[i].ok()) {
       reply.accept(indexes[i], results[i]->task, items[i].request.warnings);

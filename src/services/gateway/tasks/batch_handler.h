@@ -17,16 +17,16 @@ class BatchHandler {
   static constexpr std::size_t kMaxTasks = 1000;
 
   // REQUIRES: all of these objects outlive the handler.
-  struct Ports {
+  struct Dependencies {
     network::store::Store& store;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const CircuitDirectory& directory;
     const Fingerprints& fingerprints;
     Submissions& submissions;
   };
   // After `max_time` of processor time, the remaining tasks of a batch are refused.
-  BatchHandler(const Ports& ports, std::chrono::milliseconds max_time)
-      : ports_(ports), max_time_(max_time) {}
+  BatchHandler(const Dependencies& deps, std::chrono::milliseconds max_time)
+      : deps_(deps), max_time_(max_time) {}
 
   // `text` is the request's body. The memory for its tasks is reserved from `memory`. Blocks.
   base::Result<network::http::Response> accept(const network::http::Request& request,
@@ -34,7 +34,7 @@ class BatchHandler {
                                                network::http::BodySource& memory) const;
 
  private:
-  const Ports ports_;
+  const Dependencies deps_;
   const std::chrono::milliseconds max_time_;
 };
 

@@ -43,7 +43,7 @@ base::Status BatchLimiter::check() {
 // Counts a request for all of the caller's limits, or for none.
 bool BatchLimiter::take_request() {
   for (std::size_t i = 0; i < caller_.rates.size(); ++i) {
-    if (caller_.rates[i]->allows(RateLimit::Clock::now())) continue;
+    if (caller_.rates[i]->try_acquire(RateLimit::Clock::now())) continue;
     for (std::size_t earlier = 0; earlier < i; ++earlier) caller_.rates[earlier]->give_back();
     return false;
   }

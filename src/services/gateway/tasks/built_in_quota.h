@@ -13,8 +13,8 @@ namespace zkp::services::gateway {
 class BuiltInQuota {
  public:
   // REQUIRES: the store and the checker outlive this object.
-  BuiltInQuota(network::store::CircuitStore& store, const prover::Checker& proofs)
-      : store_(store), proofs_(proofs) {}
+  BuiltInQuota(network::store::CircuitStore& store, const prover::Checker& checker)
+      : store_(store), checker_(checker) {}
 
   // Charges a circuit to the project. Fails with resource_exhausted if the circuit needs a new key
   // that exceeds the project's quota. Blocks only for a built-in circuit that this gateway has not
@@ -24,7 +24,7 @@ class BuiltInQuota {
 
  private:
   network::store::CircuitStore& store_;
-  const prover::Checker& proofs_;
+  const prover::Checker& checker_;
   std::mutex mutex_;
   std::set<statement::CircuitId> paid_;
 };

@@ -34,8 +34,8 @@ std::string event(const char* name, const nlohmann::ordered_json& data) {
 
 }  // namespace
 
-http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
-                                                     http::BodySource& body) {
+http::Awaitable<ProofHandler::Reply> ProofHandler::accept(const Request& request,
+                                                          http::BodySource& body) {
   const auto wait = wait_of(request);
   if (!wait.ok()) co_return wait.error();
   base::Result<Accepted> accepted = Error{ErrorCode::internal, ""};
@@ -48,7 +48,7 @@ http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
                                        "application/json, or multipart/form-data with task "
                                        "and witness");
     }
-    auto task = co_await ports_.witnesses.receive(request, body, *parts);
+    auto task = co_await deps_.witnesses.receive(request, body, *parts);
     if (!task.ok()) co_return task.error();
     accepted = Accepted{*std::move(task), {}};
   }
@@ -67,13 +67,13 @@ http::Task<ProofHandler::Reply> ProofHandler::accept(const Request& request,
   co_return reply;
 }
 
-http::Task<base::Result<ProofHandler::Accepted>> ProofHandler::submit_json(const Request& request,
-                                                                           http::BodySource& body) {
+http::Awaitable<base::Result<ProofHandler::Accepted>> ProofHandler::submit_json(
+    const Request& request, http::BodySource& body) {
   const Caller& caller = caller_of(request);
   auto whole = co_await http::read_buffered_body(body, caller.max_bytes(options_.max_body_bytes));
   if (!whole.ok()) co_return whole.error();
-  co_return co_await ports_.lanes.run(lane_for(whole->reveal(), files::Kind::json), request.owner,
-                                      [&] { return submit_text(request, *whole, body); });
+  co_return co_await deps_.lanes.run(lane_for(whole->reveal(), files::Kind::json), request.owner,
+                                     [&] { return submit_text(request, *whole, body); });
 }
 
 base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& request,
@@ -84,28 +84,28 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
       unpack_in_memory(text, {files::Kind::json, caller.max_bytes(options_.max_body_bytes)}, body));
   std::optional<Submissions::Earlier> earlier;
   if (text.size() > kMaxCheapBodyBytes) {
-    ZKP_TRY(earlier, ports_.submissions.admit(request));
+    ZKP_TRY(earlier, deps_.submissions.admit(request));
   }
   ZKP_TRY(nlohmann::json parsed, base::parse_json(base::as_text(text.reveal())));
   const base::Wiped json(std::move(parsed));
   if ((*json).contains("upload_id")) {
-    ZKP_TRY(auto task, ports_.witnesses.submit_upload(request, *json));
+    ZKP_TRY(auto task, deps_.witnesses.submit_upload(request, *json));
     return Accepted{std::move(task), {}};
   }
-  const KnownCircuits circuits = known_circuits(ports_.proofs, ports_.directory, caller);
-  const auto fingerprint = ports_.fingerprints.compute_for_parts({text.reveal()});
+  const KnownCircuits circuits = known_circuits(deps_.checker, deps_.directory, caller);
+  const auto fingerprint = deps_.fingerprints.compute_for_parts({text.reveal()});
   if (earlier) {
     ZKP_TRY(auto task, Submissions::repeat(*earlier, fingerprint));
     return Accepted{std::move(task), repeat_warnings(*json, circuits)};
   }
   auto proof = read_proof_request(*json, circuits);
   if (proof.ok()) {
-    ZKP_TRY(auto task, ports_.submissions.submit_once(request, *proof, fingerprint));
+    ZKP_TRY(auto task, deps_.submissions.submit_once(request, *proof, fingerprint));
     return Accepted{std::move(task), std::move(proof->warnings)};
   }
   // The circuit may have been deleted or replaced since the request was first sent.
   if (proof.error().code == ErrorCode::unavailable) return proof.error();
-  ZKP_TRY(earlier, ports_.submissions.find_earlier(request));
+  ZKP_TRY(earlier, deps_.submissions.find_earlier(request));
   auto task = earlier ? Submissions::repeat(*earlier, fingerprint) : proof.error();
   if (!task.ok()) return proof.error();
   return Accepted{*std::move(task), {}};
@@ -114,17 +114,17 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
 ProofHandler::Reply ProofHandler::cancel(const Request& request) {
   ZKP_TRY(const auto id, task_id(request));
   ZKP_CHECK(find_task(caller_of(request), id));
-  ZKP_TRY(const auto task, ports_.store.cancel(id, ports_.clock.now()));
+  ZKP_TRY(const auto task, deps_.store.cancel(id, deps_.clock.now()));
   base::log_info(log_fields(task), "Task cancelled");
   // The task has been cancelled even if this call fails.
-  const auto history = ports_.store.attempts_of(id);
+  const auto history = deps_.store.attempts_of(id);
   return json_reply(200, history.ok() ? task_json(task, *history) : task_summary_json(task));
 }
 
 ProofHandler::Reply ProofHandler::list(const Request& request) {
   ZKP_TRY(auto filter, filter_of(request));
   const std::size_t limit = filter.limit++;  // An extra task shows that another page follows.
-  ZKP_TRY(auto tasks, ports_.store.list(filter));
+  ZKP_TRY(auto tasks, deps_.store.list(filter));
   nlohmann::ordered_json body{{"tasks", nlohmann::ordered_json::array()}};
   if (network::store::end_page(tasks, limit)) body["next_cursor"] = tasks.back().id.to_string();
   for (const auto& task : tasks) body["tasks"].push_back(task_summary_json(task));
@@ -134,40 +134,40 @@ ProofHandler::Reply ProofHandler::list(const Request& request) {
 // The tasks of other projects are reported as not found.
 base::Result<network::task::Task> ProofHandler::find_task(const Caller& caller,
                                                           const TaskId& id) const {
-  ZKP_TRY(auto task, ports_.store.find(id));
+  ZKP_TRY(auto task, deps_.store.find(id));
   if (task.project == caller.project && caller.may_use(task.statement.circuit.name().name)) {
     return task;
   }
   return Error{ErrorCode::not_found, fmt::format("there is no task {}", id.to_string())};
 }
 
-http::Task<base::Result<network::task::Task>> ProofHandler::find(const Caller& caller,
-                                                                 const TaskId& id) {
-  auto task = co_await ports_.lanes.run(Lane::quick, caller.project.value,
-                                        [&] { return find_task(caller, id); });
+http::Awaitable<base::Result<network::task::Task>> ProofHandler::find(const Caller& caller,
+                                                                      const TaskId& id) {
+  auto task = co_await deps_.lanes.run(Lane::quick, caller.project.value,
+                                       [&] { return find_task(caller, id); });
   // The request may have waited for minutes.
-  const base::Status allowed = co_await ports_.access.check_again(caller);
+  const base::Status allowed = co_await deps_.access.check_again(caller);
   if (!allowed.ok()) co_return allowed.error();
   co_return task;
 }
 
-http::Task<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
+http::Awaitable<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
     const network::task::Task& task) {
-  co_return co_await ports_.lanes.run(
+  co_return co_await deps_.lanes.run(
       Lane::quick, task.project.value, [&]() -> base::Result<nlohmann::ordered_json> {
         std::vector<network::task::AttemptRecord> history;
         if (task.attempt.value > 0) {
-          ZKP_TRY(history, ports_.store.attempts_of(task.id));
+          ZKP_TRY(history, deps_.store.attempts_of(task.id));
         }
         auto json = task_json(task, history);
-        if (const auto why = ports_.wait_reasons.find(task, history)) {
+        if (const auto why = deps_.wait_reasons.find(task, history)) {
           json["waiting"] = {{"code", why->code}, {"message", why->message}};
         }
         return json;
       });
 }
 
-http::Task<ProofHandler::Reply> ProofHandler::get(const Request& request) {
+http::Awaitable<ProofHandler::Reply> ProofHandler::get(const Request& request) {
   const auto id = task_id(request);
   if (!id.ok()) co_return id.error();
   const auto wait = wait_of(request);
@@ -179,23 +179,23 @@ http::Task<ProofHandler::Reply> ProofHandler::get(const Request& request) {
   co_return json_reply(200, *json);
 }
 
-http::Task<ProofHandler::Submitted> ProofHandler::wait_for_end(const Caller& caller,
-                                                               const TaskId& id,
-                                                               milliseconds wait) {
+http::Awaitable<ProofHandler::Submitted> ProofHandler::wait_for_end(const Caller& caller,
+                                                                    const TaskId& id,
+                                                                    milliseconds wait) {
   const auto until = steady_clock::now() + wait;
   // The watcher is created before the first read, so that no notification is missed.
   std::unique_ptr<TaskWatch::Watcher> watcher;
   if (wait.count() > 0) {
     watcher =
-        ports_.watch.watch(id, TaskWatch::WakeOn::end, co_await boost::asio::this_coro::executor);
+        deps_.watch.watch(id, TaskWatch::WakeOn::end, co_await boost::asio::this_coro::executor);
   }
   while (true) {
     auto task = co_await find(caller, id);
     const auto left = std::chrono::ceil<milliseconds>(until - steady_clock::now());
-    if (!task.ok() || is_terminal(task->status) || left.count() <= 0 || ports_.watch.closed()) {
+    if (!task.ok() || is_terminal(task->status) || left.count() <= 0 || deps_.watch.closed()) {
       co_return task;
     }
-    co_await watcher->wait(std::min(left, options_.reread));
+    co_await watcher->wait(std::min(left, options_.poll_interval));
   }
 }
 
@@ -210,11 +210,11 @@ ProofHandler::Reply ProofHandler::calldata(const Request& request) {
     return Error{ErrorCode::conflict,
                  fmt::format("there is no proof: the task is {}", name_of(task.status))};
   }
-  ZKP_TRY(const std::string arguments, ports_.proofs.solidity_calldata(*task.proof));
+  ZKP_TRY(const std::string arguments, deps_.checker.solidity_calldata(*task.proof));
   return http::Response{.content_type = "text/plain; charset=utf-8", .body = arguments + "\n"};
 }
 
-http::Task<ProofHandler::Reply> ProofHandler::events(const Request& request) {
+http::Awaitable<ProofHandler::Reply> ProofHandler::events(const Request& request) {
   const auto id = task_id(request);
   if (!id.ok()) co_return id.error();
   const Caller& caller = caller_of(request);
@@ -237,13 +237,13 @@ http::Task<ProofHandler::Reply> ProofHandler::events(const Request& request) {
 }
 
 // Writes a server-sent event for each change of the task, until the task ends or the time is up.
-http::Task<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWriter& out) {
-  const auto watcher = ports_.watch.watch(id, TaskWatch::WakeOn::any_change,
-                                          co_await boost::asio::this_coro::executor);
+http::Awaitable<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWriter& out) {
+  const auto watcher = deps_.watch.watch(id, TaskWatch::WakeOn::any_change,
+                                         co_await boost::asio::this_coro::executor);
   std::optional<network::task::Task> last_sent;
   auto last_sent_at = steady_clock::now();
   const auto end = last_sent_at + options_.max_stream_time;
-  while (!ports_.watch.closed() && steady_clock::now() < end) {
+  while (!deps_.watch.closed() && steady_clock::now() < end) {
     const auto task = co_await find(caller, id);
     if (!task.ok()) co_return;  // The task or the key is gone, or the store is unreachable.
     const bool new_state =
@@ -264,7 +264,7 @@ http::Task<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWrit
     }
     if (is_terminal(task->status)) co_return;
     last_sent = *task;
-    co_await watcher->wait(std::min(options_.reread, options_.heartbeat));
+    co_await watcher->wait(std::min(options_.poll_interval, options_.heartbeat));
   }
 }
 

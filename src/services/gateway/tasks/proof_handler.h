@@ -24,14 +24,14 @@ class ProofHandler {
   struct Options {
     std::size_t max_body_bytes = 5 << 20;
     // Gateway::Options describes the durations below.
-    std::chrono::milliseconds reread{2'000};
+    std::chrono::milliseconds poll_interval{2'000};
     std::chrono::milliseconds heartbeat{15'000};
     std::chrono::milliseconds max_stream_time{300'000};
   };
   // REQUIRES: all of these objects outlive the handler.
-  struct Ports {
+  struct Dependencies {
     network::store::TaskStore& store;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const CircuitDirectory& directory;
     const Fingerprints& fingerprints;
     const base::Clock& clock;
@@ -45,18 +45,18 @@ class ProofHandler {
   using Request = network::http::Request;
   using Reply = base::Result<network::http::Response>;
 
-  ProofHandler(const Options& options, const Ports& ports) : options_(options), ports_(ports) {}
+  ProofHandler(const Options& options, const Dependencies& deps) : options_(options), deps_(deps) {}
 
   // Submits a task, and waits for its end if the query says so. The body is JSON, or
   // multipart/form-data with a witness.
-  network::http::Task<Reply> accept(const Request& request, network::http::BodySource& body);
+  network::http::Awaitable<Reply> accept(const Request& request, network::http::BodySource& body);
   // cancel(), list() and calldata() block.
   Reply cancel(const Request& request);
   Reply list(const Request& request);
   Reply calldata(const Request& request);  // Calldata is the input of a Solidity verifier.
   // get() and events() are coroutines that do not block their thread.
-  network::http::Task<Reply> get(const Request& request);
-  network::http::Task<Reply> events(const Request& request);
+  network::http::Awaitable<Reply> get(const Request& request);
+  network::http::Awaitable<Reply> events(const Request& request);
 
  private:
   using Submitted = base::Result<network::task::Task>;
@@ -65,26 +65,27 @@ class ProofHandler {
     std::vector<base::ErrorDetail> warnings;  // Warnings concern inputs, so they are not stored.
   };
 
-  network::http::Task<base::Result<Accepted>> submit_json(const Request& request,
-                                                          network::http::BodySource& body);
+  network::http::Awaitable<base::Result<Accepted>> submit_json(const Request& request,
+                                                               network::http::BodySource& body);
   base::Result<Accepted> submit_text(const Request& request, network::http::BufferedBody& text,
                                      network::http::BodySource& body);
   // Returns the task when it has ended, or when the time `wait` has passed.
-  network::http::Task<Submitted> wait_for_end(const Caller& caller, const network::task::TaskId& id,
-                                              std::chrono::milliseconds wait);
+  network::http::Awaitable<Submitted> wait_for_end(const Caller& caller,
+                                                   const network::task::TaskId& id,
+                                                   std::chrono::milliseconds wait);
   [[nodiscard]] base::Result<network::task::Task> find_task(const Caller& caller,
                                                             const network::task::TaskId& id) const;
   // Runs find_task() off the I/O thread, and then checks that the caller still has access.
-  network::http::Task<base::Result<network::task::Task>> find(const Caller& caller,
-                                                              const network::task::TaskId& id);
+  network::http::Awaitable<base::Result<network::task::Task>> find(const Caller& caller,
+                                                                   const network::task::TaskId& id);
   // Returns the task's JSON, with its history and why it waits.
-  network::http::Task<base::Result<nlohmann::ordered_json>> describe(
+  network::http::Awaitable<base::Result<nlohmann::ordered_json>> describe(
       const network::task::Task& task);
-  network::http::Task<void> follow(Caller caller, network::task::TaskId id,
-                                   network::http::StreamWriter& out);
+  network::http::Awaitable<void> follow(Caller caller, network::task::TaskId id,
+                                        network::http::StreamWriter& out);
 
   const Options options_;
-  const Ports ports_;
+  const Dependencies deps_;
   // Limits on open event streams, so that a project keeps connections for other requests. Each API
   // key has its own quota, and so has each visitor (an application's user with a token).
   Permits project_streams_{{.per_owner = 2048}};

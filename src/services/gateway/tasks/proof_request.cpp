@@ -66,9 +66,9 @@ base::Result<Head> read_head(const json& body, const Caller& caller,
   return head;
 }
 
-bool is_family(const prover::Checker& proofs, std::string_view name) {
+bool is_family(const prover::Checker& checker, std::string_view name) {
   return std::ranges::any_of(
-      proofs.families(), [&](const prover::Family& family) { return family.entry.name == name; });
+      checker.families(), [&](const prover::Family& family) { return family.entry.name == name; });
 }
 
 base::Result<Circuit> find_registered(const std::string& name, const KnownCircuits& circuits) {
@@ -87,7 +87,7 @@ std::vector<base::ErrorDetail> warnings_about(const Circuit& circuit) {
 
 // Reads the member `inputs`: the values of the circuit's input signals, like circom's input.json.
 base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit,
-                                        const prover::Checker& proofs) {
+                                        const prover::Checker& checker) {
   const auto inputs = body.find("inputs");
   if (inputs == body.end() || body.contains("public_inputs") || body.contains("private_inputs")) {
     return Error{ErrorCode::invalid_argument,
@@ -95,10 +95,10 @@ base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit
                  {{"/inputs", "want an object of the circuit's input signals"}}};
   }
   base::SecretBytes signals = base::write_json(*inputs);
-  auto checked = proofs.check_inputs(signals.reveal(), circuit.inputs);
+  auto checked = checker.check_inputs(signals.reveal(), circuit.inputs);
   if (!checked.ok()) return in_member("/inputs", std::move(checked).error());
   ZKP_TRY(ProofRequest request,
-          make_request(circuit, InputKind::signals, std::move(signals), proofs));
+          make_request(circuit, InputKind::signals, std::move(signals), checker));
   for (auto& [pointer, detail] : checked->warnings) {
     request.warnings.push_back({"/inputs" + pointer, std::move(detail)});
   }
@@ -121,15 +121,16 @@ base::Result<Circuit> find_for_tasks(const CircuitDirectory& directory, const Ca
   return circuit;
 }
 
-KnownCircuits known_circuits(const prover::Checker& proofs, const CircuitDirectory& directory,
+KnownCircuits known_circuits(const prover::Checker& checker, const CircuitDirectory& directory,
                              const Caller& caller) {
-  return {proofs, std::bind_front(find_for_tasks, std::cref(directory), std::cref(caller)), caller};
+  return {checker, std::bind_front(find_for_tasks, std::cref(directory), std::cref(caller)),
+          caller};
 }
 
 base::Result<ProofRequest> make_request(const Circuit& circuit, InputKind kind,
-                                        base::SecretBytes inputs, const prover::Checker& proofs) {
+                                        base::SecretBytes inputs, const prover::Checker& checker) {
   const statement::Statement statement{circuit.id, kind};
-  ZKP_TRY(auto expected, proofs.expected_signals(statement, inputs.reveal(), key_of(circuit)));
+  ZKP_TRY(auto expected, checker.expected_signals(statement, inputs.reveal(), key_of(circuit)));
   return ProofRequest{.statement = statement,
                       .key_digest = circuit.key_digest,
                       .program_digest = circuit.program_digest,
@@ -150,13 +151,13 @@ base::Result<ProofRequest> read_proof_request(const json& body, const KnownCircu
           read_head(body, circuits.caller,
                     {"circuit_type", "public_inputs", "private_inputs", "inputs", "options"}));
   const auto read = [&]() -> base::Result<ProofRequest> {
-    if (is_family(circuits.proofs, head.circuit_type)) {
-      ZKP_TRY(auto found, circuits.proofs.read_request(head.circuit_type, body));
+    if (is_family(circuits.checker, head.circuit_type)) {
+      ZKP_TRY(auto found, circuits.checker.read_request(head.circuit_type, body));
       return make_request({.id = std::move(found.circuit)}, InputKind::signals,
-                          std::move(found.inputs), circuits.proofs);
+                          std::move(found.inputs), circuits.checker);
     }
     ZKP_TRY(const Circuit circuit, find_registered(head.circuit_type, circuits));
-    return read_signals(body, circuit, circuits.proofs);
+    return read_signals(body, circuit, circuits.checker);
   };
   ZKP_TRY(ProofRequest request, read());
   request.options = head.options;
@@ -165,7 +166,7 @@ base::Result<ProofRequest> read_proof_request(const json& body, const KnownCircu
 
 std::vector<base::ErrorDetail> repeat_warnings(const json& body, const KnownCircuits& circuits) {
   if (!body.contains("circuit_type") || !body["circuit_type"].is_string()) return {};
-  if (is_family(circuits.proofs, body["circuit_type"].get_ref<const std::string&>())) return {};
+  if (is_family(circuits.checker, body["circuit_type"].get_ref<const std::string&>())) return {};
   auto request = read_proof_request(body, circuits);
   return request.ok() ? std::move(request->warnings) : std::vector<base::ErrorDetail>();
 }
@@ -173,11 +174,11 @@ std::vector<base::ErrorDetail> repeat_warnings(const json& body, const KnownCirc
 base::Result<Circuit> find_for_witness(const std::string& name, InputKind kind,
                                        const KnownCircuits& circuits) {
   ZKP_CHECK(check_may_name(circuits.caller, name));
-  if (is_family(circuits.proofs, name.substr(0, name.find('/')))) {
+  if (is_family(circuits.checker, name.substr(0, name.find('/')))) {
     auto shape = statement::Shape::parse(name);
-    base::Status status = shape.ok() ? circuits.proofs.check_shape(*shape) : shape.error();
+    base::Status status = shape.ok() ? circuits.checker.check_shape(*shape) : shape.error();
     if (!status.ok()) return in_member("/circuit_type", std::move(status).error());
-    return built_in_circuit(*shape, circuits.proofs);
+    return built_in_circuit(*shape, circuits.checker);
   }
   ZKP_TRY(Circuit circuit, find_registered(name, circuits));
   if (kind != InputKind::share || circuit.proof_system == statement::kGroth16) return circuit;
@@ -196,10 +197,10 @@ base::Result<WitnessTask> parse_witness_task(std::string_view text, InputKind ki
 }
 
 base::Result<ProofRequest> request_with_witness(const WitnessTask& task, base::SecretBytes witness,
-                                                const prover::Checker& proofs) {
+                                                const prover::Checker& checker) {
   const base::Status fits = check_witness_size(task.circuit, name_of(task.kind), witness.size());
   auto request =
-      fits.ok() ? make_request(task.circuit, task.kind, std::move(witness), proofs) : fits.error();
+      fits.ok() ? make_request(task.circuit, task.kind, std::move(witness), checker) : fits.error();
   if (!request.ok())
     return in_member(std::string("/") + name_of(task.kind), std::move(request).error());
   request->options = task.options;

@@ -34,7 +34,7 @@ struct ProofRequest {
 
 // The circuits that a request can name.
 struct KnownCircuits {
-  const prover::Checker& proofs;
+  const prover::Checker& checker;
   // Looks up a name that is not a built-in family. See CircuitDirectory.
   std::function<base::Result<network::store::Circuit>(const std::string& name)> find_registered;
   Caller caller = {};  // The sender of the request.
@@ -44,14 +44,14 @@ struct KnownCircuits {
 base::Result<network::store::Circuit> find_for_tasks(const CircuitDirectory& directory,
                                                      const Caller& caller, const std::string& name);
 // Returns a KnownCircuits that uses find_for_tasks(). REQUIRES: the arguments outlive the result.
-KnownCircuits known_circuits(const prover::Checker& proofs, const CircuitDirectory& directory,
+KnownCircuits known_circuits(const prover::Checker& checker, const CircuitDirectory& directory,
                              const Caller& caller);
 
 // Builds a request from inputs that have been validated, and calculates its expected signals. For a
 // built-in circuit, only the id is used. Fails as Checker::expected_signals() does.
 base::Result<ProofRequest> make_request(const network::store::Circuit& circuit,
                                         statement::InputKind kind, base::SecretBytes inputs,
-                                        const prover::Checker& proofs);
+                                        const prover::Checker& checker);
 
 // Parses a JSON body, and validates everything that does not need the witness. Messages never
 // contain inputs. The errors are:
@@ -86,7 +86,7 @@ struct WitnessTask {
 base::Result<WitnessTask> parse_witness_task(std::string_view body, statement::InputKind kind,
                                              const KnownCircuits& circuits);
 base::Result<ProofRequest> request_with_witness(const WitnessTask& task, base::SecretBytes witness,
-                                                const prover::Checker& proofs);
+                                                const prover::Checker& checker);
 // REQUIRES: the upload is complete, and is for this task.
 ProofRequest request_with_upload(const WitnessTask& task, network::store::Upload upload);
 

@@ -13,7 +13,7 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp;
   static base::SystemRandom random;
-  static const prover::CircomChecker proofs(
+  static const prover::CircomChecker checker(
       {.kernels = prover::backend::portable_kernels(), .random = random});
   static const std::string key = [] {
     const auto system = prover::circuit::build({"test", {1}}).value();
@@ -32,19 +32,19 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     return base::Result(circuit);
   };
   const auto request =
-      services::gateway::parse_proof_request(base::as_text({data, size}), {proofs, any_name});
+      services::gateway::parse_proof_request(base::as_text({data, size}), {checker, any_name});
   if (!request.ok()) return 0;
   const statement::CircuitId& circuit = request->statement.circuit;
   if (circuit.registered() != nullptr) {
     const auto& named = request->named_inputs;
     ZKP_ASSERT(named.size() == 2 && !has_unknown_names(named));
-    const auto again = proofs.check_inputs(request->inputs.reveal(), named);
+    const auto again = checker.check_inputs(request->inputs.reveal(), named);
     ZKP_ASSERT(again.ok() && again->signals == named);
     return 0;
   }
   const auto body = base::parse_json(base::as_text(request->inputs.reveal()));
   ZKP_ASSERT(body.ok());
-  const auto again = proofs.read_request(circuit.name().name, *body);
+  const auto again = checker.read_request(circuit.name().name, *body);
   ZKP_ASSERT(again.ok() && statement::CircuitId(again->circuit) == circuit);
   return 0;
 }

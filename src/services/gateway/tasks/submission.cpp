@@ -22,7 +22,7 @@ void log_submitted(const network::store::Submitted& submitted) {
 base::Result<network::store::AdmissionState> Submissions::admission_state_of(
     const Request& request) {
   ZKP_TRY(const std::string key, idempotency_key(request));
-  return ports_.store.tasks().admission_state(
+  return deps_.store.tasks().admission_state(
       project_of(request), key.empty() ? std::vector<std::string>() : std::vector{key});
 }
 
@@ -76,11 +76,11 @@ base::Result<network::task::Task> Submissions::submit(const Caller& caller,
 base::Result<network::store::Submitted> Submissions::store_one(
     const Caller& caller, network::store::Submission submission) {
   if (submission.sealed_inputs.size() <= network::store::kMaxSmallInputBytes) {
-    return ports_.store.tasks().submit(submission, options_.max_pending);
+    return deps_.store.tasks().submit(submission, options_.max_pending);
   }
   network::store::Batch batch{.max_input_bytes = caller.usable_quota(options_.max_project_bytes)};
   batch.submissions.push_back(std::move(submission));
-  ZKP_TRY(auto results, ports_.store.tasks().submit_all(batch, options_.max_pending));
+  ZKP_TRY(auto results, deps_.store.tasks().submit_all(batch, options_.max_pending));
   return std::move(results.front());
 }
 
@@ -103,8 +103,7 @@ base::Result<std::vector<base::Result<network::store::Submitted>>> Submissions::
   for (const Item& item : items) {
     ZKP_TRY(batch.submissions.emplace_back(), seal(caller, trace, item.request, item.idempotency));
   }
-  ZKP_TRY(auto results,
-          record_result(ports_.store.tasks().submit_all(batch, options_.max_pending)));
+  ZKP_TRY(auto results, record_result(deps_.store.tasks().submit_all(batch, options_.max_pending)));
   std::set<statement::CircuitId> named;
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (!results[i].ok()) continue;
@@ -121,14 +120,14 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
                                                            const base::Trace& trace,
                                                            const ProofRequest& request,
                                                            Idempotency idempotency) {
-  const base::Time now = ports_.clock.now();
+  const base::Time now = deps_.clock.now();
   const auto id =
-      request.upload ? request.upload->id : network::task::TaskId::make(now, ports_.random);
+      request.upload ? request.upload->id : network::task::TaskId::make(now, deps_.random);
   const InputOwner owner{id, caller.project, request.statement.circuit, request.key_digest,
                          request.program_digest};
   ZKP_TRY(base::Bytes sealed,
           request.upload ? base::Result<base::Bytes>(write_parts_reference(request.upload->parts))
-                         : ports_.seal.close(owner, request.inputs.reveal(), ports_.random));
+                         : deps_.seal.encrypt(owner, request.inputs.reveal(), deps_.random));
   return network::store::Submission{.id = id,
                                     .project = caller.project,
                                     .statement = request.statement,
@@ -148,7 +147,7 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
 void Submissions::store_input_names(const ProofRequest& request) {
   if (request.named_inputs.empty()) return;
   const base::Status named =
-      ports_.store.circuits().set_inputs(request.statement.circuit, request.named_inputs);
+      deps_.store.circuits().set_inputs(request.statement.circuit, request.named_inputs);
   if (named.ok()) return;
   base::log_warning("Cannot store the names of the inputs of {}: {}",
                     request.statement.circuit.to_string(), named.error().message);

@@ -25,15 +25,15 @@ class Submissions {
     std::uint64_t max_project_bytes;
   };
   // REQUIRES: the dependencies outlive the object that uses them.
-  struct Ports {
+  struct Dependencies {
     network::store::Store& store;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const InputSeal& seal;
     const base::Clock& clock;
     base::Random& random;
   };
-  Submissions(const Options& options, const Ports& ports)
-      : options_(options), ports_(ports), built_in_quota_(ports.store.circuits(), ports.proofs) {}
+  Submissions(const Options& options, const Dependencies& deps)
+      : options_(options), deps_(deps), built_in_quota_(deps.store.circuits(), deps.checker) {}
 
   using Request = network::http::Request;
   using Earlier = network::store::Earlier;
@@ -93,7 +93,7 @@ class Submissions {
   base::Result<T> record_result(base::Result<T> result);
 
   const Options options_;
-  const Ports ports_;
+  const Dependencies deps_;
   BuiltInQuota built_in_quota_;
   mutable std::mutex mutex_;
   std::string store_problem_;

@@ -14,11 +14,11 @@
 namespace zkp::services::gateway {
 namespace {
 
-const prover::Checker& proofs() {
+const prover::Checker& checker() {
   static base::SystemRandom random;
-  static const prover::CircomChecker proofs(
+  static const prover::CircomChecker checker(
       {.kernels = prover::backend::portable_kernels(), .random = random});
-  return proofs;
+  return checker;
 }
 
 // Returns a registered circuit with one public signal and the input a.
@@ -41,7 +41,7 @@ struct Submission {
 
   [[nodiscard]] base::Result<ProofRequest> parse() const {
     return parse_proof_request(
-        body, {proofs(), [this](const std::string&) { return base::Result(circuit); }});
+        body, {checker(), [this](const std::string&) { return base::Result(circuit); }});
   }
 };
 
@@ -61,7 +61,7 @@ void expect(benchmark::State& state, const Submission& submission) {
                                   submission.circuit.inputs};
   for (auto _ : state) {
     benchmark::DoNotOptimize(
-        proofs().expected_signals(request.statement, request.inputs.reveal(), key).value());
+        checker().expected_signals(request.statement, request.inputs.reveal(), key).value());
   }
 }
 
@@ -72,7 +72,7 @@ void encrypt(benchmark::State& state, const Submission& submission) {
   const InputOwner owner{network::task::TaskId::make(base::from_unix_ms(1), random),
                          statement::kDefaultProject, request.statement.circuit};
   for (auto _ : state) {
-    benchmark::DoNotOptimize(seal.close(owner, request.inputs.reveal(), random).value());
+    benchmark::DoNotOptimize(seal.encrypt(owner, request.inputs.reveal(), random).value());
   }
 }
 

@@ -37,7 +37,7 @@ base::Result<Claim> read_claim(std::string_view text) {
 
 base::Result<http::Response> verify_proof(const http::Request& request, std::string_view body,
                                           const CircuitDirectory& directory,
-                                          const prover::Checker& proofs) {
+                                          const prover::Checker& checker) {
   ZKP_TRY(const Claim claim, read_claim(body));
   auto circuit = directory.find_for_proofs(project_of(request), claim.circuit_type);
   if (!circuit.ok()) {
@@ -45,7 +45,7 @@ base::Result<http::Response> verify_proof(const http::Request& request, std::str
     const bool is_wrong_name = code == ErrorCode::invalid_argument || code == ErrorCode::not_found;
     return is_wrong_name ? in_member("/circuit_type", std::move(circuit).error()) : circuit.error();
   }
-  ZKP_TRY(const auto verifier, proofs.verifier(circuit->verification_key_json));
+  ZKP_TRY(const auto verifier, checker.verifier(circuit->verification_key_json));
   const auto verified = verifier->verify(claim.proof);
   if (!verified.ok() && verified.error().code != ErrorCode::failed_precondition) {
     return verified.error();
@@ -56,7 +56,7 @@ base::Result<http::Response> verify_proof(const http::Request& request, std::str
       {"proof_system", circuit->proof_system},
       {"reason", verified.ok() ? "the pairing equation holds" : verified.error().message}};
   ZKP_TRY(const auto warnings,
-          proofs.key_warnings(circuit->verification_key_json, circuit->setup_kind));
+          checker.key_warnings(circuit->verification_key_json, circuit->setup_kind));
   if (!warnings.empty()) verdict["key_warnings"] = warnings;
   return json_reply(200, verdict);
 }

@@ -46,8 +46,8 @@ base::Status WitnessStream::finish(base::GrowingSecret<std::uint8_t>& bytes) {
 base::Result<ProofRequest> WitnessStream::request() const {
   // Only now does the size show whether the file is complete.
   const auto expected =
-      circuits_.proofs.expected_of_beginning({task_.circuit.id, task_.kind}, first_part_.reveal(),
-                                             upload_->parts.size_bytes, key_of(task_.circuit));
+      circuits_.checker.expected_of_beginning({task_.circuit.id, task_.kind}, first_part_.reveal(),
+                                              upload_->parts.size_bytes, key_of(task_.circuit));
   if (!expected.ok()) return in_member("/" + upload_->kind, expected.error());
   return request_with_upload(task_, *upload_);
 }

@@ -42,14 +42,14 @@ bool may_have_task(const WitnessSubmissions::Submitted& task) {
 
 }  // namespace
 
-http::Task<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
+http::Awaitable<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
     const Request& request, http::BodySource& body, http::MultipartReader& parts) {
   const Caller& caller = caller_of(request);
-  const KnownCircuits circuits = known_circuits(ports_.proofs, ports_.directory, caller);
-  auto earlier = co_await ports_.lanes.run(Lane::quick, request.owner,
-                                           [&] { return ports_.submissions.admit(request); });
+  const KnownCircuits circuits = known_circuits(deps_.checker, deps_.directory, caller);
+  auto earlier = co_await deps_.lanes.run(Lane::quick, request.owner,
+                                          [&] { return deps_.submissions.admit(request); });
   if (!earlier.ok()) co_return earlier.error();
-  Arrival arrival{request, body, circuits, {ports_.uploads, circuits}, *std::move(earlier)};
+  Arrival arrival{request, body, circuits, {deps_.uploads, circuits}, *std::move(earlier)};
   const DrainWitness to_stream = [&](WitnessUpload& upload) { return drain(arrival, upload); };
   auto upload = co_await receive_witness(
       parts, {.task = kMaxTaskBytes, .witness = caller.max_bytes(options_.max_bytes)}, to_stream);
@@ -60,14 +60,14 @@ http::Task<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
                           upload->witness.size() <= network::store::kMaxSmallInputBytes &&
                           is_uncompressed(*upload);
     const Lane lane = is_quick ? Lane::quick : Lane::heavy;
-    auto small = co_await ports_.lanes.run(lane, request.owner, [&]() -> std::optional<Submitted> {
+    auto small = co_await deps_.lanes.run(lane, request.owner, [&]() -> std::optional<Submitted> {
       if (const base::Status plain = unpack(arrival, *upload); !plain.ok()) return plain.error();
       if (upload->witness.size() > options_.max_small_bytes) return std::nullopt;
       return submit_small(arrival, *upload);
     });
     if (small) co_return *std::move(small);
   }
-  co_return co_await ports_.lanes.run(Lane::transfer, request.owner, [&]() -> Submitted {
+  co_return co_await deps_.lanes.run(Lane::transfer, request.owner, [&]() -> Submitted {
     if (upload.ok()) return submit_large(arrival, *upload);
     arrival.stream.discard();
     return upload.error();
@@ -76,14 +76,14 @@ http::Task<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
 
 // Stores what has arrived of a large witness. Its parts are encrypted for the circuit, so this can
 // only begin once the part `task` has arrived.
-http::Task<base::Status> WitnessSubmissions::drain(Arrival& arrival, WitnessUpload& upload) {
+http::Awaitable<base::Status> WitnessSubmissions::drain(Arrival& arrival, WitnessUpload& upload) {
   WitnessStream& stream = arrival.stream;
   const std::size_t held_bytes = upload.witness.size();
-  const bool is_due = stream.has_begun() ? held_bytes > ports_.uploads.part_bytes()
+  const bool is_due = stream.has_begun() ? held_bytes > deps_.uploads.part_bytes()
                                          : held_bytes > options_.max_small_bytes &&
                                                upload.task.size() > 0 && is_uncompressed(upload);
   if (!is_due) co_return base::Status();
-  co_return co_await ports_.lanes.run(Lane::transfer, arrival.request.owner, [&]() -> base::Status {
+  co_return co_await deps_.lanes.run(Lane::transfer, arrival.request.owner, [&]() -> base::Status {
     if (!stream.has_begun()) {
       ZKP_CHECK(unpack_task(upload, arrival.body));
       ZKP_CHECK(begin_stream(arrival, upload));
@@ -116,12 +116,12 @@ base::Status WitnessSubmissions::unpack(Arrival& arrival, WitnessUpload& upload)
 WitnessSubmissions::Submitted WitnessSubmissions::submit_small(Arrival& arrival,
                                                                WitnessUpload& upload) {
   const auto fingerprints =
-      ports_.fingerprints.compute_for_parts({upload.task.reveal(), upload.witness.reveal()});
+      deps_.fingerprints.compute_for_parts({upload.task.reveal(), upload.witness.reveal()});
   if (arrival.earlier) return Submissions::repeat(*arrival.earlier, fingerprints);
   ZKP_TRY(const WitnessTask task,
           parse_witness_task(base::as_text(upload.task.reveal()), upload.kind, arrival.circuits));
-  ZKP_TRY(const auto proof, request_with_witness(task, upload.witness.take(), ports_.proofs));
-  return ports_.submissions.submit_once(arrival.request, proof, fingerprints);
+  ZKP_TRY(const auto proof, request_with_witness(task, upload.witness.take(), deps_.checker));
+  return deps_.submissions.submit_once(arrival.request, proof, fingerprints);
 }
 
 WitnessSubmissions::Submitted WitnessSubmissions::submit_large(Arrival& arrival,
@@ -132,11 +132,11 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_large(Arrival& arrival,
   const auto submit = [&]() -> Submitted {
     ZKP_CHECK(stream.finish(upload.witness));
     const auto fingerprints =
-        ports_.fingerprints.compute_for_parts({upload.task.reveal(), stream.digest()});
+        deps_.fingerprints.compute_for_parts({upload.task.reveal(), stream.digest()});
     if (arrival.earlier) return Submissions::repeat(*arrival.earlier, fingerprints);
     ZKP_TRY(const ProofRequest proof, stream.request());
     is_sent = true;
-    return ports_.submissions.submit_once(arrival.request, proof, fingerprints);
+    return deps_.submissions.submit_once(arrival.request, proof, fingerprints);
   };
   Submitted task = submit();
   if (!is_sent || !may_have_task(task)) stream.discard();
@@ -156,7 +156,7 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_upload(const Request& r
 std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
     const Request& request, const UploadTask& asked) {
   const Caller& caller = caller_of(request);
-  const Submitted task = ports_.store.find(asked.upload);
+  const Submitted task = deps_.store.find(asked.upload);
   if (!task.ok() && task.error().code != ErrorCode::not_found) return task;
   const bool is_own = task.ok() && task->has_upload && task->project == caller.project &&
                       caller.may_use(task->statement.circuit.name().name);
@@ -166,7 +166,7 @@ std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
     if (!is_same_circuit)
       return upload_of_other_circuit(task->statement.circuit, asked.circuit_type);
     if (!request.header("Idempotency-Key")) return task;
-    ZKP_TRY(const auto earlier, ports_.submissions.find_earlier(request));
+    ZKP_TRY(const auto earlier, deps_.submissions.find_earlier(request));
     if (!earlier || earlier->task.id != task->id) {
       return Error{ErrorCode::conflict, "another request has used this upload"}.with(
           base::Reason::upload_lost);
@@ -182,7 +182,7 @@ base::Result<bool> WitnessSubmissions::name_matches(const network::task::Task& t
   if (name == id.id_in_project() || (id.registered() != nullptr && name == id.name().name))
     return true;
   if (!name.starts_with("sha256:")) return false;
-  ZKP_TRY(const auto circuit, ports_.directory.find_for_proofs(task.project, id.id_in_project()));
+  ZKP_TRY(const auto circuit, deps_.directory.find_for_proofs(task.project, id.id_in_project()));
   return circuit.key_digest == name;
 }
 
@@ -190,20 +190,20 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_open_upload(const Reque
                                                                      const nlohmann::json& body,
                                                                      const UploadTask& asked) {
   const Caller& caller = caller_of(request);
-  const auto upload = ports_.uploads.find_complete(caller, asked.upload.to_string());
+  const auto upload = deps_.uploads.find_complete(caller, asked.upload.to_string());
   if (!upload.ok()) return in_member("/upload_id", upload.error());
   ZKP_TRY(
       const ProofRequest proof,
-      request_with_upload(asked, *upload, known_circuits(ports_.proofs, ports_.directory, caller)));
+      request_with_upload(asked, *upload, known_circuits(deps_.checker, deps_.directory, caller)));
 
   // The fingerprint omits the upload's id, so that a client that resends the file finds its task.
   const std::string options = body.value("options", nlohmann::json::object()).dump();
-  Submitted task = ports_.submissions.submit_once(
+  Submitted task = deps_.submissions.submit_once(
       request, proof,
-      ports_.fingerprints.compute_for_parts(
+      deps_.fingerprints.compute_for_parts(
           {base::as_bytes(options), base::as_bytes(upload->fingerprint)}));
   // The task has an earlier upload, so the new one is not needed. If the removal fails, it expires.
-  if (task.ok() && task->id != upload->id) (void)ports_.uploads.remove(*upload);
+  if (task.ok() && task->id != upload->id) (void)deps_.uploads.remove(*upload);
   if (task.ok() || task.error().reason != base::Reason::upload_lost) return task;
   return in_member("/upload_id", task.error());
 }

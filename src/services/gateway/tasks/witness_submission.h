@@ -19,23 +19,24 @@ class WitnessSubmissions {
     std::size_t max_small_bytes;  // The value must not exceed kMaxHeldWitnessBytes.
   };
   // REQUIRES: the dependencies outlive the object that uses them.
-  struct Ports {
+  struct Dependencies {
     network::store::TaskStore& store;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const CircuitDirectory& directory;
     const Fingerprints& fingerprints;
     Submissions& submissions;
     Uploads& uploads;
     Lanes& lanes;
   };
-  WitnessSubmissions(const Options& options, const Ports& ports)
-      : options_(options), ports_(ports) {}
+  WitnessSubmissions(const Options& options, const Dependencies& deps)
+      : options_(options), deps_(deps) {}
 
   using Request = network::http::Request;
   using Submitted = base::Result<network::task::Task>;
   // Submits a multipart body with the task and its witness.
-  network::http::Task<Submitted> receive(const Request& request, network::http::BodySource& body,
-                                         network::http::MultipartReader& parts);
+  network::http::Awaitable<Submitted> receive(const Request& request,
+                                              network::http::BodySource& body,
+                                              network::http::MultipartReader& parts);
   // Submits a JSON body with `upload_id`. Blocks.
   Submitted submit_upload(const Request& request, const nlohmann::json& body);
 
@@ -48,7 +49,7 @@ class WitnessSubmissions {
     WitnessStream stream;
     std::optional<Submissions::Earlier> earlier;  // A task with the same Idempotency-Key.
   };
-  network::http::Task<base::Status> drain(Arrival& arrival, WitnessUpload& upload);
+  network::http::Awaitable<base::Status> drain(Arrival& arrival, WitnessUpload& upload);
   static base::Status begin_stream(Arrival& arrival, const WitnessUpload& upload);
   base::Status unpack(Arrival& arrival, WitnessUpload& upload) const;
   Submitted submit_small(Arrival& arrival, WitnessUpload& upload);
@@ -61,7 +62,7 @@ class WitnessSubmissions {
                                                 const std::string& name) const;
 
   const Options options_;
-  const Ports ports_;
+  const Dependencies deps_;
 };
 
 }  // namespace zkp::services::gateway

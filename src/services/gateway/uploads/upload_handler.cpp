@@ -71,19 +71,19 @@ base::Result<Uploads::File> UploadHandler::read_file(const Request& request) con
   ZKP_CHECK(std::move(reader).status());
   if (!Uploads::is_input(file.kind)) return file;
   ZKP_TRY(const auto kind, statement::parse_input_kind(file.kind));
-  ZKP_TRY(file.circuit, ports_.find_circuit(request, circuit, kind));
+  ZKP_TRY(file.circuit, deps_.find_circuit(request, circuit, kind));
   return file;
 }
 
 UploadHandler::Reply UploadHandler::describe(int status, const Uploads::Upload& upload) {
-  ZKP_TRY(const auto missing, ports_.uploads.missing_parts(upload));
+  ZKP_TRY(const auto missing, deps_.uploads.missing_parts(upload));
   nlohmann::ordered_json json = upload_json(upload);
   json["missing_parts"] = missing;
   return json_reply(status, json);
 }
 
 UploadHandler::Reply UploadHandler::list(const Request& request) {
-  ZKP_TRY(const auto open, ports_.uploads.list(caller_of(request)));
+  ZKP_TRY(const auto open, deps_.uploads.list(caller_of(request)));
   nlohmann::ordered_json body{{"uploads", nlohmann::ordered_json::array()}};
   for (const Uploads::Upload& upload : open) body["uploads"].push_back(upload_json(upload));
   return json_reply(200, body);
@@ -92,29 +92,29 @@ UploadHandler::Reply UploadHandler::list(const Request& request) {
 UploadHandler::Reply UploadHandler::begin(const Request& request) {
   if (!has_json_body(request)) return unsupported_media_type(request);
   ZKP_TRY(const Uploads::File file, read_file(request));
-  ZKP_TRY(const auto begun, ports_.uploads.begin(caller_of(request), file));
+  ZKP_TRY(const auto begun, deps_.uploads.begin(caller_of(request), file));
   ZKP_TRY(auto reply, describe(begun.is_new ? 201 : 200, begun.upload));
   reply.headers.emplace_back("Location", "/api/v1/uploads/" + begun.upload.id.to_string());
   return reply;
 }
 
 UploadHandler::Reply UploadHandler::get(const Request& request) {
-  ZKP_TRY(const auto upload, ports_.uploads.find(caller_of(request), request.parameter("id")));
+  ZKP_TRY(const auto upload, deps_.uploads.find(caller_of(request), request.parameter("id")));
   return describe(200, upload);
 }
 
 UploadHandler::Reply UploadHandler::remove(const Request& request) {
-  ZKP_TRY(const auto upload, ports_.uploads.find(caller_of(request), request.parameter("id")));
-  ZKP_CHECK(ports_.uploads.remove(upload));
+  ZKP_TRY(const auto upload, deps_.uploads.find(caller_of(request), request.parameter("id")));
+  ZKP_CHECK(deps_.uploads.remove(upload));
   return json_reply(200, {{"upload_id", upload.id.to_string()}});
 }
 
-http::Task<UploadHandler::Reply> UploadHandler::put_part(const Request& request,
-                                                         http::BodySource& body) {
+http::Awaitable<UploadHandler::Reply> UploadHandler::put_part(const Request& request,
+                                                              http::BodySource& body) {
   const auto number = part_number(request);
   if (!number.ok()) co_return number.error();
-  const auto upload = co_await ports_.lanes.run(Lane::quick, request.owner, [&] {
-    return ports_.uploads.find(caller_of(request), request.parameter("id"));
+  const auto upload = co_await deps_.lanes.run(Lane::quick, request.owner, [&] {
+    return deps_.uploads.find(caller_of(request), request.parameter("id"));
   });
   if (!upload.ok()) co_return upload.error();
   // No part is larger than the first. A visitor's parts are small, because the file is limited.
@@ -132,8 +132,8 @@ http::Task<UploadHandler::Reply> UploadHandler::put_part(const Request& request,
     if (!kept.ok()) co_return kept.error();
     part.append(base::as_bytes(*piece));
   }
-  const base::Status stored = co_await ports_.lanes.run(Lane::transfer, request.owner, [&] {
-    return ports_.uploads.put(*upload, *number, part.reveal());
+  const base::Status stored = co_await deps_.lanes.run(Lane::transfer, request.owner, [&] {
+    return deps_.uploads.put(*upload, *number, part.reveal());
   });
   if (!stored.ok()) co_return stored.error();
   co_return json_reply(200, {{"upload_id", upload->id.to_string()}, {"part", *number}});

@@ -14,7 +14,7 @@ class UploadHandler {
   using Reply = base::Result<network::http::Response>;
 
   // REQUIRES: all of these objects outlive the handler.
-  struct Ports {
+  struct Dependencies {
     Uploads& uploads;
     // Finds the circuit for which the sender has a witness or a share.
     std::function<base::Result<network::store::Circuit>(const Request&, const std::string& name,
@@ -22,7 +22,7 @@ class UploadHandler {
         find_circuit;
     Lanes& lanes;
   };
-  explicit UploadHandler(Ports ports) : ports_(std::move(ports)) {}
+  explicit UploadHandler(Dependencies deps) : deps_(std::move(deps)) {}
 
   // begin(), list(), get() and remove() block.
   Reply begin(const Request& request);
@@ -30,13 +30,13 @@ class UploadHandler {
   Reply get(const Request& request);
   Reply remove(const Request& request);
 
-  network::http::Task<Reply> put_part(const Request& request, network::http::BodySource& body);
+  network::http::Awaitable<Reply> put_part(const Request& request, network::http::BodySource& body);
 
  private:
   base::Result<Uploads::File> read_file(const Request& request) const;
   Reply describe(int status, const Uploads::Upload& upload);
 
-  const Ports ports_;
+  const Dependencies deps_;
 };
 
 }  // namespace zkp::services::gateway

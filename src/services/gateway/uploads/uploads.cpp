@@ -52,7 +52,7 @@ bool Uploads::is_kind(std::string_view kind) {
 }
 
 std::string Uploads::fingerprint_of(const Upload& upload, const std::string& digest) const {
-  return ports_.fingerprints.compute(base::as_bytes(fmt::format(
+  return deps_.fingerprints.compute(base::as_bytes(fmt::format(
       "upload {} {} {} {} {} {}", upload.project.value, upload.kind, upload.parts.size_bytes,
       digest, upload.circuit ? upload.circuit->to_string() : "-", upload.visitor)));
 }
@@ -75,8 +75,8 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
                  "the files of circuits need an API key with the role register"};
   }
   ZKP_CHECK(check_size(caller, file));
-  ZKP_TRY(const base::Time now, ports_.store.now());
-  Upload upload{.id = network::task::TaskId::make(now, ports_.random),
+  ZKP_TRY(const base::Time now, deps_.store.now());
+  Upload upload{.id = network::task::TaskId::make(now, deps_.random),
                 .project = caller.project,
                 .visitor = caller.visitor,
                 .kind = file.kind,
@@ -89,39 +89,39 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
       .max_open = caller.usable_quota(kMaxOpenPerProject),
       .max_per_visitor = caller.is_visitor() ? kMaxOpenPerVisitor : network::store::kNoLimit,
       .max_bytes = caller.usable_quota(options_.max_project_bytes)};
-  ZKP_TRY(const auto id, ports_.store.uploads().add(upload, limits));
+  ZKP_TRY(const auto id, deps_.store.uploads().add(upload, limits));
   if (id == upload.id) return Begun{std::move(upload)};
   // The upload is resumed. Lost parts must count as missing, or the client would not resend them.
-  auto earlier = ports_.store.uploads().find(id);
+  auto earlier = deps_.store.uploads().find(id);
   if (earlier.ok() && is_input(file.kind))
-    (void)ports_.artifacts.remove_lost_parts(id, std::nullopt);
+    (void)deps_.artifacts.remove_lost_parts(id, std::nullopt);
   if (!earlier.ok() && earlier.error().code != ErrorCode::not_found) return earlier.error();
   upload.id = id;  // If the upload has just ended, the client's next request will report that.
   return Begun{.upload = earlier.ok() ? *std::move(earlier) : std::move(upload), .is_new = false};
 }
 
 base::Status Uploads::extend_lifetime(Upload& upload, std::uint64_t max_bytes) {
-  ZKP_TRY(const base::Time now, ports_.store.now());
+  ZKP_TRY(const base::Time now, deps_.store.now());
   upload.expires_at = now + lifetime_of(upload);
-  return ports_.store.uploads().extend(upload, max_bytes);
+  return deps_.store.uploads().extend(upload, max_bytes);
 }
 
 base::Result<Upload> Uploads::find(const Caller& caller, std::string_view id) {
   const auto parsed = network::task::TaskId::parse(id);
   if (!parsed.ok()) return Error{ErrorCode::not_found, "there is no such upload: want a UUID"};
-  ZKP_TRY(Upload upload, ports_.store.uploads().find(*parsed));
+  ZKP_TRY(Upload upload, deps_.store.uploads().find(*parsed));
   if (may_use(caller, upload)) return upload;
   return network::store::no_upload(*parsed);
 }
 
 base::Result<std::vector<Upload>> Uploads::list(const Caller& caller) {
-  ZKP_TRY(auto open, ports_.store.uploads().list_open(caller.project));
+  ZKP_TRY(auto open, deps_.store.uploads().list_open(caller.project));
   std::erase_if(open, [&](const Upload& upload) { return !may_use(caller, upload); });
   return open;
 }
 
 base::Result<std::vector<std::size_t>> Uploads::missing_parts(const Upload& upload) {
-  ZKP_TRY(const std::set<std::size_t> stored, ports_.artifacts.parts_of(upload.id));
+  ZKP_TRY(const std::set<std::size_t> stored, deps_.artifacts.parts_of(upload.id));
   std::vector<std::size_t> missing;
   for (std::size_t number = 0; number < upload.parts.count(); ++number) {
     if (!stored.contains(number)) missing.push_back(number);
@@ -134,7 +134,7 @@ base::Result<Upload> Uploads::find_complete(const Caller& caller, std::string_vi
   ZKP_CHECK(extend_lifetime(upload));
   ZKP_TRY(const auto missing, missing_parts(upload));
   // The record is read again, because the first part may have added the expected signals meanwhile.
-  if (missing.empty()) return ports_.store.uploads().find(upload.id);
+  if (missing.empty()) return deps_.store.uploads().find(upload.id);
   return Error{ErrorCode::conflict,
                fmt::format("the upload lacks {} of its {} parts, the first is part {}",
                            missing.size(), upload.parts.count(), missing.front())}
@@ -170,13 +170,13 @@ base::Status Uploads::store_part(Upload& upload, const InputOwner::Part& place, 
 
   network::store::Circuit circuit{.id = *upload.circuit};
   if (circuit.id.registered() != nullptr) {
-    auto found = ports_.store.circuits().find_circuit(circuit.id);
+    auto found = deps_.store.circuits().find_circuit(circuit.id);
     if (!found.ok() && found.error().code == ErrorCode::not_found) {
       return network::store::no_upload(upload.id);  // The upload was deleted with its circuit.
     }
     ZKP_TRY(circuit, std::move(found));
   } else if (place.number == 0) {
-    ZKP_TRY(circuit, built_in_circuit(*circuit.id.shape(), ports_.proofs));
+    ZKP_TRY(circuit, built_in_circuit(*circuit.id.shape(), deps_.checker));
   }
   if (place.number == 0) {
     const base::Status recorded = record_signals(upload, circuit, part, file_bytes);
@@ -188,17 +188,17 @@ base::Status Uploads::store_part(Upload& upload, const InputOwner::Part& place, 
   }
   const InputOwner owner{upload.id,          upload.project,         circuit.id,
                          circuit.key_digest, circuit.program_digest, place};
-  ZKP_TRY(const base::Bytes sealed, ports_.seal.close(owner, part, ports_.random));
+  ZKP_TRY(const base::Bytes sealed, deps_.seal.encrypt(owner, part, deps_.random));
   return write_part(upload, place.number, sealed);
 }
 
 base::Status Uploads::write_part(const Upload& upload, std::size_t number, base::ByteView part) {
-  const base::Status written = ports_.artifacts.put_part(upload.id, number, part);
+  const base::Status written = deps_.artifacts.put_part(upload.id, number, part);
   return written.ok() ? written : not_found_if_deleted(upload, written.error());
 }
 
 Error Uploads::not_found_if_deleted(const Upload& upload, Error error) {
-  const auto found = ports_.store.uploads().find(upload.id);
+  const auto found = deps_.store.uploads().find(upload.id);
   const bool is_deleted = found.ok() ? found->kind == network::store::kUsedUpload
                                      : found.error().code == ErrorCode::not_found;
   return is_deleted ? network::store::no_upload(upload.id) : std::move(error);
@@ -210,19 +210,19 @@ base::Status Uploads::record_signals(Upload& upload, const network::store::Circu
                                      base::ByteView first_part, std::uint64_t file_bytes) {
   ZKP_TRY(const auto kind, statement::parse_input_kind(upload.kind));
   if (kind == statement::InputKind::witness) ZKP_CHECK(check_uncompressed(first_part));
-  ZKP_TRY(upload.expected, ports_.proofs.expected_of_beginning({circuit.id, kind}, first_part,
+  ZKP_TRY(upload.expected, deps_.checker.expected_of_beginning({circuit.id, kind}, first_part,
                                                                file_bytes, key_of(circuit)));
-  ZKP_TRY(const bool is_same, ports_.store.uploads().set_expected(upload.id, upload.expected));
+  ZKP_TRY(const bool is_same, deps_.store.uploads().set_expected(upload.id, upload.expected));
   if (is_same) return {};
-  ZKP_CHECK(ports_.store.uploads().find(upload.id));
+  ZKP_CHECK(deps_.store.uploads().find(upload.id));
   return Error{ErrorCode::conflict, "part 0 differs from the one that came before"};
 }
 
 base::Status Uploads::read(const Upload& upload, const files::Sink& sink) {
   base::Sha256Stream digest;
   for (std::size_t number = 0; number < upload.parts.count(); ++number) {
-    const auto part = ports_.artifacts.read(network::store::part_name(upload.id, number), 0,
-                                            upload.parts.part_bytes);
+    const auto part = deps_.artifacts.read(network::store::part_name(upload.id, number), 0,
+                                           upload.parts.part_bytes);
     if (!part.ok())
       return explain_failed_read(upload, number, not_found_if_deleted(upload, part.error()));
     digest.update(*part);
@@ -242,7 +242,7 @@ Error Uploads::explain_failed_read(const Upload& upload, std::size_t number, Err
     if (!remove(upload).ok()) return error;
   } else {
     if (error.reason != base::Reason::storage_failed) return error;
-    const auto lost = ports_.artifacts.remove_lost_parts(upload.id, number);
+    const auto lost = deps_.artifacts.remove_lost_parts(upload.id, number);
     if (!lost.ok() || *lost == 0) return error;
   }
   return Error{
@@ -252,23 +252,23 @@ Error Uploads::explain_failed_read(const Upload& upload, std::size_t number, Err
 }
 
 base::Status Uploads::mark_used(const Upload& upload, const statement::CircuitId& circuit) {
-  ZKP_CHECK(ports_.store.uploads().mark_used(upload.id, circuit));
-  return ports_.artifacts.remove_parts(upload.id);
+  ZKP_CHECK(deps_.store.uploads().mark_used(upload.id, circuit));
+  return deps_.artifacts.remove_parts(upload.id);
 }
 
 std::optional<statement::CircuitId> Uploads::find_circuit_that_used(const Caller& caller,
                                                                     std::string_view id) {
   const auto parsed = network::task::TaskId::parse(id);
-  const auto upload = parsed.ok() ? ports_.store.uploads().find(*parsed) : parsed.error();
+  const auto upload = parsed.ok() ? deps_.store.uploads().find(*parsed) : parsed.error();
   const bool is_used = upload.ok() && upload->project == caller.project &&
                        upload->kind == network::store::kUsedUpload;
   return is_used ? upload->circuit : std::nullopt;
 }
 
 base::Status Uploads::remove(const Upload& upload) {
-  ZKP_TRY(const bool was_open, ports_.store.uploads().remove_open(upload.id));
-  if (was_open) return ports_.artifacts.remove_parts(upload.id);
-  const auto task = ports_.store.tasks().find(upload.id);
+  ZKP_TRY(const bool was_open, deps_.store.uploads().remove_open(upload.id));
+  if (was_open) return deps_.artifacts.remove_parts(upload.id);
+  const auto task = deps_.store.tasks().find(upload.id);
   if (!task.ok() && task.error().code == ErrorCode::not_found)
     return network::store::no_upload(upload.id);
   if (!task.ok()) return task.error();

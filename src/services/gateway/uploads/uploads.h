@@ -29,15 +29,15 @@ class Uploads {
     std::uint64_t max_project_bytes;  // The maximum size of all uploads of a project together.
   };
   // REQUIRES: the dependencies outlive the object that uses them.
-  struct Ports {
+  struct Dependencies {
     network::store::Store& store;
     network::store::ArtifactStore& artifacts;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const InputSeal& seal;
     const Fingerprints& fingerprints;
     base::Random& random;
   };
-  Uploads(const Options& options, const Ports& ports) : options_(options), ports_(ports) {}
+  Uploads(const Options& options, const Dependencies& deps) : options_(options), deps_(deps) {}
 
   // Returns whether files of this kind are the inputs of a task. Other kinds belong to circuits.
   static bool is_input(std::string_view kind) { return kind == "witness" || kind == "share"; }
@@ -105,7 +105,7 @@ class Uploads {
                               base::ByteView first_part, std::uint64_t file_bytes);
 
   const Options options_;
-  const Ports ports_;
+  const Dependencies deps_;
 };
 
 }  // namespace zkp::services::gateway

@@ -53,22 +53,22 @@ base::Result<std::vector<G1Affine>> monomial_h(const ZkeyLayout& key, const Job&
   ZKP_TRY(auto points,
           formats::read_points<G1Affine>(key.file, key.h, formats::PointChecks::curve, "H"));
   const auto options =
-      counting_options(job, points.size() * (key.domain_log + 2) / 2, "points of H");
+      counting_options(job, points.size() * (key.domain_log2 + 2) / 2, "points of H");
   ZKP_CHECK(poly::forward_points<curve::G1Params>(points, options));
   points.pop_back();
   ZKP_CHECK(
-      scale_by_powers(points, -Fr::from_u64(2), poly::root_of_order(key.domain_log + 1), options));
+      scale_by_powers(points, -Fr::from_u64(2), poly::root_of_order(key.domain_log2 + 1), options));
   return points;
 }
 
 // Reverses monomial_h(). No proof needs the missing point, so it is taken to be infinity.
 base::Result<std::vector<G1Affine>> lagrange_h(const BellmanLayout& parameters,
-                                               std::uint32_t domain_log, const Job& job) {
-  const std::size_t size = std::size_t{1} << domain_log;
+                                               std::uint32_t domain_log2, const Job& job) {
+  const std::size_t size = std::size_t{1} << domain_log2;
   ZKP_TRY(auto points, read_bellman_points(parameters.h, 0, size - 1, "H"));
-  const auto options = counting_options(job, size * (domain_log + 4) / 2, "points of H");
+  const auto options = counting_options(job, size * (domain_log2 + 4) / 2, "points of H");
   ZKP_CHECK(scale_by_powers(points, -Fr::from_u64(2).inverse(),
-                            poly::root_of_order(domain_log + 1).inverse(), options));
+                            poly::root_of_order(domain_log2 + 1).inverse(), options));
   points.push_back(G1Affine::infinity());
   ZKP_CHECK(poly::inverse_points<curve::G1Params>(points, options));
   return points;
@@ -258,7 +258,7 @@ base::Result<std::vector<KeyContribution>> import_bellman(const ZkeyLayout& key,
   ZKP_CHECK(file.copy_sections(key.file, {section::kProtocol}));
   ZKP_CHECK(file.write_section(section::kHeader, header_with(key, parameters.delta)));
   ZKP_CHECK(file.copy_sections(key.file, {section::kIc, section::kCoefficients}));
-  ZKP_TRY(const auto h, lagrange_h(parameters, key.domain_log, job));
+  ZKP_TRY(const auto h, lagrange_h(parameters, key.domain_log2, job));
   ZKP_CHECK(file.write_section(section::kH, formats::bytes_of(std::span(h))));
   ZKP_CHECK(file.begin_section(section::kC, parameters.l.size()));
   const std::size_t count = parameters.l.size() / sizeof(G1Affine);

@@ -89,7 +89,7 @@ base::Result<base::ByteView> hashed_powers(base::ByteView ptau, const formats::P
 base::Result<ceremony::TranscriptHash> circuit_hash_of(const ZkeyLayout& first, base::ByteView ptau,
                                                        HashedInfinity infinity) {
   constexpr std::size_t kPiece = 1 << 14;
-  const std::size_t domain_size = std::size_t{1} << first.domain_log;
+  const std::size_t domain_size = std::size_t{1} << first.domain_log2;
   ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(ptau));
   ZKP_TRY(const base::ByteView powers, hashed_powers(ptau, layout, domain_size));
   ZKP_TRY(const ProvingKeyHeader header, first.read_header(formats::PointChecks::curve));

@@ -68,9 +68,9 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
                                             const std::filesystem::path& out, const Job& job) {
   ZKP_TRY(base::NewFile file, base::NewFile::create(out));
   const base::Append append = [&](ByteView bytes) { return file.append(bytes); };
-  ZKP_TRY(ContributionHashes made, contribute(zkey, generator, parameters, append, job));
+  ZKP_TRY(ContributionHashes hashes, contribute(zkey, generator, parameters, append, job));
   ZKP_CHECK(file.save());
-  return made;
+  return hashes;
 }
 
 }  // namespace zkp::prover::ceremony::inline ZKP_CURVE

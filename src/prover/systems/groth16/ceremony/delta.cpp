@@ -28,14 +28,14 @@ KeyContribution make_contribution(const KeyContributions& past, const Delta& del
                                   const Parameters& parameters) {
   KeyTranscript transcript(past.circuit_hash);
   for (const KeyContribution& contribution : past.list) transcript.add(contribution);
-  KeyContribution made;
-  made.delta_after = times(delta.g1, secret);
-  made.proof_g1.from = generator.draw_g1();
-  made.proof_g1.to = times(made.proof_g1.from, secret);
-  made.transcript = transcript.next(made.proof_g1);
-  made.proof_g2 = times(hash_to_g2(made.transcript), secret);
-  made.parameters = parameters;
-  return made;
+  KeyContribution entry;
+  entry.delta_after = times(delta.g1, secret);
+  entry.proof_g1.from = generator.draw_g1();
+  entry.proof_g1.to = times(entry.proof_g1.from, secret);
+  entry.transcript = transcript.next(entry.proof_g1);
+  entry.proof_g2 = times(hash_to_g2(entry.transcript), secret);
+  entry.parameters = parameters;
+  return entry;
 }
 
 }  // namespace
@@ -56,10 +56,10 @@ base::Result<DeltaChange> change_delta(const Delta& delta, const KeyContribution
                                        ChaCha& generator, const Parameters& parameters) {
   ZKP_CHECK(check_delta(delta, past));
   const base::Secret<Fr> secret(generator.draw_scalar());
-  const KeyContribution made =
+  const KeyContribution entry =
       make_contribution(past, delta, generator, secret.reveal(), parameters);
-  return DeltaChange{.contribution = made,
-                     .after = {made.delta_after, times(delta.g2, secret.reveal())},
+  return DeltaChange{.contribution = entry,
+                     .after = {entry.delta_after, times(delta.g2, secret.reveal())},
                      .inverse = base::Secret<Fr>(secret.reveal().inverse())};
 }
 

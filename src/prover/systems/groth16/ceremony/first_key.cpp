@@ -80,23 +80,24 @@ class FirstKeyWriter {
       : files_(files), r1cs_(r1cs), ptau_(ptau), pieces_(pieces), job_(job), file_(out) {}
 
   // The sections are written and hashed in the same order as in snarkjs.
-  base::Result<ceremony::TranscriptHash> write(std::uint32_t domain_log) {
+  base::Result<ceremony::TranscriptHash> write(std::uint32_t domain_log2) {
     using curve::G1Params;
     using curve::G2Params;
     namespace section = zkey_section;
     const std::uint32_t wires = r1cs_.wire_count, named = r1cs_.public_count() + 1;
     ZKP_CHECK(count_terms());
-    ZKP_TRY(const ProvingKeyHeader header, read_header(domain_log));
-    ZKP_TRY(const ByteView tau, check_basis<G1Affine>(12, ptau_.lagrange_tau_g1, domain_log));
-    ZKP_TRY(const ByteView tau2, check_basis<G2Affine>(13, ptau_.lagrange_tau_g2, domain_log));
+    ZKP_TRY(const ProvingKeyHeader header, read_header(domain_log2));
+    ZKP_TRY(const ByteView tau, check_basis<G1Affine>(12, ptau_.lagrange_tau_g1, domain_log2));
+    ZKP_TRY(const ByteView tau2, check_basis<G2Affine>(13, ptau_.lagrange_tau_g2, domain_log2));
     ZKP_TRY(const ByteView alpha,
-            check_basis<G1Affine>(14, ptau_.lagrange_alpha_tau_g1, domain_log));
-    ZKP_TRY(const ByteView beta, check_basis<G1Affine>(15, ptau_.lagrange_beta_tau_g1, domain_log));
+            check_basis<G1Affine>(14, ptau_.lagrange_alpha_tau_g1, domain_log2));
+    ZKP_TRY(const ByteView beta,
+            check_basis<G1Affine>(15, ptau_.lagrange_beta_tau_g1, domain_log2));
 
     ZKP_CHECK(write_header(header));
     ZKP_CHECK(write_terms());
     ZKP_CHECK(write_list<G1Params>({section::kIc, "points of IC", {beta, alpha, tau}, 0, named}));
-    ZKP_CHECK(write_h(domain_log));
+    ZKP_CHECK(write_h(domain_log2));
     ZKP_CHECK(hash_h(header.domain_size()));
     ZKP_CHECK(write_list<G1Params>({section::kC, "points of C", {beta, alpha, tau}, named, wires}));
     ZKP_CHECK(write_list<G1Params>({section::kA, "points of A", {tau, {}, {}}, 0, wires}));
@@ -162,12 +163,12 @@ class FirstKeyWriter {
     return {};
   }
 
-  [[nodiscard]] base::Result<ProvingKeyHeader> read_header(std::uint32_t domain_log) const {
+  [[nodiscard]] base::Result<ProvingKeyHeader> read_header(std::uint32_t domain_log2) const {
     constexpr auto kChecks = formats::PointChecks::subgroup;
     ProvingKeyHeader key;
     key.wire_count = r1cs_.wire_count;
     key.public_count = r1cs_.public_count();
-    key.domain_log = domain_log;
+    key.domain_log2 = domain_log2;
     key.verifying.gamma2 = key.verifying.delta2 = curve::g2_generator();
     key.delta1 = curve::g1_generator();
     ByteView alpha1 = ptau_.alpha_tau_g1, beta1 = ptau_.beta_tau_g1, beta2 = ptau_.beta_g2;
@@ -182,10 +183,11 @@ class FirstKeyWriter {
   // Anybody can publish a ceremony file, so the points are checked completely. Returns the points
   // that belong to a row.
   template <class Point>
-  base::Result<ByteView> check_basis(std::uint32_t id, ByteView section, std::uint32_t domain_log) {
+  base::Result<ByteView> check_basis(std::uint32_t id, ByteView section,
+                                     std::uint32_t domain_log2) {
     // The subgroup check is faster for many points.
     const std::size_t piece = std::clamp(pieces_.sums_bytes / 512, kListPiece, 8 * kListPiece);
-    const ByteView basis = basis_in<Point>(section, domain_log).first(row_count() * sizeof(Point));
+    const ByteView basis = basis_in<Point>(section, domain_log2).first(row_count() * sizeof(Point));
     Trail trail(basis, files_);
     for (std::size_t first = 0; first < row_count(); first += piece) {
       const std::size_t count = std::min(piece, row_count() - first);
@@ -228,10 +230,10 @@ class FirstKeyWriter {
   }
 
   // H has the points 1, 3, 5, ... of the basis for the domain of twice the size.
-  base::Status write_h(std::uint32_t domain_log) {
-    const std::size_t size = std::size_t{1} << domain_log;
+  base::Status write_h(std::uint32_t domain_log2) {
+    const std::size_t size = std::size_t{1} << domain_log2;
     const auto basis = base::UnalignedSpan<G1Affine>::from_bytes(
-        basis_in<G1Affine>(ptau_.lagrange_tau_g1, domain_log + 1));
+        basis_in<G1Affine>(ptau_.lagrange_tau_g1, domain_log2 + 1));
     Trail trail(basis.bytes(), files_);
     ZKP_CHECK(file_.begin_section(zkey_section::kH, size * sizeof(G1Affine)));
     std::vector<G1Affine> piece(std::min(size, kListPiece));
@@ -345,10 +347,10 @@ base::Result<ceremony::TranscriptHash> write_first_key(const SetupFiles& files,
                                                        const SetupPieces& pieces,
                                                        const base::Append& out, const Job& job) {
   ZKP_TRY(const auto r1cs, formats::R1csLayout::parse(files.r1cs));
-  ZKP_TRY(const std::uint32_t domain_log,
-          domain_log_of(r1cs.constraint_count, r1cs.public_count()));
-  ZKP_TRY(const auto ptau, formats::PtauLayout::parse(files.ptau, domain_log));
-  return FirstKeyWriter(files, r1cs, ptau, pieces, out, job).write(domain_log);
+  ZKP_TRY(const std::uint32_t domain_log2,
+          domain_log2_of(r1cs.constraint_count, r1cs.public_count()));
+  ZKP_TRY(const auto ptau, formats::PtauLayout::parse(files.ptau, domain_log2));
+  return FirstKeyWriter(files, r1cs, ptau, pieces, out, job).write(domain_log2);
 }
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

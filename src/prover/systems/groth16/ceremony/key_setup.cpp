@@ -120,8 +120,8 @@ class Groth16Setup final : public KeySetup {
 
   base::Result<PowersDemand> demand_of(base::ByteView r1cs) const override {
     ZKP_TRY(const auto layout, formats::R1csLayout::parse(r1cs));
-    ZKP_TRY(const auto domain_log, domain_log_of(layout.constraint_count, layout.public_count()));
-    return PowersDemand{layout.constraint_count, domain_log};
+    ZKP_TRY(const auto domain_log2, domain_log2_of(layout.constraint_count, layout.public_count()));
+    return PowersDemand{layout.constraint_count, domain_log2};
   }
 
   base::Result<bool> has_secrets_of(std::string_view verification_key_json,

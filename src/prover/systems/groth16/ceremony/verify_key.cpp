@@ -38,11 +38,11 @@ base::Status check_same(ByteView bytes, ByteView want, std::size_t entry_bytes,
 
 base::Status check_header(const ZkeyLayout& key, const ZkeyLayout& initial) {
   if (key.wire_count != initial.wire_count || key.public_count != initial.public_count ||
-      key.domain_log != initial.domain_log) {
+      key.domain_log2 != initial.domain_log2) {
     return invalid_key(fmt::format(
         "another circuit: {} wires, {} public signals and a domain of 2^{}, want {}, {} and 2^{}",
-        key.wire_count, key.public_count, key.domain_log, initial.wire_count, initial.public_count,
-        initial.domain_log));
+        key.wire_count, key.public_count, key.domain_log2, initial.wire_count, initial.public_count,
+        initial.domain_log2));
   }
   constexpr std::size_t kG1 = sizeof(G1Affine), kG2 = sizeof(G2Affine);
   struct Named {
@@ -144,7 +144,7 @@ base::Status check_h(const ZkeyLayout& key, const formats::PtauLayout& ptau, con
   const std::size_t n = key.h.size() / sizeof(G1Affine);
   const std::vector<Uint256> weights = random_weights(n - 1, job.random);
   ZKP_TRY(const G1Affine initial, msm_of_powers(ptau, weights, job));
-  ZKP_TRY(const std::vector<Uint256> values, coset_values(weights, key.domain_log, job));
+  ZKP_TRY(const std::vector<Uint256> values, coset_values(weights, key.domain_log2, job));
   ZKP_TRY(const auto points,
           formats::read_points<G1Affine>(key.file, key.h, PointChecks::curve, "H"));
   ZKP_TRY(const G1Affine in_key, affine_msm<curve::G1Params>(points, values, job));
@@ -175,9 +175,9 @@ base::Status check_points(const ZkeyLayout& key, const ZkeyLayout& initial, Byte
                           KeyContributions& contributions, const Job& job) {
   ZKP_CHECK(check_unchanged(key, initial));
   ZKP_TRY(const formats::PtauLayout powers, formats::PtauLayout::parse_powers(ptau));
-  if (powers.power < key.domain_log) {
+  if (powers.power < key.domain_log2) {
     return powers.file.error(
-        fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", powers.power, key.domain_log),
+        fmt::format("a ceremony of 2^{}, the circuit needs 2^{}", powers.power, key.domain_log2),
         base::Reason::too_few_powers);
   }
   ZKP_CHECK(check_circuit_hash(initial, ptau, contributions));

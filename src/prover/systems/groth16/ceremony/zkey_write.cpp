@@ -34,7 +34,7 @@ base::Bytes zkey_header(const ProvingKeyHeader& key) {
     }
   };
   append(std::uint32_t{Fq::kBytes}, Fq::kModulus, std::uint32_t{Fr::kBytes}, Fr::kModulus);
-  append(key.wire_count, key.public_count, std::uint32_t{1} << key.domain_log);
+  append(key.wire_count, key.public_count, std::uint32_t{1} << key.domain_log2);
   append(key.verifying.alpha1, key.beta1, key.verifying.beta2, key.verifying.gamma2, key.delta1,
          key.verifying.delta2);
   return bytes;

@@ -71,7 +71,7 @@ class Checker {
       : zkey_(zkey), options_(options) {}
 
   base::Status check_matrices(const formats::R1csLayout& r1cs) const {
-    const Fingerprint fingerprint(std::uint64_t{1} << zkey_.domain_log, zkey_.wire_count,
+    const Fingerprint fingerprint(std::uint64_t{1} << zkey_.domain_log2, zkey_.wire_count,
                                   options_.random);
     ZKP_TRY(const Fr wanted, sum_of_r1cs(r1cs, fingerprint));
     ZKP_TRY(const Fr got, sum_of_zkey(fingerprint));
@@ -242,10 +242,10 @@ class Checker {
 };
 
 base::Status check_domain(const ZkeyLayout& zkey, std::uint32_t constraint_count) {
-  ZKP_TRY(const std::uint32_t domain_log, domain_log_of(constraint_count, zkey.public_count));
-  if (zkey.domain_log == domain_log) return {};
+  ZKP_TRY(const std::uint32_t domain_log2, domain_log2_of(constraint_count, zkey.public_count));
+  if (zkey.domain_log2 == domain_log2) return {};
   return zkey.file.error(fmt::format("has a domain of 2^{}, want 2^{} for {} constraints",
-                                     zkey.domain_log, domain_log, constraint_count),
+                                     zkey.domain_log2, domain_log2, constraint_count),
                          base::Reason::mismatch);
 }
 

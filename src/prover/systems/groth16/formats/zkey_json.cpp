@@ -50,8 +50,8 @@ base::Status stream_header(JsonStream& json, const ZkeyLayout& key) {
   json.key("r").text(formats::decimal_modulus<Fr>());
   json.key("nVars").number(key.wire_count);
   json.key("nPublic").number(key.public_count);
-  json.key("domainSize").number(std::uint64_t{1} << key.domain_log);
-  json.key("power").number(key.domain_log);
+  json.key("domainSize").number(std::uint64_t{1} << key.domain_log2);
+  json.key("power").number(key.domain_log2);
   base::ByteView rest = key.header_points;
   for (const std::string_view name :
        {"vk_alpha_1", "vk_beta_1", "vk_beta_2", "vk_gamma_2", "vk_delta_1", "vk_delta_2"}) {

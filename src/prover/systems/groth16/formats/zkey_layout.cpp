@@ -33,7 +33,7 @@ base::Result<ZkeyLayout> ZkeyLayout::parse(base::ByteView bytes) {
 base::Result<VerifyingKey> ZkeyLayout::read_excerpt(base::ByteView bytes) {
   ZKP_TRY(formats::Container container, formats::Container::parse(bytes, formats::kZkeyFile));
   ZkeyLayout layout(std::move(container));
-  ZKP_CHECK(layout.parse_header(kMaxDomainLog + 1));  // snarkjs also makes keys of this size.
+  ZKP_CHECK(layout.parse_header(kMaxDomainLog2 + 1));  // snarkjs also makes keys of this size.
   const std::uint64_t ic_count = std::uint64_t{layout.public_count} + 1;
   ZKP_TRY(layout.ic, layout.file.section(zkey_section::kIc, ic_count * sizeof(G1Affine)));
   ZKP_TRY(ProvingKeyHeader header, layout.read_header(formats::PointChecks::none));
@@ -44,7 +44,7 @@ base::Result<VerifyingKey> ZkeyLayout::read_excerpt(base::ByteView bytes) {
   return std::move(header.verifying);
 }
 
-base::Status ZkeyLayout::parse_header(std::uint32_t max_domain_log) {
+base::Status ZkeyLayout::parse_header(std::uint32_t max_domain_log2) {
   ZKP_CHECK(formats::check_zkey_protocol(file, formats::kGroth16Key));
   ZKP_TRY(const base::ByteView header,
           formats::header_section<Fq>(file, zkey_section::kHeader, kZkeyHeaderBytes));
@@ -57,11 +57,11 @@ base::Status ZkeyLayout::parse_header(std::uint32_t max_domain_log) {
     return file.error(fmt::format("header has {} wires, want more than its {} public signals",
                                   wire_count, public_count));
   }
-  if (!std::has_single_bit(domain_size) || domain_size >> max_domain_log > 1) {
+  if (!std::has_single_bit(domain_size) || domain_size >> max_domain_log2 > 1) {
     return file.error(fmt::format("header has a domain of {}, want a power of two, at most 2^{}",
-                                  domain_size, max_domain_log));
+                                  domain_size, max_domain_log2));
   }
-  domain_log = static_cast<std::uint32_t>(std::countr_zero(domain_size));
+  domain_log2 = static_cast<std::uint32_t>(std::countr_zero(domain_size));
   return {};
 }
 
@@ -74,7 +74,7 @@ base::Status ZkeyLayout::find_sections() {
   ZKP_TRY(b1, file.section(zkey_section::kB1, wires * kG1));
   ZKP_TRY(b2, file.section(zkey_section::kB2, wires * kG2));
   ZKP_TRY(c, file.section(zkey_section::kC, (wires - publics) * kG1));
-  ZKP_TRY(h, file.section(zkey_section::kH, kG1 << domain_log));
+  ZKP_TRY(h, file.section(zkey_section::kH, kG1 << domain_log2));
 
   ZKP_TRY(coefficients, file.section(zkey_section::kCoefficients));
   if (coefficients.size() < 4) {
@@ -92,7 +92,7 @@ base::Result<ProvingKeyHeader> ZkeyLayout::read_header(formats::PointChecks chec
   ProvingKeyHeader header;
   header.wire_count = wire_count;
   header.public_count = public_count;
-  header.domain_log = domain_log;
+  header.domain_log2 = domain_log2;
   VerifyingKey& key = header.verifying;
   base::ByteView rest = header_points;
   ZKP_TRY(key.alpha1, formats::take_point<G1Affine>(file, rest, checks, "alpha1"));
@@ -112,7 +112,7 @@ ZkeyTerm ZkeyLayout::term(std::size_t index) const {
 }
 
 base::Status ZkeyLayout::check_term(const ZkeyTerm& term, std::size_t index) const {
-  const std::uint32_t row_count = 1U << domain_log;
+  const std::uint32_t row_count = 1U << domain_log2;
   if (term.matrix > 1 || term.row >= row_count || term.wire >= wire_count) {
     return file.error(
         fmt::format("coefficient {} is at matrix {}, row {}, wire {}, want below 2, {}, {}", index,

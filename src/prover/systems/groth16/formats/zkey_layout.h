@@ -24,7 +24,7 @@ inline constexpr std::size_t kCircuitHashBytes = 64;
 inline constexpr std::size_t kZkeyTermBytes = 3 * 4 + 32;
 // The prover evaluates on a coset, which needs a root of unity of twice the domain size. Fr has
 // them up to order 2^28.
-inline constexpr std::uint32_t kMaxDomainLog = 27;
+inline constexpr std::uint32_t kMaxDomainLog2 = 27;
 
 // An entry of section 4. `coefficient` points into the file.
 struct ZkeyTerm {
@@ -40,7 +40,7 @@ struct ZkeyLayout {
   static base::Result<VerifyingKey> read_excerpt(base::ByteView bytes);
 
   formats::Container file;
-  std::uint32_t wire_count = 0, public_count = 0, domain_log = 0, coefficient_count = 0;
+  std::uint32_t wire_count = 0, public_count = 0, domain_log2 = 0, coefficient_count = 0;
   base::ByteView header_points;  // alpha1, beta1, beta2, gamma2, delta1, delta2
   base::ByteView ic, coefficients, a, b1, b2, c, h;
   base::ByteView contributions;  // circuit hash (64 bytes), count u32, records
@@ -55,7 +55,7 @@ struct ZkeyLayout {
 
  private:
   explicit ZkeyLayout(formats::Container container) : file(std::move(container)) {}
-  base::Status parse_header(std::uint32_t max_domain_log = kMaxDomainLog);
+  base::Status parse_header(std::uint32_t max_domain_log2 = kMaxDomainLog2);
   base::Status find_sections();
   base::Status check_contributions() const;
 };

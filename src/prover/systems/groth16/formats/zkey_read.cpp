@@ -109,7 +109,7 @@ base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView bytes) {
 
 base::Result<KeySizes> read_zkey_sizes(base::ByteView bytes) {
   ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
-  return KeySizes{layout.wire_count, layout.public_count, std::uint64_t{1} << layout.domain_log,
+  return KeySizes{layout.wire_count, layout.public_count, std::uint64_t{1} << layout.domain_log2,
                   layout.coefficient_count};
 }
 

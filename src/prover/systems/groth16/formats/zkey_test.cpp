@@ -27,7 +27,7 @@ using curve::G2Affine;
 bool equal(const ProvingKey& a, const ProvingKey& b) {
   return a.verifying == b.verifying && a.beta1 == b.beta1 && a.delta1 == b.delta1 &&
          a.wire_count == b.wire_count && a.public_count == b.public_count &&
-         a.domain_log == b.domain_log && a.terms == b.terms && a.a == b.a && a.b1 == b.b1 &&
+         a.domain_log2 == b.domain_log2 && a.terms == b.terms && a.a == b.a && a.b1 == b.b1 &&
          a.b2 == b.b2 && a.c == b.c && a.h == b.h && a.contributions == b.contributions;
 }
 
@@ -59,7 +59,7 @@ TEST(Zkey, HasTheCircuitsShape) {
   const ProvingKey key = product_key();
   EXPECT_EQ(key.wire_count, 5U);
   EXPECT_EQ(key.public_count, 1U);
-  EXPECT_EQ(key.domain_log, 2U);
+  EXPECT_EQ(key.domain_log2, 2U);
   EXPECT_EQ(key.c.size(), 3U);
   EXPECT_EQ(key.h.size(), 4U);
   // A has rows for the two constraints and for wires 0 and 1. B has rows for the constraints.
@@ -340,7 +340,7 @@ TEST(Zkey, ChecksTheSubgroupOnRequest) {
 // whichever task finishes first.
 TEST(Zkey, NamesTheFirstWrongPoint) {
   ProvingKey key = product_key();
-  key.domain_log = 13;
+  key.domain_log2 = 13;
   key.h.resize(key.domain_size(), key.h[0]);
   for (const std::size_t i : {701U, 3000U, 8191U}) key.h[i] = {Fq::one(), Fq::one()};
   EXPECT_EQ(error_of(write_zkey(key)), "zkey: H[701] is not on its curve");

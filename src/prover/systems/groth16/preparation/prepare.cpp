@@ -25,7 +25,7 @@ struct DomainPoints {
 base::Result<DomainPoints> domain_points(const ProvingKeyView& key, const ScaleOptions& options) {
   DomainPoints points{.u = key.h.copy(), .v = {}};
   ZKP_CHECK(poly::forward_points<G1Params>(points.u, options));
-  const Fr g = poly::root_of_order(key.domain_log + 1);
+  const Fr g = poly::root_of_order(key.domain_log2 + 1);
   const Fr scale = -Fr::from_u64(2) * Fr::from_u64(key.domain_size()).squared().inverse();
   ZKP_CHECK(
       curve::scale_each(points.u, [&](std::size_t k) { return scale * g.power(k); }, options));
