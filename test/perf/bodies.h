@@ -9,7 +9,7 @@ namespace zkp::test::perf {
 
 // The options that choose which requests the load generator sends.
 struct BodyOptions {
-  std::string circuit = "test";  // It is "test" or "merkle_proof".
+  std::string circuit = "test";  // The name is "test" or "merkle_proof".
   unsigned depth = 20;           // A merkle_proof's path has this depth, from 1 to 63.
   std::string file;              // If given, this file's content is the body of every request.
 };

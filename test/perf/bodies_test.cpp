@@ -22,7 +22,7 @@ TEST(Bodies, HaveAMerklePathOfTheGivenDepth) {
   const auto body = nlohmann::json::parse(bodies->make(9), nullptr, false);
   EXPECT_EQ(body["circuit_type"], "merkle_proof");
   EXPECT_EQ(body["inputs"]["siblings"].size(), 3U);
-  EXPECT_EQ(body["inputs"]["leaf_index"], "1");  // This is 9 modulo 2^3.
+  EXPECT_EQ(body["inputs"]["leaf_index"], "1");  // The index is 9 modulo 2^3.
 }
 
 TEST(Bodies, AreTheContentOfAGivenFile) {

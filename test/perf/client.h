@@ -51,7 +51,7 @@ class Client {
   const Address address_;
   const boost::asio::ip::tcp::endpoint endpoint_;
   boost::beast::tcp_stream stream_;
-  std::optional<Tls> tls_;  // It is set if the address is https.
+  std::optional<Tls> tls_;  // Only an https address uses TLS.
   boost::beast::flat_buffer buffer_;
   bool open_ = false;
   std::chrono::steady_clock::time_point last_used_;

@@ -175,7 +175,7 @@ class Load {
   asio::io_context io_;
   std::vector<ClientPtr> idle_;
   asio::signal_set signals_{io_, SIGINT, SIGTERM};
-  asio::steady_timer room_{io_};  // It wakes dispatch() when a request is due or a client is free.
+  asio::steady_timer room_{io_};  // The timer wakes dispatch() for a due request or a free client.
 };
 
 }  // namespace
