@@ -16,10 +16,10 @@ using network::store::ApiKey;
 struct KeysOptions : StoreOptions {
   std::string project = statement::kDefaultProject.value, role = "submit", label;
   std::uint64_t max_requests_per_second = 0;
-  std::uint64_t max_pending_tasks = 1'000;  // This is a tenth of a gateway's default limit.
+  std::uint64_t max_pending_tasks = 1'000;  // A gateway's default is ten times as much.
   bool all_metrics = false;
-  std::string id;    // This is the key to revoke.
-  PageOptions page;  // This is the page of the audit log to show.
+  std::string id;    // The id of the key to revoke.
+  PageOptions page;  // The page of the audit log to show.
   AnswerFormat format;
 };
 
@@ -48,7 +48,7 @@ base::Status create_key(const KeysOptions& options, const Environment& environme
   Json answer = key_json(key);
   answer["key"] = text;
   print_answer(options.format, answer,
-               [](const Json& made, std::size_t) { return text_at(made, "key") + "\n"; });
+               [](const Json& created, std::size_t) { return text_at(created, "key") + "\n"; });
   fmt::print(stderr,
              "This is the only time that the key is shown. Clients read it from ZKP_API_KEY.\n");
   return {};

@@ -35,7 +35,7 @@ class Connection {
   [[nodiscard]] bool only_probes() const { return only_probes_; }
 
   // Serves requests until the client or the server closes the connection.
-  Task<void> serve();
+  Awaitable<void> serve();
 
   // Closes the connection as soon as no request is being received or served. It is thread-safe.
   // `self` keeps the connection alive.
@@ -44,17 +44,17 @@ class Connection {
  private:
   struct ResponseInfo;
 
-  Task<bool> begin();
-  Task<boost::system::error_code> wait_for_request();
-  Task<bool> serve_one();
-  Task<bool> serve(RequestParser& parser, ResponseInfo& info);
-  Task<Response> respond(Request& request, std::string_view target, RequestBody& body,
-                         ResponseInfo& info);
+  Awaitable<bool> begin();
+  Awaitable<boost::system::error_code> wait_for_request();
+  Awaitable<bool> serve_one();
+  Awaitable<bool> serve(RequestParser& parser, ResponseInfo& info);
+  Awaitable<Response> respond(Request& request, std::string_view target, RequestBody& body,
+                              ResponseInfo& info);
   bool reserve_connection(const std::string& owner);
-  Task<base::Result<Response>> handle(const Router::Route& route, Request& request,
-                                      RequestBody& body);
-  Task<bool> send(Response response, const ResponseInfo& info);
-  Task<void> drain();
+  Awaitable<base::Result<Response>> handle(const Router::Route& route, Request& request,
+                                           RequestBody& body);
+  Awaitable<bool> send(Response response, const ResponseInfo& info);
+  Awaitable<void> drain();
 
   Transport stream_;
   ServerContext& context_;
@@ -62,7 +62,7 @@ class Connection {
   // The connection counts towards the quota of the latest request's owner.
   Budget::Reservation reservation_{context_.connections};
   ReadBuffer buffer_;
-  bool serving_ = false;  // It is true from a request's first byte to its response's last.
+  bool serving_ = false;  // The flag is true from a request's first byte to its response's last.
   bool has_served_ = false;
   bool closing_ = false;  // The connection accepts no further request.
 };

@@ -65,18 +65,18 @@ class RequestBody final : public BodySource {
  public:
   struct Limits {
     std::uint64_t max_bytes = 0;
-    std::chrono::milliseconds timeout{};  // This is the longest allowed pause.
+    std::chrono::milliseconds timeout{};  // The longest allowed pause.
     std::uint64_t min_bytes_per_second = 1;
   };
 
   // REQUIRES: the arguments outlive this object, and nothing else reads from the stream.
   RequestBody(Transport& stream, ReadBuffer& buffer, RequestParser& parser, Budget& memory,
               const Limits& limits);
-  ~RequestBody() override;  // It shrinks the buffer to what was received after the body.
+  ~RequestBody() override;  // The destructor shrinks the buffer to the bytes after the body.
 
   // Sets the limit before the first next(). Returns `too_large` if Content-Length exceeds it.
   base::Status limit(std::uint64_t max_bytes);
-  Task<base::Result<std::string_view>> next() override;
+  Awaitable<base::Result<std::string_view>> next() override;
   base::Status keep(std::size_t bytes) override;
 
   // Sets the owner whose memory quota the request uses. REQUIRES: keep() has not been called.
@@ -91,10 +91,10 @@ class RequestBody final : public BodySource {
   // than a new connection.
   [[nodiscard]] bool worth_finishing() const;
   // Discards the rest, so that the next request can be read. Returns false if it does not arrive.
-  Task<bool> skip();
+  Awaitable<bool> skip();
 
  private:
-  Task<boost::system::error_code> read_some();
+  Awaitable<boost::system::error_code> read_some();
   void fail(boost::system::error_code error);
   base::Error too_large() const;
 

@@ -40,7 +40,7 @@ class SessionHandler {
 class CoordinatorServer {
  public:
   struct Options {
-    std::string listen;  // It is HOST:PORT, or empty for only the in-process channel.
+    std::string listen;  // A HOST:PORT, or empty for only the in-process channel.
     Certificates certificates = nullptr;
     // The version of this program and the reasons for rejected connections, which both appear in
     // ClusterDescription. The server adds its own rejections to the log.
@@ -49,13 +49,13 @@ class CoordinatorServer {
         std::make_shared<certificates::RejectionLog>();
   };
   // The objects that the server calls. REQUIRES: they outlive the server.
-  struct Ports {
+  struct Dependencies {
     SessionHandler& sessions;
     AdministrationHandler& administration;
     store::ArtifactStore& artifacts;
   };
   static base::Result<std::unique_ptr<CoordinatorServer>> start(const Options& options,
-                                                                const Ports& ports);
+                                                                const Dependencies& deps);
   virtual ~CoordinatorServer() = default;
   // Returns the actual port, or 0 if there is only the in-process channel.
   [[nodiscard]] virtual int port() const = 0;

@@ -18,8 +18,8 @@ namespace zkp::prover::formats::inline ZKP_CURVE {
 // sizes that the header implies, and allocate nothing else.
 struct PtauLayout {
   // Reads only the sections that a Groth16 setup needs. Fails with invalid_argument if the file is
-  // not ready for phase 2, or is too small for a domain of 2^domain_log points.
-  static base::Result<PtauLayout> parse(base::ByteView bytes, std::uint32_t domain_log);
+  // not ready for phase 2, or is too small for a domain of 2^domain_log2 points.
+  static base::Result<PtauLayout> parse(base::ByteView bytes, std::uint32_t domain_log2);
   // Reads only the header and the contributions. `import response --nopoints` writes no more.
   static base::Result<PtauLayout> parse_history(base::ByteView bytes);
   // Reads sections 1 to 7.
@@ -34,7 +34,7 @@ struct PtauLayout {
 
   Container file;
   std::uint32_t power = 0;
-  std::uint32_t ceremony_power = 0;  // It is larger than `power` if the file was truncated.
+  std::uint32_t ceremony_power = 0;  // The value is larger than `power` if the file was truncated.
   base::ByteView tau_g1, tau_g2, alpha_tau_g1, beta_tau_g1, beta_g2, contributions;
   base::ByteView lagrange_tau_g1, lagrange_tau_g2, lagrange_alpha_tau_g1, lagrange_beta_tau_g1;
 

@@ -22,19 +22,19 @@ struct ReadyCircuit {
 class CircuitLookup {
  public:
   // REQUIRES: the arguments outlive this object.
-  CircuitLookup(network::store::CircuitStore& store, const prover::Checker& proofs)
-      : store_(store), proofs_(proofs) {}
+  CircuitLookup(network::store::CircuitStore& store, const prover::Checker& checker)
+      : store_(store), checker_(checker) {}
 
   // An entry is not_found if the circuit has no key yet, and data_loss if its record is damaged.
   using Found = std::map<statement::CircuitId, base::Result<ReadyCircuit>>;
-  // Fails if the store does not answer.
+  // Looks up the circuits. Fails if the store does not answer.
   base::Result<Found> find_all(const std::set<statement::CircuitId>& ids);
 
  private:
   base::Result<ReadyCircuit> find(const statement::CircuitId& id);
 
   network::store::CircuitStore& store_;
-  const prover::Checker& proofs_;
+  const prover::Checker& checker_;
   std::mutex mutex_;
   // The key of this map is the digest of the proving key.
   std::map<std::string, std::shared_ptr<const prover::Verifier>> verifiers_;

@@ -38,7 +38,7 @@ struct CoordinatorPorts {
   network::store::Store& store;
   network::store::ArtifactStore& artifacts;
   network::consensus::Consensus& consensus;
-  const prover::Checker& proofs;
+  const prover::Checker& checker;
   base::Random& random;
 };
 
@@ -54,11 +54,11 @@ struct ClusterState {
     std::size_t total = 0, active = 0, suspect = 0, draining = 0, quarantined = 0, dead = 0;
   } worker_counts;
   struct Capacity {
-    std::size_t total = 0, used = 0, available = 0;  // These count the slots of live workers.
+    std::size_t total = 0, used = 0, available = 0;  // The numbers of slots on live workers.
   } capacity;
   network::scheduler::Counters scheduler;
   prover::Checker::Counts proofs;
-  std::uint64_t store_retries = 0;  // It counts from the start of the process.
+  std::uint64_t store_retries = 0;  // The number of retries since the process started.
   // The latencies of the store and of task stages, and the outcomes of tasks, in this process.
   status::Metrics::Families measured;
   std::vector<network::scheduler::WorkerView> workers;  // Only the leader fills this list.
@@ -68,7 +68,7 @@ class Coordinator {
  public:
   // Starts the coordinator and its consensus. stop() and the destructor stop both.
   static base::Result<std::unique_ptr<Coordinator>> start(
-      const CoordinatorOptions& options, CoordinatorPorts ports,
+      const CoordinatorOptions& options, CoordinatorPorts deps,
       std::unique_ptr<EventLoop> loop = start_threads());
   virtual ~Coordinator() = default;
 

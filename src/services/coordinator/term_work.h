@@ -16,16 +16,16 @@ namespace zkp::services::coordinator {
 // until the store refuses it because of a newer term ("fencing").
 //
 // The effects that every task has are batched: those that arrive during one call of the store go
-// into the next call. An idle leader therefore adds no delay, and a busy one pays less per task.
+// into the next call. So an idle leader adds no delay, and a busy one works less per task.
 //
 // Only the loop may use this object. After its destruction, no call starts and results are ignored.
 class TermWork {
  public:
   // REQUIRES: the references outlive the loop. Only on_fenced may destroy the TermWork.
-  struct Ports {
+  struct Dependencies {
     LeaderWork& work;
     EventLoop& loop;
-    std::atomic<std::uint64_t>& retries;  // It counts the calls that were retried.
+    std::atomic<std::uint64_t>& retries;  // The number of calls that were retried.
     // This function blocks. See LeaderWork::take_over().
     std::function<base::Result<network::scheduler::TookOver>()> take_over;
     std::function<void(network::scheduler::TookOver)> on_taken_over;
@@ -33,7 +33,7 @@ class TermWork {
     std::function<void()> on_fenced;
   };
   // Takes over in the store. From then on, it also removes unused files every hour.
-  [[nodiscard]] static std::unique_ptr<TermWork> start(network::task::Term term, Ports ports);
+  [[nodiscard]] static std::unique_ptr<TermWork> start(network::task::Term term, Dependencies deps);
   virtual ~TermWork() = default;
 
   // REQUIRES: the effect concerns the store.

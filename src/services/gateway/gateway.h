@@ -32,7 +32,7 @@ class Gateway {
   struct Options {
     // The address is HOST:PORT, with an IPv6 host in brackets. Port 0 selects any free port.
     std::string listen = "127.0.0.1:8080";
-    std::optional<int> listen_socket;  // It replaces `listen`. See network::http::Server.
+    std::optional<int> listen_socket;  // A socket replaces `listen`. See network::http::Server.
     std::optional<network::http::CertificateFiles> certificate;  // Without it, there is no TLS.
     // Load balancers keep connections for up to 600 s.
     std::chrono::milliseconds idle_timeout{620'000};
@@ -48,7 +48,7 @@ class Gateway {
     // Beyond this many pending tasks, submissions get status 429.
     std::size_t max_pending = 10'000;
     std::uint64_t max_body_bytes = 5 << 20;
-    std::uint64_t max_witness_bytes = 513 << 20;  // This is enough for a .wtns file of 2^24 wires.
+    std::uint64_t max_witness_bytes = 513 << 20;  // A .wtns file of 2^24 wires fits.
     // A larger witness is stored in parts. The value 0 means 1 MiB with object storage, and
     // otherwise 32 MiB, which workers of release 2 can read.
     std::size_t max_small_witness_bytes = 0;
@@ -57,7 +57,7 @@ class Gateway {
     // The memory for all concurrent requests. The value 0 means 384 MiB, or what the largest
     // request needs if that is more.
     std::uint64_t max_memory_bytes = 0;
-    // These limit the files of one registration, and the files and circuit versions of one project.
+    // The limits for one registration's files, and for one project's files and circuit versions.
     std::uint64_t max_circuit_bytes = std::uint64_t{16} << 30;
     std::uint64_t max_project_bytes = std::uint64_t{256} << 30;
     std::uint64_t max_project_versions = 20'000;
@@ -66,7 +66,7 @@ class Gateway {
     std::filesystem::path upload_folder = "/tmp";  // Registrations keep their files here.
     std::size_t store_threads = 16;  // A project may run this many quick calls at a time.
     // Requests that wait for a task read it at least this often, because notifications can be lost.
-    std::chrono::milliseconds reread{2'000};
+    std::chrono::milliseconds poll_interval{2'000};
     std::chrono::milliseconds heartbeat{15'000};  // Idle event streams get a comment this often.
     // An event stream ends after this time. The client reconnects, and its token is checked again.
     std::chrono::milliseconds max_stream_time{300'000};
@@ -74,31 +74,31 @@ class Gateway {
     std::chrono::milliseconds reuse_ready{1'000};
     std::chrono::milliseconds reuse_statistics{2'000};
     Access::Options access;
-    // This is true if other machines can reach the gateway without an API key. It causes a warning.
+    // Whether other machines can reach the gateway without an API key, which causes a warning.
     bool is_open = false;
     Pools pools;
     // This optional callback adds the metrics of the process and of its other services to /metrics.
     std::function<status::Metrics()> more_metrics;
   };
   // REQUIRES: all of these objects outlive the gateway.
-  struct Ports {
+  struct Dependencies {
     network::store::Store& store;
     network::store::ArtifactStore& artifacts;
     const InputSeal& seal;
     const Fingerprints& fingerprints;
     const ClusterView& cluster;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const base::Clock& clock;
     base::Random& random;
   };
 
-  static base::Result<std::unique_ptr<Gateway>> start(const Options& options, const Ports& ports);
+  static base::Result<std::unique_ptr<Gateway>> start(const Options& options,
+                                                      const Dependencies& deps);
   virtual ~Gateway() = default;  // The destructor calls stop().
 
   // Returns HOST:PORT, with the port that is actually in use.
   [[nodiscard]] virtual std::string address() const = 0;
-  // Responds to waiting requests, and stops. After this returns, the gateway does not use the
-  // objects in Ports.
+  // Responds to waiting requests, and stops. Afterwards the gateway does not use its Dependencies.
   virtual void stop() = 0;
 };
 

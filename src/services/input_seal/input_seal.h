@@ -43,7 +43,7 @@ struct InputOwner {
 // one operator (docs/PRIVATE_PROVING.md). This authenticated header precedes it in clear text.
 struct ShareHeader {
   std::array<std::uint8_t, 16> attempt{};  // These random bytes identify the attempt.
-  std::uint64_t expires_s = 0;             // This is a Unix time.
+  std::uint64_t expires_s = 0;             // The expiry as a Unix time.
   friend bool operator==(const ShareHeader&, const ShareHeader&) = default;
 };
 // Parses the header of an encrypted share. Fails with data_loss if the bytes are too short.
@@ -51,11 +51,11 @@ base::Result<ShareHeader> share_header_of(base::ByteView sealed);
 
 struct SealedShare {
   base::Bytes bytes;
-  base::HpkeReplyKey answer_key;  // It decrypts only the answers to this share.
+  base::HpkeReplyKey answer_key;  // The key decrypts only the answers to this share.
 };
 struct OpenedShare {
   base::SecretBytes share;
-  base::HpkeReplyKey answer_key;  // It encrypts the answers.
+  base::HpkeReplyKey answer_key;  // The key encrypts the answers.
 };
 
 // The workers' public key, which encrypts inputs and shares. It is immutable and thread-safe.
@@ -67,14 +67,14 @@ class InputSeal {
   [[nodiscard]] base::Status write_file(const std::filesystem::path& file) const;
 
   // Encrypts inputs. Fails with invalid_argument as base::hpke_seal() does.
-  [[nodiscard]] base::Result<base::Bytes> close(const InputOwner& owner, base::ByteView inputs,
-                                                base::Random& random) const;
+  [[nodiscard]] base::Result<base::Bytes> encrypt(const InputOwner& owner, base::ByteView inputs,
+                                                  base::Random& random) const;
   // Encrypts a share so that only workers with the .zkey of this digest can decrypt it. Otherwise
   // an attacker who replaces the key of all operators could learn values of the witness.
-  [[nodiscard]] base::Result<SealedShare> close_share(const ShareHeader& header,
-                                                      const base::Sha256Digest& zkey,
-                                                      base::ByteView share,
-                                                      base::Random& random) const;
+  [[nodiscard]] base::Result<SealedShare> encrypt_share(const ShareHeader& header,
+                                                        const base::Sha256Digest& zkey,
+                                                        base::ByteView share,
+                                                        base::Random& random) const;
   // Returns the key's id as 16 hexadecimal digits, for logs.
   [[nodiscard]] std::string key_id() const;
 

@@ -45,7 +45,7 @@ class ShareAttacks : public testing::Test {
       const base::SecretBytes share = proving::write_share(attempt.shares[i]);
       return operators_[i]
           .seal()
-          .close_share(kHeader, digest_of(key), share.reveal(), random_)
+          .encrypt_share(kHeader, digest_of(key), share.reveal(), random_)
           .value();
     };
     return {close_one(0), close_one(1), close_one(2)};
@@ -155,7 +155,7 @@ TEST_F(ShareAttacks, DigestsOfAnswersInClearText) {
 // The operators are honest, but an attacker has given all of them a key with one changed point.
 // Proofs then fail exactly if the wire of that point has a value other than 0.
 TEST_F(ShareAttacks, ModifiedProvingKey) {
-  constexpr std::size_t kWire = 2;  // This is x in x * y = 0.
+  constexpr std::size_t kWire = 2;  // Wire 2 is x in x * y = 0.
   ProvingKey modified = key_;
   modified.a[kWire] =
       (prover::curve::G1::from_affine(key_.a[kWire]) + prover::curve::g1_generator()).to_affine();

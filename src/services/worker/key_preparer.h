@@ -25,17 +25,17 @@ class KeyPreparer {
     // The preparation pauses while this many computations run, because they leave no core free. A
     // low priority is not enough, because all threads of a container have one CPU quota.
     unsigned pausing_computations = 1;
-    std::uint64_t memory_bytes = 0;  // It limits all computations and the preparation together.
+    std::uint64_t memory_bytes = 0;  // The limit for all computations and the preparation together.
   };
-  struct Ports {
+  struct Dependencies {
     const prover::Prover& prover;
     ArtifactFiles& files;
     std::function<void()> on_key_grown;
   };
   // A key may use `max_key_bytes` together with its cache, or with its preparation.
-  // REQUIRES: the objects in `ports` outlive this object.
-  KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Ports ports)
-      : options_(options), max_key_bytes_(max_key_bytes), ports_(std::move(ports)) {}
+  // REQUIRES: the objects in `deps` outlive this object.
+  KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Dependencies deps)
+      : options_(options), max_key_bytes_(max_key_bytes), deps_(std::move(deps)) {}
 
   // The source of the constraints of a task's circuit. Both members can be empty.
   struct Constraints {
@@ -71,9 +71,9 @@ class KeyPreparer {
   };
 
   struct Counts {
-    // These count keys in memory. `preparing` includes keys that are queued or paused.
+    // The numbers of keys in memory. `preparing` includes keys that are queued or paused.
     std::size_t prepared = 0, preparing = 0;
-    std::size_t discarded = 0;  // This many caches were damaged, foreign, or gave an invalid proof.
+    std::size_t discarded = 0;  // The number of damaged, foreign or wrong caches.
   };
   [[nodiscard]] Counts counts() const;
 
@@ -100,7 +100,7 @@ class KeyPreparer {
 
   const Options options_;
   const std::uint64_t max_key_bytes_;
-  const Ports ports_;
+  const Dependencies deps_;
 
   mutable std::mutex mutex_;
   std::condition_variable_any idle_;
@@ -109,7 +109,7 @@ class KeyPreparer {
   std::uint64_t computing_bytes_ = 0;
   std::optional<Running> running_;
   std::size_t discarded_ = 0;
-  base::BackgroundThread background_;  // It comes last, because it uses all other members.
+  base::BackgroundThread background_;  // The thread uses all other members, so it comes last.
 };
 
 }  // namespace zkp::services::worker

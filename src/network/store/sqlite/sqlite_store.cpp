@@ -53,7 +53,7 @@ class FileDatabase final : public sqlite::Database {
   Notifier notifier_;
   std::mutex mutex_;
   std::vector<std::unique_ptr<Connection>> idle_readers_;
-  sqlite::Writer writer_;  // Its thread posts to the notifier.
+  sqlite::Writer writer_;  // The writer's thread uses notifier_, so it is declared last.
 };
 
 }  // namespace
@@ -68,7 +68,8 @@ base::Result<std::unique_ptr<Store>> open_sqlite_store(const std::filesystem::pa
       std::make_unique<FileDatabase>(std::move(lock), file, std::move(connection)));
 }
 
-base::Result<std::unique_ptr<Store>> open_used_sqlite_store(const std::filesystem::path& folder) {
+base::Result<std::unique_ptr<Store>> open_sqlite_store_without_lock(
+    const std::filesystem::path& folder) {
   const std::filesystem::path file = folder / kSqliteFile;
   ZKP_TRY(std::unique_ptr<Connection> connection, Connection::open(file, Connection::Mode::write));
   ZKP_CHECK(sqlite::check_version(*connection));

@@ -60,7 +60,7 @@ TEST_F(SqliteTest, ACommandCanAddAnApiKeyBesideARunningNetwork) {
   const auto store = open();
   ApiKey key;
   issue_api_key(key, random_);
-  const auto command = open_used_sqlite_store(folder_);
+  const auto command = open_sqlite_store_without_lock(folder_);
   ASSERT_TRUE(command.ok()) << command.error().message;
   EXPECT_TRUE((*command)->accounts().add_api_key(key, {"operator ann"}).ok());
   EXPECT_THAT(store->accounts().api_keys(std::nullopt).value(), testing::ElementsAre(key));
@@ -104,7 +104,7 @@ TEST_F(SqliteTest, AcknowledgedWritesSurviveTheProcess) {
       if (!store->tasks().submit(next, 100).ok()) ::_exit(1);
       if (::write(pipe[1], id.data(), id.size()) != 36) ::_exit(1);
     }
-    ::_exit(0);  // This skips the destructors.
+    ::_exit(0);  // No destructor runs.
   }
   int state = 0;
   ASSERT_EQ(::waitpid(child, &state, 0), child);

@@ -74,7 +74,7 @@ base::Result<HeaderNumbers> parse_header(const Dialect& dialect, Key& key) {
   if (!std::has_single_bit(numbers.rows)) {
     return file.error(fmt::format("header has {} rows, want a power of two", numbers.rows));
   }
-  key.verifying.table = {.domain_log = static_cast<std::uint32_t>(std::countr_zero(numbers.rows)),
+  key.verifying.table = {.domain_log2 = static_cast<std::uint32_t>(std::countr_zero(numbers.rows)),
                          .public_count = numbers.public_count,
                          .k1 = {formats::load_limbs(&header[kCosetsAt])},
                          .k2 = {formats::load_limbs(&header[kCosetsAt + sizeof(Fr)])}};
@@ -108,7 +108,7 @@ base::Result<base::UnalignedSpan<T>> list_of(const formats::Container& file, std
 
 base::Status find_fixed(const Dialect& dialect, Key& key) {
   const std::size_t n = key.table().size(), each = (1 + kExtension) * n;
-  std::size_t index = 0;  // This is the polynomial's position within its section.
+  std::size_t index = 0;  // The polynomial's position within its section.
   for (const auto& [polynomial, section] : dialect.places) {
     const std::size_t count = dialect.polynomials_in(section);
     ZKP_TRY(const Elements all,
@@ -145,7 +145,7 @@ base::Status check_wires(const Key& key) {
 
 }  // namespace
 
-// This skips the Lagrange polynomials, which proofs do not need and which can be most of the file.
+// Skips the Lagrange polynomials, which proofs do not need and which can be most of the file.
 base::Result<Key> Key::parse(base::ByteView zkey, const Dialect& dialect) {
   ZKP_TRY(formats::Container container, formats::Container::parse(zkey, formats::kZkeyFile));
   ZKP_CHECK(formats::check_zkey_protocol(container, dialect.zkey_protocol));

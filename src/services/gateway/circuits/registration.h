@@ -22,7 +22,7 @@ struct CircuitUpload {
   base::Trace trace;
   std::string name;
   std::optional<TemporaryFile> r1cs, wasm, zkey, sym;
-  std::optional<base::GrowingSecret<std::uint8_t>> example;  // This is circom's input.json.
+  std::optional<base::GrowingSecret<std::uint8_t>> example;  // The content of input.json.
   std::vector<network::store::Upload> uploads;  // These files were sent before this request.
   // If this is true, a key with which anybody can forge proofs is accepted, as `insecure`.
   bool allow_insecure_setup = false;
@@ -32,7 +32,7 @@ struct CircuitUpload {
 
 struct Registration {
   network::store::Circuit circuit;
-  bool is_new = false;  // It is false if a version with the same files already existed.
+  bool is_new = false;  // The flag is false if a version with the same files already existed.
   std::vector<std::string> key_warnings;
   // If there is an example, this is the task that proves it, or the error of its submission. The
   // registration succeeds in both cases.
@@ -43,10 +43,10 @@ struct Registration {
 class Registry {
  public:
   // REQUIRES: all of these objects outlive the registry.
-  struct Ports {
+  struct Dependencies {
     network::store::CircuitStore& store;
     network::store::ArtifactStore& artifacts;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const base::Clock& clock;
     Submissions& submissions;
     FilePins& pins;
@@ -55,7 +55,7 @@ class Registry {
   struct Quota {
     std::uint64_t max_versions, max_bytes;
   };
-  Registry(const Ports& ports, const Quota& quota) : ports_(ports), quota_(quota) {}
+  Registry(const Dependencies& deps, const Quota& quota) : deps_(deps), quota_(quota) {}
 
   // Fails with resource_exhausted if a file of this size can never fit into the project's quota.
   // The check is cheap enough to run for each piece of a file that arrives or is unpacked.
@@ -86,7 +86,7 @@ class Registry {
   base::Status store_files(const CircuitUpload& upload, const std::stop_token& stop);
   base::Status store_file(const TemporaryFile& file, const std::stop_token& stop);
 
-  const Ports ports_;
+  const Dependencies deps_;
   const Quota quota_;
 };
 

@@ -28,19 +28,19 @@ class ClusterHandler {
   struct Options {
     std::size_t max_pending;
     std::string version;
-    std::filesystem::path https_certificate;  // It is empty without HTTPS.
+    std::filesystem::path https_certificate;  // The path is empty without HTTPS.
     bool has_pools;
     bool is_open;  // See NetworkState::is_open.
   };
   // REQUIRES: all of these objects outlive the handler.
-  struct Ports {
+  struct Dependencies {
     network::store::Store& store;
     const ClusterView& cluster;
     const Submissions& submissions;
     const base::Clock& clock;
   };
-  ClusterHandler(Options options, const Ports& ports)
-      : options_(std::move(options)), ports_(ports) {}
+  ClusterHandler(Options options, const Dependencies& deps)
+      : options_(std::move(options)), deps_(deps) {}
 
   // Returns a state that was read after the request had arrived.
   Reply get(const network::http::Request& request, std::chrono::steady_clock::time_point arrived);
@@ -54,8 +54,8 @@ class ClusterHandler {
   base::Result<NetworkState> read_state(const statement::ProjectId& project);
 
   const Options options_;
-  const Ports ports_;
-  std::mutex mutex_;  // It guards the map, but not its entries.
+  const Dependencies deps_;
+  std::mutex mutex_;  // The mutex guards the map, but not its entries.
   std::map<statement::ProjectId, Answer> answers_;
 };
 

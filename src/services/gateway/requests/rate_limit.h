@@ -17,7 +17,7 @@ class RateLimit {
       : per_second_(static_cast<double>(per_second)), allowed_(per_second_), updated_at_(now) {}
 
   // Returns whether a request is allowed now, and counts it if so.
-  bool allows(Clock::time_point now) {
+  bool try_acquire(Clock::time_point now) {
     if (per_second_ == 0) return true;
     const std::lock_guard lock(mutex_);
     now = std::max(now, updated_at_);
@@ -37,7 +37,7 @@ class RateLimit {
  private:
   const double per_second_;
   std::mutex mutex_;
-  double allowed_;  // This many requests could come at once at the time updated_at_.
+  double allowed_;  // The size of the burst that was allowed at the time updated_at_.
   Clock::time_point updated_at_;
 };
 

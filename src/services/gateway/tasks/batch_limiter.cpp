@@ -21,7 +21,7 @@ base::Status BatchLimiter::take() {
 }
 
 void BatchLimiter::give_back() {
-  if (--taken_ == 0) return;
+  if (--taken_ == 0) return;  // The request itself counted for the first task.
   for (const auto& rate : caller_.rates) rate->give_back();
 }
 
@@ -33,6 +33,7 @@ base::Status BatchLimiter::check() {
     return base::Error{base::ErrorCode::resource_exhausted,
                        "the batch has used up its processor time; send the remaining tasks again"};
   }
+  // The rate limits have already counted the request itself, which covers the first task.
   if (taken_ == 0 || take_request()) return {};
   return base::Error{
       base::ErrorCode::resource_exhausted,
@@ -42,7 +43,7 @@ base::Status BatchLimiter::check() {
 // Counts a request for all of the caller's limits, or for none.
 bool BatchLimiter::take_request() {
   for (std::size_t i = 0; i < caller_.rates.size(); ++i) {
-    if (caller_.rates[i]->allows(RateLimit::Clock::now())) continue;
+    if (caller_.rates[i]->try_acquire(RateLimit::Clock::now())) continue;
     for (std::size_t earlier = 0; earlier < i; ++earlier) caller_.rates[earlier]->give_back();
     return false;
   }

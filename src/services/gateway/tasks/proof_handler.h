@@ -23,15 +23,15 @@ class ProofHandler {
  public:
   struct Options {
     std::size_t max_body_bytes = 5 << 20;
-    // Gateway::Options describes these three times.
-    std::chrono::milliseconds reread{2'000};
+    // Gateway::Options describes the durations below.
+    std::chrono::milliseconds poll_interval{2'000};
     std::chrono::milliseconds heartbeat{15'000};
     std::chrono::milliseconds max_stream_time{300'000};
   };
   // REQUIRES: all of these objects outlive the handler.
-  struct Ports {
+  struct Dependencies {
     network::store::TaskStore& store;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const CircuitDirectory& directory;
     const Fingerprints& fingerprints;
     const base::Clock& clock;
@@ -45,48 +45,51 @@ class ProofHandler {
   using Request = network::http::Request;
   using Reply = base::Result<network::http::Response>;
 
-  ProofHandler(const Options& options, const Ports& ports) : options_(options), ports_(ports) {}
+  ProofHandler(const Options& options, const Dependencies& deps) : options_(options), deps_(deps) {}
 
   // Submits a task, and waits for its end if the query says so. The body is JSON, or
   // multipart/form-data with a witness.
-  network::http::Task<Reply> accept(const Request& request, network::http::BodySource& body);
-  // These calls block.
+  network::http::Awaitable<Reply> accept(const Request& request, network::http::BodySource& body);
+  // cancel(), list() and calldata() block.
   Reply cancel(const Request& request);
   Reply list(const Request& request);
-  Reply calldata(const Request& request);  // It returns the arguments for a Solidity verifier.
-  // These are coroutines that do not block their thread.
-  network::http::Task<Reply> get(const Request& request);
-  network::http::Task<Reply> events(const Request& request);
+  Reply calldata(const Request& request);  // Calldata is the input of a Solidity verifier.
+  // get() and events() are coroutines that do not block their thread.
+  network::http::Awaitable<Reply> get(const Request& request);
+  network::http::Awaitable<Reply> events(const Request& request);
 
  private:
   using Submitted = base::Result<network::task::Task>;
   struct Accepted {
     network::task::Task task;
-    std::vector<base::ErrorDetail> warnings;  // They are not stored, because they concern inputs.
+    std::vector<base::ErrorDetail> warnings;  // Warnings concern inputs, so they are not stored.
   };
 
-  network::http::Task<base::Result<Accepted>> submit_json(const Request& request,
-                                                          network::http::BodySource& body);
+  network::http::Awaitable<base::Result<Accepted>> submit_json(const Request& request,
+                                                               network::http::BodySource& body);
   base::Result<Accepted> submit_text(const Request& request, network::http::BufferedBody& text,
                                      network::http::BodySource& body);
-  // Returns the task when it has ended, or when the timeout has expired.
-  network::http::Task<Submitted> wait_for_end(const Caller& caller, const network::task::TaskId& id,
-                                              std::chrono::milliseconds wait);
+  // Returns the task when it has ended, or when the time `wait` has passed.
+  network::http::Awaitable<Submitted> wait_for_end(const Caller& caller,
+                                                   const network::task::TaskId& id,
+                                                   std::chrono::milliseconds wait);
   [[nodiscard]] base::Result<network::task::Task> find_task(const Caller& caller,
                                                             const network::task::TaskId& id) const;
-  network::http::Task<base::Result<network::task::Task>> find(const Caller& caller,
-                                                              const network::task::TaskId& id);
+  // Runs find_task() off the I/O thread, and then checks that the caller still has access.
+  network::http::Awaitable<base::Result<network::task::Task>> find(const Caller& caller,
+                                                                   const network::task::TaskId& id);
   // Returns the task's JSON, with its history and why it waits.
-  network::http::Task<base::Result<nlohmann::ordered_json>> describe(
+  network::http::Awaitable<base::Result<nlohmann::ordered_json>> describe(
       const network::task::Task& task);
-  network::http::Task<void> follow(Caller caller, network::task::TaskId id,
-                                   network::http::StreamWriter& out);
+  network::http::Awaitable<void> follow(Caller caller, network::task::TaskId id,
+                                        network::http::StreamWriter& out);
 
   const Options options_;
-  const Ports ports_;
-  // These limit the open event streams, so that a project keeps connections for other requests.
+  const Dependencies deps_;
+  // Limits on open event streams, so that a project keeps connections for other requests. Each API
+  // key has its own quota, and so has each visitor (an application's user with a token).
   Permits project_streams_{{.per_owner = 2048}};
-  Permits caller_streams_{{.per_owner = 256}};  // Each API key and each visitor is an owner.
+  Permits caller_streams_{{.per_owner = 256}};
 };
 
 }  // namespace zkp::services::gateway

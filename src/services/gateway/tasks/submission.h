@@ -21,19 +21,19 @@ class Submissions {
  public:
   struct Options {
     std::size_t max_pending;
-    // This limits the large inputs of a project's unfinished tasks, and also its built-in keys.
+    // The limit for the large inputs of a project's unfinished tasks, and also its built-in keys.
     std::uint64_t max_project_bytes;
   };
-  // REQUIRES: all of these objects outlive this one.
-  struct Ports {
+  // REQUIRES: the dependencies outlive the object that uses them.
+  struct Dependencies {
     network::store::Store& store;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const InputSeal& seal;
     const base::Clock& clock;
     base::Random& random;
   };
-  Submissions(const Options& options, const Ports& ports)
-      : options_(options), ports_(ports), built_in_quota_(ports.store.circuits(), ports.proofs) {}
+  Submissions(const Options& options, const Dependencies& deps)
+      : options_(options), deps_(deps), built_in_quota_(deps.store.circuits(), deps.checker) {}
 
   using Request = network::http::Request;
   using Earlier = network::store::Earlier;
@@ -52,8 +52,7 @@ class Submissions {
   struct Idempotency {
     std::string key, request_digest;
   };
-  // Submits a task with the trace of the client's request. Fails as TaskStore::submit() and
-  // charge().
+  // Submits a task with the request's trace. Fails as TaskStore::submit() and charge().
   base::Result<network::task::Task> submit(const Caller& caller, const base::Trace& trace,
                                            const ProofRequest& request, Idempotency idempotency);
   // Works like submit(), with the sender and the Idempotency-Key of the request.
@@ -94,7 +93,7 @@ class Submissions {
   base::Result<T> record_result(base::Result<T> result);
 
   const Options options_;
-  const Ports ports_;
+  const Dependencies deps_;
   BuiltInQuota built_in_quota_;
   mutable std::mutex mutex_;
   std::string store_problem_;

@@ -25,19 +25,19 @@ class Uploads {
 
   struct Options {
     std::size_t part_bytes;
-    std::uint64_t max_witness_bytes, max_circuit_bytes;  // These limit one upload.
-    std::uint64_t max_project_bytes;  // This limits all uploads of a project together.
+    std::uint64_t max_witness_bytes, max_circuit_bytes;  // The maximum sizes of one upload.
+    std::uint64_t max_project_bytes;  // The maximum size of all uploads of a project together.
   };
-  // REQUIRES: all of these objects outlive this one.
-  struct Ports {
+  // REQUIRES: the dependencies outlive the object that uses them.
+  struct Dependencies {
     network::store::Store& store;
     network::store::ArtifactStore& artifacts;
-    const prover::Checker& proofs;
+    const prover::Checker& checker;
     const InputSeal& seal;
     const Fingerprints& fingerprints;
     base::Random& random;
   };
-  Uploads(const Options& options, const Ports& ports) : options_(options), ports_(ports) {}
+  Uploads(const Options& options, const Dependencies& deps) : options_(options), deps_(deps) {}
 
   // Returns whether files of this kind are the inputs of a task. Other kinds belong to circuits.
   static bool is_input(std::string_view kind) { return kind == "witness" || kind == "share"; }
@@ -46,14 +46,14 @@ class Uploads {
 
   struct File {
     std::string kind;
-    std::optional<network::store::Circuit> circuit;  // It is set if is_input(kind).
+    std::optional<network::store::Circuit> circuit;  // The circuit is set if is_input(kind).
     std::uint64_t size_bytes = 0;
     // The digest has the form "sha256:...". It is empty for a file that put_streamed() receives.
     std::string digest;
   };
   struct Begun {
     Upload upload;
-    bool is_new = true;  // It is false if the caller already had an open upload of this file.
+    bool is_new = true;  // The flag is false if the caller already had an open upload of this file.
   };
   // Begins or resumes an upload. Fails with permission_denied if the caller may not send this kind
   // of file, with too_large beyond the size limit, with invalid_argument if the file is too large
@@ -105,7 +105,7 @@ class Uploads {
                               base::ByteView first_part, std::uint64_t file_bytes);
 
   const Options options_;
-  const Ports ports_;
+  const Dependencies deps_;
 };
 
 }  // namespace zkp::services::gateway

@@ -49,7 +49,7 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
   ZKP_TRY(const Delta delta, read_delta(layout));
   ZKP_TRY(const DeltaChange change, change_delta(delta, past, generator, parameters));
 
-  // The sections are in the order of snarkjs.
+  // The sections are in the order in which snarkjs writes them.
   formats::ContainerStream file(out);
   ZKP_CHECK(file.begin(formats::kZkeyFile, zkey_section::kCount));
   ZKP_CHECK(file.copy_sections(layout.file, {zkey_section::kProtocol}));
@@ -68,9 +68,9 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
                                             const std::filesystem::path& out, const Job& job) {
   ZKP_TRY(base::NewFile file, base::NewFile::create(out));
   const base::Append append = [&](ByteView bytes) { return file.append(bytes); };
-  ZKP_TRY(ContributionHashes made, contribute(zkey, generator, parameters, append, job));
+  ZKP_TRY(ContributionHashes hashes, contribute(zkey, generator, parameters, append, job));
   ZKP_CHECK(file.save());
-  return made;
+  return hashes;
 }
 
 }  // namespace zkp::prover::ceremony::inline ZKP_CURVE

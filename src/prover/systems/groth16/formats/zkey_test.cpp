@@ -27,7 +27,7 @@ using curve::G2Affine;
 bool equal(const ProvingKey& a, const ProvingKey& b) {
   return a.verifying == b.verifying && a.beta1 == b.beta1 && a.delta1 == b.delta1 &&
          a.wire_count == b.wire_count && a.public_count == b.public_count &&
-         a.domain_log == b.domain_log && a.terms == b.terms && a.a == b.a && a.b1 == b.b1 &&
+         a.domain_log2 == b.domain_log2 && a.terms == b.terms && a.a == b.a && a.b1 == b.b1 &&
          a.b2 == b.b2 && a.c == b.c && a.h == b.h && a.contributions == b.contributions;
 }
 
@@ -59,7 +59,7 @@ TEST(Zkey, HasTheCircuitsShape) {
   const ProvingKey key = product_key();
   EXPECT_EQ(key.wire_count, 5U);
   EXPECT_EQ(key.public_count, 1U);
-  EXPECT_EQ(key.domain_log, 2U);
+  EXPECT_EQ(key.domain_log2, 2U);
   EXPECT_EQ(key.c.size(), 3U);
   EXPECT_EQ(key.h.size(), 4U);
   // A has rows for the two constraints and for wires 0 and 1. B has rows for the constraints.
@@ -152,7 +152,7 @@ TEST(Zkey, ProvesFromTheFileAsFromMemory) {
   EXPECT_EQ(proof_from(write_zkey(key)), proof);
   std::ranges::reverse(key.terms);
   EXPECT_EQ(proof_from(write_zkey(key)), proof);
-  // This is one contribution with a parameter of one byte.
+  // The section holds one contribution with a parameter of one byte.
   key.contributions.assign(64 + 4 + 388 + 4 + 1, 0);
   key.contributions[64] = key.contributions[64 + 4 + 388] = 1;
   const Bytes odd = with_contributions_first(write_zkey(key));
@@ -340,7 +340,7 @@ TEST(Zkey, ChecksTheSubgroupOnRequest) {
 // whichever task finishes first.
 TEST(Zkey, NamesTheFirstWrongPoint) {
   ProvingKey key = product_key();
-  key.domain_log = 13;
+  key.domain_log2 = 13;
   key.h.resize(key.domain_size(), key.h[0]);
   for (const std::size_t i : {701U, 3000U, 8191U}) key.h[i] = {Fq::one(), Fq::one()};
   EXPECT_EQ(error_of(write_zkey(key)), "zkey: H[701] is not on its curve");
@@ -363,7 +363,7 @@ TEST(Zkey, RefusesContributionsThatDoNotFillTheirSection) {
   EXPECT_EQ(error_of(write_zkey(key)),
             "zkey: section 10 has 17825792 bytes, want at most 16777216");
   key.contributions = contributions;
-  // This is the size of the first contribution's parameters.
+  // The byte belongs to the size of the first contribution's parameters.
   key.contributions[68 + 388 + 3] = 0xff;
   EXPECT_THAT(error_of(write_zkey(key)), testing::EndsWith("of contribution 0, want 4278190085"));
 }
