@@ -7,8 +7,6 @@
 
 #include "bindings/key_cache.h"
 #include "files/held_file.h"
-#include "prover/engine/prove.h"
-#include "prover/safety/flaws.h"
 
 // The boundary between a host program and the engine, which all bindings share. No exception may
 // cross it, and nothing can rely on setup in a main() of ours. The functions are thread-safe.

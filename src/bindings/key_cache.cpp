@@ -1,6 +1,5 @@
 #include "bindings/key_cache.h"
 
-#include <filesystem>
 #include <utility>
 
 #include "bindings/host_boundary.h"

@@ -7,7 +7,6 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
-#include "apps/zkp/streamed_output.h"
 #include "cli/output/table.h"
 
 namespace zkp::apps {
@@ -16,7 +15,7 @@ namespace {
 namespace audit = prover::audit;
 using audit::Severity;
 
-constexpr int kFoundFaults = 1, kCannotAudit = 2;  // These are exit statuses.
+constexpr int kExitFoundFaults = 1, kExitCannotAudit = 2;
 
 struct AuditArguments {
   std::vector<std::string> paths;
@@ -92,7 +91,7 @@ void print_text(const audit::Report& report) {
   }
 }
 
-// The first key decides, and the readers refuse the files of other curves.
+// Returns the curve of the first key. Its readers refuse the files of other curves.
 const prover::Curve& curve_to_audit(const audit::Files& files) {
   namespace engine = prover::engine;
   if (!files.zkeys.empty()) return engine::curve_of_file(files.zkeys.front().bytes);
@@ -168,7 +167,8 @@ void add_audit_command(CLI::App& app, Chosen& chosen) {
       },
       [&chosen](const AuditArguments& arguments, const Environment& environment) {
         chosen.status_of = [](const base::Error& error) {
-          return error.code == base::ErrorCode::failed_precondition ? kFoundFaults : kCannotAudit;
+          return error.code == base::ErrorCode::failed_precondition ? kExitFoundFaults
+                                                                    : kExitCannotAudit;
         };
         return audit_files(arguments, environment);
       });

@@ -5,7 +5,6 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
-#include "apps/zkp/streamed_output.h"
 #include "base/os/new_file.h"
 #include "cli/output/answer.h"
 #include "cli/output/table.h"
@@ -80,8 +79,7 @@ base::Result<Json> bench_witness(const BenchOptions& options, const prover::Job&
   ZKP_TRY_FILE(const auto inputs, options.input,
                prover::engine::default_curve().read_inputs(source.text(), nullptr));
   ZKP_TRY(const auto wasm, UserFile::open(options.wasm, Kind::wasm));
-  ZKP_TRY_FILE(Json report, options.wasm, benchmarks().witness(wasm.bytes(), inputs, options, job));
-  return report;
+  return about_file(options.wasm, benchmarks().witness(wasm.bytes(), inputs, options, job));
 }
 
 // Makes a key and a witness, and saves both if the options ask for that. Returns the key as a
@@ -100,20 +98,20 @@ base::Result<base::MappedFile> make_example(const BenchOptions& options, prover:
   }
   ProgressLine progress("setup");
   job.progress = progress.listener();
-  auto made = benchmarks().make_example(request ? std::optional(request->text()) : std::nullopt,
-                                        options.constraints, job);
-  if (!made.ok()) {
-    const bool is_about_request = request && made.error().code != base::ErrorCode::cancelled;
-    return is_about_request ? about_file(options.request, made.error()) : made.error();
+  auto example = benchmarks().make_example(request ? std::optional(request->text()) : std::nullopt,
+                                           options.constraints, job);
+  if (!example.ok()) {
+    const bool is_about_request = request && example.error().code != base::ErrorCode::cancelled;
+    return is_about_request ? about_file(options.request, example.error()) : example.error();
   }
-  witness = std::move(made->witness);
+  witness = std::move(example->witness);
   if (!options.save.empty()) {
     const base::SecretBytes wtns = prover::engine::default_curve().write_witness(witness);
-    ZKP_CHECK(out.save({made->zkey, wtns.reveal()}));
+    ZKP_CHECK(out.save({example->zkey, wtns.reveal()}));
     return base::MappedFile::open(options.save + ".zkey");
   }
   ZKP_TRY(auto file, base::NewFile::create_unnamed(std::filesystem::temp_directory_path()));
-  ZKP_CHECK(file.append(made->zkey));
+  ZKP_CHECK(file.append(example->zkey));
   return file.map();
 }
 
@@ -129,8 +127,8 @@ base::Result<Json> bench_groth16(const BenchOptions& options, const prover::Job&
   };
   prover::circuit::Witness witness;
   if (options.zkey.empty()) {
-    ZKP_TRY(const base::MappedFile made, make_example(options, job, witness));
-    return measure(made.bytes(), witness, std::nullopt);
+    ZKP_TRY(const base::MappedFile key, make_example(options, job, witness));
+    return measure(key.bytes(), witness, std::nullopt);
   }
   ZKP_TRY(const auto zkey, UserFile::open(options.zkey, Kind::zkey));
   if (!options.witness.empty()) {
@@ -145,10 +143,8 @@ base::Result<Json> bench_groth16(const BenchOptions& options, const prover::Job&
     ZKP_TRY_FILE(cache, options.cache, engine::Cache::read(std::move(file)));
     ZKP_TRY_FILE(part, options.cache, cache->part_of_key(zkey.bytes()));
   }
-  auto report = measure(zkey.bytes(), witness, part);
-  if (report.ok()) return report;
   return about_inputs({{base::Subject::zkey, options.zkey}, {base::Subject::cache, options.cache}},
-                      report.error());
+                      measure(zkey.bytes(), witness, part));
 }
 
 void declare_runs(CLI::App& command, BenchOptions& options) {

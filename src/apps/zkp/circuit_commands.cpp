@@ -7,14 +7,11 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
-#include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/network_names.h"
-#include "apps/zkp/streamed_output.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/client/uploads.h"
-#include "cli/output/progress_line.h"
 #include "cli/views/views.h"
 #include "statement/statement.h"
 

@@ -8,8 +8,7 @@ namespace zkp::apps {
 // selected one in `chosen`. REQUIRES: `chosen` outlives the parsing. The groups that a function
 // extends exist already: `export` for key exchange, and `proof` and `circuit` for accounts.
 void add_proof_system_commands(CLI::App& app, Chosen& chosen);
-// The group has the name of its proof system.
-void add_setup_command(CLI::App& group, Chosen& chosen);
+void add_setup_command(CLI::App& proof_system, Chosen& chosen);
 void add_zkey_commands(CLI::App& app, Chosen& chosen);
 void add_wtns_commands(CLI::App& app, Chosen& chosen);
 void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen);
@@ -19,10 +18,11 @@ void add_powersoftau_commands(CLI::App& app, Chosen& chosen);
 void add_r1cs_commands(CLI::App& app, Chosen& chosen);
 void add_file_commands(CLI::App& app, Chosen& chosen);
 void add_audit_command(CLI::App& app, Chosen& chosen);
+
+// Adds all commands that the program for WebAssembly has too.
 inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
   add_proof_system_commands(app, chosen);
   add_zkey_commands(app, chosen);
-  add_key_exchange_commands(*app.get_subcommand("zkey"), chosen);
   add_wtns_commands(app, chosen);
   add_powersoftau_commands(app, chosen);
   add_r1cs_commands(app, chosen);
@@ -33,6 +33,7 @@ inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
     add_report_option(*app.get_subcommand(name));
   }
 }
+
 void add_proof_commands(CLI::App& app, Chosen& chosen);
 void add_submit_command(CLI::App& proof, Chosen& chosen);
 void add_circuit_commands(CLI::App& app, Chosen& chosen);

@@ -21,10 +21,11 @@ const prover::CurveTools& tools_of_file(base::ByteView file) {
 
 base::Result<const prover::CurveTools*> tools_of_curve_named(const std::string& name) {
   if (const prover::Curve* curve = prover::engine::curve_named(name)) return &tools_of(*curve);
+  const prover::Curve& supported = prover::engine::default_curve();
   return base::Error{
       base::ErrorCode::invalid_argument,
-      fmt::format("only the curve BN254 (bn128) is supported, not \"{}\": use snarkjs for it",
-                  printable(name))}
+      fmt::format("only the curve {} ({}) is supported, not \"{}\": use snarkjs for it",
+                  supported.title(), supported.name(), printable(name))}
       .with(base::Reason::unsupported_curve);
 }
 
@@ -47,10 +48,24 @@ const prover::KeyCeremony& ceremony_of(const prover::CurveTools& tools, base::By
 base::Result<CeremonyKey> CeremonyKey::open(const std::string& path) {
   ZKP_TRY(UserFile file, UserFile::open(path, Kind::zkey));
   const prover::KeyCeremony& ceremony = ceremony_of(file.bytes());
-  if (const base::Status checked = ceremony.check_layout(file.bytes()); !checked.ok()) {
-    return about_file(path, checked.error());
-  }
+  ZKP_CHECK(about_file(path, ceremony.check_layout(file.bytes())));
   return CeremonyKey{std::move(file), ceremony};
+}
+
+base::Result<R1csFile> R1csFile::open(const std::string& path, Purpose purpose) {
+  using Labels = prover::R1csInfo::Labels;
+  ZKP_TRY(UserFile file, UserFile::open(path, Kind::r1cs));
+  const prover::CurveTools& tools = tools_of_file(file.bytes());
+  ZKP_TRY_FILE(const auto info, path,
+               tools.read_r1cs_info(file.bytes(), purpose == Purpose::proofs));
+  if (info.labels != Labels::usual) {
+    warn({path, info.labels == Labels::four_bytes_each
+                    ? "its labels have 4 bytes, as circom 2.0.0 wrote them. They are ignored, and "
+                      "proofs do not need them"
+                    : "it has no labels (section 3), like files of the compiler noname. Proofs do "
+                      "not need them"});
+  }
+  return R1csFile{std::move(file), tools, info};
 }
 
 }  // namespace zkp::apps

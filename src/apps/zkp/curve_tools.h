@@ -1,7 +1,5 @@
 #pragma once
 
-#include <string>
-
 #include "apps/zkp/files.h"
 #include "prover/engine/systems.h"
 #include "prover/tools/curve_tools.h"
@@ -11,14 +9,14 @@
 namespace zkp::apps {
 
 const prover::CurveTools& tools_of(const prover::Curve& curve);
-// The file is a .zkey, .ptau, .r1cs or .wtns.
+// Returns the tools for the curve of a .zkey, .ptau, .r1cs or .wtns.
 const prover::CurveTools& tools_of_file(base::ByteView file);
 // Fails with invalid_argument unless this is a name that snarkjs accepts for one of our curves.
 base::Result<const prover::CurveTools*> tools_of_curve_named(const std::string& name);
 
 const prover::ceremony::PowersOfTau& powers_of(base::ByteView ptau);
 const prover::KeySetup& setup_of_key(base::ByteView zkey);
-// Returns phase 2 of the key's proof system. If that has none, this returns the one of Groth16,
+// Returns phase 2 of the key's proof system. If that has none, this returns Groth16's,
 // whose error names both systems.
 const prover::KeyCeremony& ceremony_of(const prover::CurveTools& tools, base::ByteView zkey = {});
 inline const prover::KeyCeremony& ceremony_of(base::ByteView zkey) {
@@ -34,6 +32,21 @@ struct CeremonyKey {
 
   UserFile file;
   const prover::KeyCeremony& ceremony;
+};
+
+// An open constraint system, with the tools for its curve and the numbers of its header.
+struct R1csFile {
+  enum class Purpose : std::uint8_t { display, proofs };
+
+  // Warns about what the file's compiler has written differently from circom. Custom gates are
+  // accepted only for display. Errors name the file.
+  static base::Result<R1csFile> open(const std::string& path, Purpose purpose = Purpose::proofs);
+
+  [[nodiscard]] base::ByteView bytes() const { return file.bytes(); }
+
+  UserFile file;
+  const prover::CurveTools& tools;
+  prover::formats::R1csHeader header;
 };
 
 }  // namespace zkp::apps

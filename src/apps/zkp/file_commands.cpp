@@ -4,7 +4,6 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "cli/output/table.h"
-#include "cli/output/voice.h"
 #include "prover/formats/generic/outline.h"
 
 namespace zkp::apps {

@@ -1,15 +1,12 @@
 // The commands `zkp zkey contribute`, `beacon`, `verify` and `verify init`, for phase 2 of a
-// ceremony. Their arguments are in the order of snarkjs.
+// ceremony. Their arguments are in snarkjs' order.
 #include <fmt/format.h>
 
-#include "apps/zkp/ceremony_arguments.h"
-#include "apps/zkp/ceremony_report.h"
+#include "apps/zkp/ceremony.h"
 #include "apps/zkp/commands.h"
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/key_warnings.h"
-#include "apps/zkp/r1cs_file.h"
-#include "apps/zkp/streamed_output.h"
 #include "cli/output/table.h"
-#include "cli/output/voice.h"
 
 namespace zkp::apps {
 namespace {
@@ -17,59 +14,38 @@ namespace {
 namespace ceremony = prover::ceremony;
 using prover::KeyCeremony;
 
-struct ContributeArguments {
-  std::string in, out, name, entropy;
-};
-
-base::Status contribute(const ContributeArguments& arguments,
-                        const std::optional<ceremony::Beacon>& beacon,
-                        const Environment& environment) {
-  const ceremony::Parameters parameters{.name = arguments.name, .beacon = beacon};
-  ZKP_CHECK(ceremony::check_parameters(parameters));
+base::Status contribute(const ContributionArguments& arguments, const Environment& environment) {
+  ZKP_TRY(const ceremony::Parameters parameters, arguments.parameters());
+  const bool is_beacon = parameters.beacon.has_value();
   // The new key may replace the old key, because it keeps all its contributions.
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out, Kind::zkey}}, {}, environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.in, Kind::zkey));
   ProgressLine progress("contribute");
-  const auto options = watched_job(environment, progress);
-  ZKP_TRY(const ceremony::Seed seed, seed_for(parameters, arguments.entropy, options));
-  prover::ContributionHashes made;
-  const auto write_key = [&](std::size_t, const base::Append& append) -> base::Status {
-    ZKP_TRY_FILE(
-        made, arguments.in,
-        ceremony_of(zkey.bytes()).contribute(zkey.bytes(), seed, parameters, append, options));
-    return {};
+  const prover::Job job = watched_job(environment, progress);
+  ZKP_TRY(const ceremony::Seed seed, seed_for(parameters, arguments.entropy, job));
+  const auto write = [&](const base::Append& append) {
+    return about_file(
+        arguments.in,
+        ceremony_of(zkey.bytes()).contribute(zkey.bytes(), seed, parameters, append, job));
   };
-  ZKP_CHECK(out.save_pieces(write_key));
+  ZKP_TRY(const prover::ContributionHashes hashes, save_with(out, write));
   progress.end();
   warn_of(arguments.out, after_contribution(flaws_of(arguments.in, {.zkey = zkey.bytes()}),
-                                            prover::safety::Phase::key, beacon.has_value()));
-  report_hash("circuit", made.circuit_hash);
-  report_hash("contribution", made.contribution_hash);
-  if (beacon) {
-    say_as_zkp(out.messages(), {hash_text("Circuit Hash: ", made.circuit_hash)});
+                                            prover::safety::Phase::key, is_beacon));
+  report_hash("circuit", hashes.circuit_hash);
+  report_hash("contribution", hashes.contribution_hash);
+  if (is_beacon) {
+    say_as_zkp(out.messages(), {hash_text("Circuit Hash: ", hashes.circuit_hash)});
   } else {
-    say(out.messages(), {hash_text("Circuit Hash: ", made.circuit_hash)});
+    say(out.messages(), {hash_text("Circuit Hash: ", hashes.circuit_hash)});
   }
-  say(out.messages(), {hash_text("Contribution Hash: ", made.contribution_hash)});
+  say(out.messages(), {hash_text("Contribution Hash: ", hashes.contribution_hash)});
   return {};
 }
 
-base::Status contribute_randomness(const ContributeArguments& arguments,
-                                   const Environment& environment) {
-  return contribute(arguments, {}, environment);
-}
-
-struct BeaconArguments : ContributeArguments {
-  BeaconOptions beacon;
-};
-
-base::Status contribute_beacon(const BeaconArguments& arguments, const Environment& environment) {
-  ZKP_TRY(const ceremony::Beacon beacon, arguments.beacon.read());
-  return contribute(arguments, beacon, environment);
-}
-
 struct VerifyKeyArguments {
-  std::string origin;  // This is the path of the .r1cs or of the first key.
+  // The path of the .r1cs or of the first key.
+  std::string origin;
   std::string ptau = "powersoftau.ptau", zkey = "circuit_final.zkey";
   bool allow_first_key = false, allow_insecure_setup = false;
 };
@@ -110,8 +86,7 @@ void report_contributions(const prover::KeyHistory& history) {
   say(stdout, {kRule});
 }
 
-// Returns its argument. If that refuses the key, this prints the line of snarkjs that scripts
-// expect.
+// Returns `result`. If it refuses the key, this prints snarkjs' message, which scripts expect.
 template <class Value>
 base::Result<Value> announce_refusal(base::Result<Value> result) {
   if (!result.ok() && result.error().code == base::ErrorCode::failed_precondition) {
@@ -130,10 +105,7 @@ base::Status verify_against(const KeyCeremony& phase_2, KeyCeremony::Origin orig
       phase_2.verify({origin, origin_file, ptau.bytes(), zkey.bytes(), /*accepts_first_key=*/true},
                      watched_job(environment, progress)));
   progress.end();
-  if (!verified.ok()) {
-    return about_inputs({{base::Subject::r1cs, arguments.origin}}, verified.error());
-  }
-  const prover::KeyHistory& history = *verified;
+  ZKP_TRY(const auto history, about_inputs({{base::Subject::r1cs, arguments.origin}}, verified));
   ZKP_TRY(const std::string verdict, announce_refusal(accept_if_safe(
                                          {.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));
   if (history.is_before_snarkjs_0_7) {
@@ -166,7 +138,7 @@ base::Status verify_key_from_first(const VerifyKeyArguments& arguments,
 }  // namespace
 
 void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
-  const auto declare_files = [](CLI::App& command, auto& arguments) {
+  const auto declare_files = [](CLI::App& command, ContributionArguments& arguments) {
     command.add_option("in", arguments.in, "Key to contribute to (.zkey)")->required();
     command.add_option("out", arguments.out, "Key to write (.zkey)")->required();
     command.add_option("-n,--name", arguments.name,
@@ -178,21 +150,21 @@ void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen) {
                   "Only warn if proofs can be forged with the key")
         ->envname("ZKP_ALLOW_INSECURE_SETUP");
   };
-  add_command<ContributeArguments>(
+  add_command<ContributionArguments>(
       zkey, chosen, "contribute", "Add a contribution with a random secret, which is then deleted",
-      [=](CLI::App& command, ContributeArguments& arguments) {
+      [=](CLI::App& command, ContributionArguments& arguments) {
         declare_files(command, arguments);
         declare_entropy(command, arguments.entropy);
       },
-      contribute_randomness);
-  add_command<BeaconArguments>(
+      contribute);
+  add_command<ContributionArguments>(
       zkey, chosen, "beacon",
       "Add the last contribution, derived from a public random value that nobody could choose",
-      [=](CLI::App& command, BeaconArguments& arguments) {
+      [=](CLI::App& command, ContributionArguments& arguments) {
         declare_files(command, arguments);
-        arguments.beacon.declare(command);
+        arguments.declare_beacon(command);
       },
-      contribute_beacon);
+      contribute);
   add_command<VerifyKeyArguments>(
       zkey, chosen, "verify",
       "Verify that a key is the result of a ceremony for a circuit; exit status 0 if it is valid",

@@ -1,18 +1,14 @@
 // The commands that convert Groth16 keys: `zkp zkey export json`, `export bellman`, `bellman
-// contribute` and `import bellman`. Their arguments are in the order of snarkjs.
+// contribute` and `import bellman`. Their arguments are in snarkjs' order.
 #include <filesystem>
 #include <variant>
 
 #include <fmt/format.h>
 
-#include "apps/zkp/ceremony_arguments.h"
-#include "apps/zkp/ceremony_report.h"
+#include "apps/zkp/ceremony.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
 #include "apps/zkp/key_warnings.h"
-#include "apps/zkp/streamed_output.h"
-#include "cli/output/voice.h"
-#include "files/unpack.h"
 
 namespace zkp::apps {
 namespace {
@@ -94,19 +90,18 @@ base::Status contribute_bellman(const BellmanContributeArguments& arguments,
   warn_of_lasting_flaws(arguments.in, {.verification_key_json = key});
   const ceremony::Seed seed = ceremony::seed_of(environment.random, arguments.entropy);
   ProgressLine progress("contribute");
-  prover::ContributionHashes made{};
-  const auto write = [&](const base::Append& append) -> base::Status {
-    ZKP_TRY(made, file.parameters->contribute(seed, append, watched_job(environment, progress)));
-    return {};
+  const auto write = [&](const base::Append& append) {
+    return file.parameters->contribute(seed, append, watched_job(environment, progress));
   };
-  ZKP_CHECK(save_streamed(
-      out, {{base::Subject::mpcparams, arguments.in}, {base::Subject::zkey, arguments.in}},
-      environment, write));
+  ZKP_TRY(const auto hashes,
+          save_streamed(
+              out, {{base::Subject::mpcparams, arguments.in}, {base::Subject::zkey, arguments.in}},
+              environment, write));
   progress.end();
-  report_hash("circuit", made.circuit_hash);
-  report_hash("contribution", made.contribution_hash);
-  say_as_zkp(out.messages(), {hash_text("Circuit Hash: ", made.circuit_hash)});
-  say(out.messages(), {hash_text("Contribution Hash: ", made.contribution_hash)});
+  report_hash("circuit", hashes.circuit_hash);
+  report_hash("contribution", hashes.contribution_hash);
+  say_as_zkp(out.messages(), {hash_text("Circuit Hash: ", hashes.circuit_hash)});
+  say(out.messages(), {hash_text("Contribution Hash: ", hashes.contribution_hash)});
   return {};
 }
 
@@ -123,16 +118,14 @@ base::Status import_key_bellman(const BellmanImportArguments& arguments,
   ZKP_TRY(const BellmanFile file,
           about(base::Subject::mpcparams, open_bellman_file(zkey.ceremony, arguments.parameters)));
   ProgressLine progress("import");
-  std::vector<ceremony::TranscriptHash> added;
-  const auto write = [&](const base::Append& append) -> base::Status {
-    ZKP_TRY(added, file.parameters->import_into(zkey.bytes(), arguments.name, append,
-                                                watched_job(environment, progress)));
-    return {};
+  const auto write = [&](const base::Append& append) {
+    return file.parameters->import_into(zkey.bytes(), arguments.name, append,
+                                        watched_job(environment, progress));
   };
-  ZKP_CHECK(save_streamed(
-      out,
-      {{base::Subject::zkey, arguments.zkey}, {base::Subject::mpcparams, arguments.parameters}},
-      environment, write));
+  ZKP_TRY(const auto added, save_streamed(out,
+                                          {{base::Subject::zkey, arguments.zkey},
+                                           {base::Subject::mpcparams, arguments.parameters}},
+                                          environment, write));
   progress.end();
   prover::safety::Flaws flaws = flaws_of(arguments.zkey, {.zkey = zkey.bytes()});
   if (added.empty()) {
@@ -171,7 +164,7 @@ void add_key_exchange_commands(CLI::App& zkey, Chosen& chosen) {
       *add_command_group(zkey, "bellman", "Parameters in the format of bellman"), chosen,
       "contribute", "Add a contribution with a random secret, which is then deleted",
       [](CLI::App& command, BellmanContributeArguments& arguments) {
-        command.add_option("curve", arguments.curve, "bn128")->required();
+        declare_curve(command, arguments.curve);
         command.add_option("in", arguments.in, "Parameters from `zkey export bellman`")->required();
         add_file_argument(command, "out", arguments.out,
                           "Response to write (default: `in` with the extension .response)");

@@ -1,26 +1,64 @@
 // The program zkp, which works with proof files and calls the HTTP API. Its other commands are in
 // zkp-network.
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <unistd.h>
+
+#include <fmt/format.h>
+
 #include "apps/zkp/commands.h"
 #include "apps/zkp/network_names.h"
-#include "apps/zkp/network_program.h"
 #include "base/os/core_dumps.h"
 #include "cli/command/network_commands.h"
 #include "cli/program/program.h"
 
+namespace zkp::apps {
 namespace {
 
-using zkp::apps::Chosen;
+// Returns whether zkp-network runs the command. The command is the first argument, because no
+// option before it takes a value. During completion, it counts only once it is typed in full.
+bool is_network_command(int argc, char** argv) {
+  const bool completes = argc > 1 && argv[1] == kCompleteCommand;
+  if (argc < (completes ? 4 : 2)) return false;
+  const std::string_view name = argv[completes ? 2 : 1];
+  return std::ranges::any_of(kNetworkCommands,
+                             [&](const NetworkCommand& command) { return name == command.name; });
+}
+
+// Replaces this process by zkp-network, which is in the same folder. If that fails, this prints an
+// error and returns the exit status.
+int become_network_program(char** argv) {
+  std::error_code error;
+  const std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", error);
+  if (error) {
+    return report_error(
+        "zkp",
+        {base::ErrorCode::unavailable,
+         fmt::format("`zkp {}` needs the program zkp-network, which is in the folder of zkp. "
+                     "/proc/self/exe says where that is, but cannot be read: {}",
+                     argv[1], error.message())});
+  }
+  const std::string program = self.parent_path() / "zkp-network";
+  // The arguments are the caller's own, and no shell reads them.
+  execv(program.c_str(), argv);  // Flawfinder: ignore
+  const char* const reason = std::strerror(errno);
+  return report_error("zkp",
+                      {base::ErrorCode::not_found,
+                       fmt::format("`zkp {}` needs the program {}: {}", argv[1], program, reason)});
+}
 
 void add_commands(CLI::App& app, Chosen& chosen) {
   // The commands of zkp-network are listed here for --help and for completion.
-  const auto add_network_command = [&](const zkp::apps::NetworkCommand& command) {
+  const auto add_network_command = [&](const NetworkCommand& command) {
     app.add_subcommand(command.name, command.description);
   };
   auto add_section = [&, first = std::size_t{0}](const char* title) mutable {
     const auto commands = app.get_subcommands([](CLI::App*) { return true; });
     for (; first < commands.size(); ++first) commands[first]->group(title);
   };
-  add_network_command(zkp::apps::kDevCommand);
+  add_network_command(kDevCommand);
   add_proof_commands(app, chosen);
   add_circuit_commands(app, chosen);
   add_account_commands(app, chosen);
@@ -30,11 +68,11 @@ void add_commands(CLI::App& app, Chosen& chosen) {
   add_operator_commands(app, chosen);
   add_section("Prove on a network");
 
-  add_network_command(zkp::apps::kClusterCommand);
-  add_network_command(zkp::apps::kWorkerCommand);
-  add_network_command(zkp::apps::kKeysCommand);
-  add_network_command(zkp::apps::kProjectsCommand);
-  add_network_command(zkp::apps::kStorageCommand);
+  add_network_command(kClusterCommand);
+  add_network_command(kWorkerCommand);
+  add_network_command(kKeysCommand);
+  add_network_command(kProjectsCommand);
+  add_network_command(kStorageCommand);
   add_certs_commands(app, chosen);
   add_section("Run a network");
 
@@ -51,6 +89,7 @@ void add_commands(CLI::App& app, Chosen& chosen) {
 }
 
 }  // namespace
+}  // namespace zkp::apps
 
 int main(int argc, char** argv) {
   if (zkp::apps::is_network_command(argc, argv)) return zkp::apps::become_network_program(argv);
@@ -58,5 +97,5 @@ int main(int argc, char** argv) {
   zkp::base::forbid_core_dumps_by_default();
   constexpr int kKeptBytes = 32 << 20;
   zkp::apps::return_freed_memory(kKeptBytes);
-  return zkp::apps::run_command(argc, argv, add_commands, zkp::apps::names_in_network);
+  return zkp::apps::run_command(argc, argv, zkp::apps::add_commands, zkp::apps::names_in_network);
 }

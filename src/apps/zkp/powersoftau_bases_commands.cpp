@@ -3,7 +3,6 @@
 
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
-#include "cli/output/voice.h"
 
 namespace zkp::apps {
 namespace {
@@ -60,10 +59,10 @@ base::Status add_bases(const BasesArguments& arguments, const PowersRun& run) {
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
   const auto& powers = powers_of(ptau.bytes());
-  const auto writer = powers.plan_bases(ptau.bytes(), kBases, run.job, run.pieces);
-  if (!writer.ok()) return about_input(arguments.in, writer.error());
-  ZKP_TRY(const double found, out.file() ? write_bases_to_file(**writer, *out.file(), arguments.in)
-                                         : write_bases_to_stream(**writer, out));
+  ZKP_TRY(const auto writer, about_content(arguments.in, powers.plan_bases(ptau.bytes(), kBases,
+                                                                           run.job, run.pieces)));
+  ZKP_TRY(const double found, out.file() ? write_bases_to_file(*writer, *out.file(), arguments.in)
+                                         : write_bases_to_stream(*writer, out));
   run.progress.end();
   if (found > 0) {
     say(out.messages(),

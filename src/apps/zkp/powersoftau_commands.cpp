@@ -1,9 +1,8 @@
 // The commands `zkp powersoftau new`, `verify`, `truncate` and `export`, for phase 1 of a ceremony.
-// Their arguments are in the order of snarkjs.
+// Their arguments are in snarkjs' order.
 #include <fmt/format.h>
 
-#include "apps/zkp/ceremony_arguments.h"
-#include "apps/zkp/ceremony_report.h"
+#include "apps/zkp/ceremony.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
@@ -25,11 +24,10 @@ base::Status start_powers(const NewPowersArguments& arguments, const PowersRun& 
                                ? fmt::format("powersOfTau{}_0000.ptau", arguments.power)
                                : arguments.ptau;
   ZKP_TRY(auto out, OutputFiles::open({{path, Kind::ptau}}, {}, run.job.stop));
-  ceremony::TranscriptHash hash{};
-  ZKP_CHECK(out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
-    ZKP_TRY(hash, tools->powers_of_tau().start(arguments.power, append, run.job));
-    return {};
-  }));
+  const auto write = [&](const base::Append& append) {
+    return tools->powers_of_tau().start(arguments.power, append, run.job);
+  };
+  ZKP_TRY(const ceremony::TranscriptHash hash, save_with(out, write));
   run.progress.end();
   report_hash("next_challenge", hash);
   say_as_zkp(out.messages(), {hash_text("First Contribution Hash: ", hash)});
@@ -41,7 +39,7 @@ struct VerifyPowersArguments {
   std::string ptau;
 };
 
-// snarkjs calls the challenge "Response Hash" too.
+// Prints the contributions, newest first. snarkjs calls the challenge "Response Hash" too.
 void report_contributions(const ceremony::PowersReport& report) {
   const std::string rule(snarkjs_voice() != nullptr ? 53 : 25, '-');
   say_as_snarkjs(stdout, {"Powers Of tau file OK!",
@@ -133,14 +131,11 @@ struct ExportPowersArguments {
 base::Status export_challenge(const ExportPowersArguments& arguments, const PowersRun& run) {
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out}}, {arguments.ptau}, run.job.stop));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
-  ceremony::ChallengeHashes hashes{};
-  const auto saved = out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
-    ZKP_TRY(hashes,
-            powers_of(ptau.bytes()).export_challenge(ptau.bytes(), append, run.job, run.pieces));
-    return {};
-  });
+  const auto write = [&](const base::Append& append) {
+    return powers_of(ptau.bytes()).export_challenge(ptau.bytes(), append, run.job, run.pieces);
+  };
+  ZKP_TRY(const auto hashes, about_content(arguments.ptau, save_with(out, write)));
   run.progress.end();
-  if (!saved.ok()) return about_input(arguments.ptau, saved.error());
   report_hash("response", hashes.last_response);
   report_hash("next_challenge", hashes.challenge);
   say(out.messages(), {hash_text("Last Response Hash: ", hashes.last_response),
@@ -152,10 +147,10 @@ base::Status export_powers_json(const ExportPowersArguments& arguments, const Po
   ZKP_TRY(auto out,
           OutputFiles::open({{arguments.out, Kind::json}}, {arguments.ptau}, run.job.stop));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
-  const base::Status saved = out.save_pieces([&](std::size_t, const base::Append& append) {
+  const auto write = [&](const base::Append& append) {
     return powers_of(ptau.bytes()).export_json(ptau.bytes(), append, run.job, run.pieces);
-  });
-  return saved.ok() ? saved : about_input(arguments.ptau, saved.error());
+  };
+  return about_content(arguments.ptau, save_with(out, write));
 }
 
 void add_powers_export_commands(CLI::App& powersoftau, Chosen& chosen) {
@@ -184,7 +179,7 @@ void add_powersoftau_commands(CLI::App& app, Chosen& chosen) {
   add_powers_command<NewPowersArguments>(
       *group, chosen, "new", "Start a ceremony",
       [](CLI::App& command, NewPowersArguments& arguments) {
-        command.add_option("curve", arguments.curve, "bn128")->required();
+        declare_curve(command, arguments.curve);
         command.add_option("power", arguments.power, "log2 of the most constraints of a circuit")
             ->required()
             ->transform(read_as_parse_int)

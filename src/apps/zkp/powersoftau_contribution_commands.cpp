@@ -1,9 +1,7 @@
 // The commands `zkp powersoftau contribute`, `beacon`, `challenge contribute` and `import
-// response`. Their arguments are in the order of snarkjs.
-#include <fmt/format.h>
+// response`. Their arguments are in snarkjs' order.
 
-#include "apps/zkp/ceremony_arguments.h"
-#include "apps/zkp/ceremony_report.h"
+#include "apps/zkp/ceremony.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/powersoftau_run.h"
 
@@ -12,23 +10,15 @@ namespace {
 
 namespace ceremony = prover::ceremony;
 
-struct PowersContributionArguments {
-  std::string in, out, name, entropy;
-  BeaconOptions beacon;
-};
-
-void say_response_hash(std::FILE* stream, const ceremony::PowersRecord& made) {
-  report_hash("response", made.response);
-  report_hash("next_challenge", made.next_challenge);
-  say_as_zkp(stream, {hash_text("Contribution Response Hash: ", made.response)});
-  say_as_snarkjs(stream, {hash_text("Contribution Response Hash imported: ", made.response)});
+void say_response_hash(std::FILE* stream, const ceremony::PowersRecord& record) {
+  report_hash("response", record.response);
+  report_hash("next_challenge", record.next_challenge);
+  say_as_zkp(stream, {hash_text("Contribution Response Hash: ", record.response)});
+  say_as_snarkjs(stream, {hash_text("Contribution Response Hash imported: ", record.response)});
 }
 
-base::Status contribute_to_powers(const PowersContributionArguments& arguments,
-                                  const std::optional<ceremony::Beacon>& beacon,
-                                  const PowersRun& run) {
-  const ceremony::Parameters parameters{.name = arguments.name, .beacon = beacon};
-  ZKP_CHECK(ceremony::check_parameters(parameters));
+base::Status contribute_to_powers(const ContributionArguments& arguments, const PowersRun& run) {
+  ZKP_TRY(const ceremony::Parameters parameters, arguments.parameters());
   // The new file may replace the old file, because it keeps all its contributions.
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));
@@ -37,33 +27,20 @@ base::Status contribute_to_powers(const PowersContributionArguments& arguments,
   ZKP_TRY_FILE(const auto header, arguments.in,
                powers.read_header(ptau.bytes(), /*needs_bases=*/false));
   ZKP_TRY(const ceremony::Seed seed, seed_for(parameters, arguments.entropy, run.job));
-  ceremony::PowersRecord made;
-  const base::Status saved = out.save([&](base::NewFile& file) -> base::Status {
-    ZKP_TRY(made, powers.contribute(ptau.bytes(), seed, parameters, file, run.job, run.pieces));
-    return {};
-  });
+  const auto write = [&](base::NewFile& file) {
+    return powers.contribute(ptau.bytes(), seed, parameters, file, run.job, run.pieces);
+  };
+  ZKP_TRY(const auto record, about_content(arguments.in, out.save(write)));
   run.progress.end();
-  if (!saved.ok()) return about_input(arguments.in, saved.error());
   if (header.has_bases) {
     warn({arguments.out, "unlike its input, it is not prepared for phase 2"});
   }
   warn_of(arguments.out,
           after_contribution(flaws_of(arguments.in, {.ptau = ptau.bytes()}),
-                             prover::safety::Phase::powers_of_tau, beacon.has_value()));
-  say_response_hash(out.messages(), made);
-  say(out.messages(), {hash_text("Next Challenge Hash: ", made.next_challenge)});
+                             prover::safety::Phase::powers_of_tau, parameters.beacon.has_value()));
+  say_response_hash(out.messages(), record);
+  say(out.messages(), {hash_text("Next Challenge Hash: ", record.next_challenge)});
   return {};
-}
-
-base::Status contribute_random_powers(const PowersContributionArguments& arguments,
-                                      const PowersRun& run) {
-  return contribute_to_powers(arguments, {}, run);
-}
-
-base::Status contribute_powers_of_beacon(const PowersContributionArguments& arguments,
-                                         const PowersRun& run) {
-  ZKP_TRY(const ceremony::Beacon beacon, arguments.beacon.read());
-  return contribute_to_powers(arguments, beacon, run);
 }
 
 struct RespondArguments {
@@ -74,20 +51,18 @@ struct RespondArguments {
 // opened as a UserFile.
 base::Status respond_to_challenge(const RespondArguments& arguments, const PowersRun& run) {
   ZKP_TRY(const auto* tools, tools_of_curve_named(arguments.curve));
-  std::string path = arguments.response;
-  if (path.empty()) path = std::filesystem::path(arguments.challenge).replace_extension("response");
+  const std::string path = arguments.response.empty()
+                               ? with_extension(arguments.challenge, "response")
+                               : arguments.response;
   ZKP_TRY(auto out, OutputFiles::open({{path}}, {arguments.challenge}, run.job.stop));
   ZKP_TRY(const auto challenge,
           about(base::Subject::challenge, base::MappedFile::open(arguments.challenge)));
   const ceremony::Seed seed = ceremony::seed_of(run.job.random, arguments.entropy);
-  ceremony::ResponseHashes hashes{};
-  const auto saved = out.save_pieces([&](std::size_t, const base::Append& append) -> base::Status {
-    ZKP_TRY(hashes,
-            tools->powers_of_tau().respond(challenge.bytes(), seed, append, run.job, run.pieces));
-    return {};
-  });
+  const auto write = [&](const base::Append& append) {
+    return tools->powers_of_tau().respond(challenge.bytes(), seed, append, run.job, run.pieces);
+  };
+  ZKP_TRY(const auto hashes, about_content(arguments.challenge, save_with(out, write)));
   run.progress.end();
-  if (!saved.ok()) return about_input(arguments.challenge, saved.error());
   report_hash("response", hashes.response);
   say(out.messages(), {hash_text("Claimed Previous Response Hash: ", hashes.last_response),
                        hash_text("Current Challenge Hash: ", hashes.challenge),
@@ -114,19 +89,16 @@ base::Status import_powers(const ImportResponseArguments& arguments, const Power
                                    .name = arguments.name,
                                    .with_points = !arguments.no_points,
                                    .with_checks = !arguments.no_check};
-  ceremony::PowersRecord made;
-  const base::Status saved = out.save([&](base::NewFile& file) -> base::Status {
-    ZKP_TRY(made, powers_of(import.ptau).import_response(import, file, run.job, run.pieces));
-    return {};
+  const auto saved = out.save([&](base::NewFile& file) {
+    return powers_of(import.ptau).import_response(import, file, run.job, run.pieces);
   });
   run.progress.end();
-  if (!saved.ok()) {
-    const bool is_about_response = saved.error().subject == base::Subject::response;
-    return about_input(is_about_response ? arguments.response : arguments.in, saved.error());
-  }
-  say_response_hash(out.messages(), made);
+  const bool is_about_response = !saved.ok() && saved.error().subject == base::Subject::response;
+  ZKP_TRY(const auto record,
+          about_content(is_about_response ? arguments.response : arguments.in, saved));
+  say_response_hash(out.messages(), record);
   if (import.with_points) {
-    say(out.messages(), {hash_text("Next Challenge Hash: ", made.next_challenge)});
+    say(out.messages(), {hash_text("Next Challenge Hash: ", record.next_challenge)});
   }
   return {};
 }
@@ -135,7 +107,7 @@ void declare_contributor_name(CLI::App& command, std::string& name) {
   command.add_option("-n,--name", name, "Name of the contributor; published in the file");
 }
 
-void declare_powers_contribution(CLI::App& command, PowersContributionArguments& arguments) {
+void declare_powers_contribution(CLI::App& command, ContributionArguments& arguments) {
   command.add_option("in", arguments.in, "Powers of tau to contribute to (.ptau)")->required();
   command.add_option("out", arguments.out, "Powers of tau to write (.ptau)")->required();
   declare_contributor_name(command, arguments.name);
@@ -144,27 +116,27 @@ void declare_powers_contribution(CLI::App& command, PowersContributionArguments&
 }  // namespace
 
 void add_powers_contribution_commands(CLI::App& powersoftau, Chosen& chosen) {
-  add_powers_command<PowersContributionArguments>(
+  add_powers_command<ContributionArguments>(
       powersoftau, chosen, "contribute",
       "Add a contribution with a random secret, which is then deleted",
-      [](CLI::App& command, PowersContributionArguments& arguments) {
+      [](CLI::App& command, ContributionArguments& arguments) {
         declare_powers_contribution(command, arguments);
         declare_entropy(command, arguments.entropy);
       },
-      contribute_random_powers);
-  add_powers_command<PowersContributionArguments>(
+      contribute_to_powers);
+  add_powers_command<ContributionArguments>(
       powersoftau, chosen, "beacon",
       "Add the last contribution, derived from a public random value that nobody could choose",
-      [](CLI::App& command, PowersContributionArguments& arguments) {
+      [](CLI::App& command, ContributionArguments& arguments) {
         declare_powers_contribution(command, arguments);
-        arguments.beacon.declare(command);
+        arguments.declare_beacon(command);
       },
-      contribute_powers_of_beacon);
+      contribute_to_powers);
   add_powers_command<RespondArguments>(
       *add_command_group(powersoftau, "challenge", "Contribute without the .ptau"), chosen,
       "contribute", "Answer a challenge with a random secret, which is then deleted",
       [](CLI::App& command, RespondArguments& arguments) {
-        command.add_option("curve", arguments.curve, "bn128")->required();
+        declare_curve(command, arguments.curve);
         command.add_option("challenge", arguments.challenge, "From `export challenge`")->required();
         command.add_option("response", arguments.response,
                            "Response to write (default: CHALLENGE.response)");

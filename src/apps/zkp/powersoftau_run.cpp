@@ -1,9 +1,6 @@
 #include "apps/zkp/powersoftau_run.h"
 
 #include <algorithm>
-#include <cctype>
-
-#include <fmt/format.h>
 
 #include "base/os/resources.h"
 #include "base/size.h"
@@ -31,12 +28,6 @@ MemoryPlan PowersLimits::plan() const {
           threads == 0 ? machine.cores : std::min(threads, machine.cores)};
 }
 
-base::Error about_input(const std::string& path, const base::Error& error) {
-  const bool is_about_content = error.code == base::ErrorCode::invalid_argument ||
-                                error.code == base::ErrorCode::failed_precondition;
-  return is_about_content ? about_file(path, error) : error;
-}
-
 base::Result<PtauOutput> PtauOutput::open(const std::string& path,
                                           const std::vector<std::string>& inputs,
                                           const PowersRun& run) {
@@ -57,17 +48,21 @@ std::filesystem::path PtauOutput::temporary_folder() {
   return unusable ? "/tmp" : folder;
 }
 
-base::Status PtauOutput::save(const std::function<base::Status(base::NewFile&)>& write) {
-  ZKP_TRY(auto made, file_ ? base::NewFile::create_unlisted(*file_, base::kPublicFileMode)
+PtauOutput::Record PtauOutput::save(const std::function<Record(base::NewFile&)>& write) {
+  ZKP_TRY(auto ptau, file_ ? base::NewFile::create_unlisted(*file_, base::kPublicFileMode)
                            : base::NewFile::create_unnamed(temporary_folder()));
-  ZKP_CHECK(write(made));
-  if (file_) return made.save();
-  ZKP_TRY(const base::MappedFile mapped, made.map());
-  return stream(made.size_bytes(), [&](std::uint64_t offset, std::span<std::uint8_t> piece) {
+  ZKP_TRY(auto record, write(ptau));
+  if (file_) {
+    ZKP_CHECK(ptau.save());
+    return record;
+  }
+  ZKP_TRY(const base::MappedFile mapped, ptau.map());
+  ZKP_CHECK(stream(ptau.size_bytes(), [&](std::uint64_t offset, std::span<std::uint8_t> piece) {
     std::ranges::copy(mapped.bytes().subspan(base::to_size(offset), piece.size()), piece.begin());
     base::MappedFile::evict(mapped.bytes());
     return base::Status();
-  });
+  }));
+  return record;
 }
 
 base::Status PtauOutput::stream(std::uint64_t size_bytes, const Read& read) {

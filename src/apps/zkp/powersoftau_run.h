@@ -1,13 +1,9 @@
 #pragma once
 
 #include <functional>
-#include <optional>
-#include <string>
 #include <vector>
 
 #include "apps/zkp/curve_tools.h"
-#include "apps/zkp/files.h"
-#include "cli/command/command.h"
 #include "prover/parallel/threads.h"
 
 // What the commands of `zkp powersoftau` share.
@@ -41,15 +37,14 @@ void add_powers_command(CLI::App& parent, Chosen& chosen, const std::string& nam
       parent.get_name() == "powersoftau" ? name : parent.get_name() + " " + name;
   add_command<Options>(
       parent, chosen, name, description,
-      [&declare](CLI::App& command, Options& options) {
+      [declare](CLI::App& command, Options& options) {
         declare(command, options.arguments);
         options.limits.declare(command);
       },
       [title, action](const Options& options, const Environment& environment) {
         const prover::ceremony::MemoryPlan plan = options.limits.plan();
         ProgressLine progress(title);
-        const prover::Job job = {environment.kernels, environment.random, environment.stop,
-                                 progress.listener()};
+        const prover::Job job = watched_job(environment, progress);
         return prover::parallel::run_on(plan.threads, [&] {
           return action(options.arguments, PowersRun{job, {plan.piece_bytes, true}, progress});
         });
@@ -57,13 +52,20 @@ void add_powers_command(CLI::App& parent, Chosen& chosen, const std::string& nam
 }
 
 // Adds the path to an error if the file's content has caused it.
-base::Error about_input(const std::string& path, const base::Error& error);
+template <class T>
+base::Result<T> about_content(const std::string& path, base::Result<T> result) {
+  if (result.ok()) return result;
+  const base::ErrorCode code = result.error().code;
+  const bool is_about_content =
+      code == base::ErrorCode::invalid_argument || code == base::ErrorCode::failed_precondition;
+  return is_about_content ? about_file(path, result.error()) : result.error();
+}
 
 // A .ptau that is read again while it is written. If it goes to a pipe or a device, it is made in
 // the folder for temporary files first.
 class PtauOutput {
  public:
-  // The errors are those of OutputFiles::open().
+  // Checks the path, and fails like OutputFiles::open().
   static base::Result<PtauOutput> open(const std::string& path,
                                        const std::vector<std::string>& inputs,
                                        const PowersRun& run);
@@ -72,8 +74,9 @@ class PtauOutput {
   [[nodiscard]] const std::optional<std::filesystem::path>& file() const { return file_; }
   static std::filesystem::path temporary_folder();
 
-  // Calls `write` with an empty file, and then saves the file.
-  base::Status save(const std::function<base::Status(base::NewFile&)>& write);
+  // Calls `write` with an empty file, saves the file, and returns the contribution that was added.
+  using Record = base::Result<prover::ceremony::PowersRecord>;
+  Record save(const std::function<Record(base::NewFile&)>& write);
   // Streams the bytes that read(offset, piece) provides. REQUIRES: The output has no file().
   using Read = std::function<base::Status(std::uint64_t, std::span<std::uint8_t>)>;
   base::Status stream(std::uint64_t size_bytes, const Read& read);

@@ -5,9 +5,7 @@
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
 #include "base/os/resources.h"
-#include "cli/output/voice.h"
 #include "prover/engine/prepared.h"
-#include "prover/parallel/threads.h"
 #include "statement/proof_systems.h"
 
 namespace zkp::apps {
@@ -25,16 +23,14 @@ struct PrepareArguments {
   }
 };
 
-// Returns null if `path` is empty.
+// Reads the key's witness program, or returns null if `path` is empty.
 base::Result<std::unique_ptr<const prover::WitnessProgram>> read_program(
     const std::string& path, const prover::LoadedKey& key) {
   if (path.empty()) return {nullptr};
   ZKP_TRY(const auto wasm, UserFile::open(path, Kind::wasm));
   ZKP_TRY_FILE(auto program, path,
                prover::engine::curve_of_file(key.file()).read_program(wasm.bytes(), {}));
-  if (const base::Status fits = prover::engine::check_one_circuit(key, *program); !fits.ok()) {
-    return about_file(path, fits.error());
-  }
+  ZKP_CHECK(about_file(path, prover::engine::check_one_circuit(key, *program)));
   return program;
 }
 
@@ -57,10 +53,8 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
           OutputFiles::open({{path, Kind::cache}}, {arguments.zkey, arguments.r1cs, arguments.wasm},
                             environment.stop));
   // Only Groth16 keys can be prepared, and its reader says so.
-  const auto& system =
-      engine::system_named(engine::curve_of_file(zkey.bytes()), statement::kGroth16);
-  const auto load = [&] { return about(base::Subject::zkey, system.load_key(zkey.bytes())); };
-  ZKP_TRY_FILE(const auto key, arguments.zkey, prover::parallel::run_on(arguments.threads, load));
+  ZKP_TRY_FILE(const auto key, arguments.zkey,
+               engine::load_key(zkey.bytes(), arguments.threads, statement::kGroth16));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
   ZKP_TRY(const auto program, read_program(arguments.wasm, *key));
   engine::Preparation preparation{.program = program.get(),

@@ -1,5 +1,4 @@
-// The commands `zkp proof status`, `wait`, `calldata`, `cancel` and `list`, which call the HTTP
-// API.
+// The commands `zkp proof status`, `wait`, `calldata`, `cancel` and `list`, over the HTTP API.
 #include <fmt/format.h>
 
 #include "apps/zkp/calldata.h"

@@ -1,22 +1,60 @@
-// The commands `prove`, `fullprove` and `verify` of each proof system. Their arguments are in the
-// order of snarkjs.
+// The commands `prove`, `fullprove` and `verify` of each proof system. Their arguments are in
+// snarkjs' order.
 #include <future>
 
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
-#include "apps/zkp/files.h"
-#include "apps/zkp/key_cache.h"
 #include "apps/zkp/key_warnings.h"
-#include "apps/zkp/proof_verdict.h"
 #include "apps/zkp/witness_files.h"
-#include "cli/output/voice.h"
-#include "prover/parallel/threads.h"
+#include "prover/engine/prepared.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace engine = prover::engine;
+using prover::ProofVerdict;
+
+// The cache that `zkp zkey prepare` has put beside a key, if there is one. A cache that cannot be
+// used is ignored, with a warning on standard error.
+class OptionalCache {
+ public:
+  OptionalCache(const std::string& zkey_path, unsigned threads)
+      : path_(engine::cache_path_of(zkey_path)), threads_(threads) {
+    auto cache = engine::Cache::read_beside(zkey_path, threads);
+    if (cache.ok()) {
+      cache_ = *std::move(cache);
+    } else {
+      warn_of_unused(cache.error().message);
+    }
+  }
+
+  void use_for(const prover::LoadedKey& key) const {
+    if (!cache_) return;
+    const base::Status used = cache_->use_for(key, threads_);
+    if (!used.ok()) warn_of_unused(used.error().message);
+  }
+  void use_for(const prover::WitnessProgram& program) const {
+    if (cache_) cache_->use_for(program);
+  }
+  // REQUIRES: The key has made a proof.
+  void warn_if_refuted(const prover::LoadedKey& key) const {
+    if (key.cache_state() != prover::CacheState::refuted) return;
+    warn_of_unused("it gave an invalid proof, perhaps because it was made with another .r1cs");
+  }
+
+ private:
+  void warn_of_unused(std::string_view reason) const {
+    say_warning(
+        "zkp: ",
+        fmt::format("{} is not used: {}. `zkp zkey prepare` makes a new one", path_, reason),
+        base::Reason::unusable_cache);
+  }
+
+  std::string path_;
+  unsigned threads_;
+  std::optional<engine::Cache> cache_;
+};
 
 // The files of a proof, except for the witness.
 struct ProofArguments {
@@ -26,13 +64,6 @@ struct ProofArguments {
 
   [[nodiscard]] std::vector<Output> outputs() const {
     return {{proof, Kind::json}, {public_signals, Kind::json}};
-  }
-  // A key of another proof system is an error.
-  [[nodiscard]] base::Result<std::unique_ptr<const prover::LoadedKey>> load_key(
-      const UserFile& file) const {
-    const auto& wanted = engine::system_named(engine::curve_of_file(file.bytes()), system);
-    return about(base::Subject::zkey,
-                 prover::parallel::run_on(threads, [&] { return wanted.load_key(file.bytes()); }));
   }
 };
 
@@ -82,9 +113,10 @@ base::Status prove(const ProveArguments& arguments, const Environment& environme
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY(const auto witness, read_witness_file(engine::curve_of_file(zkey.bytes()),
                                                 std::move(wtns), arguments.witness));
-  ZKP_TRY_FILE(const auto key, arguments.zkey, arguments.load_key(zkey));
+  ZKP_TRY_FILE(const auto key, arguments.zkey,
+               engine::load_key(zkey.bytes(), arguments.threads, arguments.system));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
-  const KeyCache cache(arguments.zkey, arguments.threads);
+  const OptionalCache cache(arguments.zkey, arguments.threads);
   cache.use_for(*key);
   ZKP_CHECK(save_proof(
       arguments, arguments.witness, out, environment,
@@ -103,9 +135,12 @@ base::Status full_prove(const FullProveArguments& arguments, const Environment& 
                                       environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   // The key is checked while this thread calculates the witness.
-  const auto key = std::async(std::launch::async, [&] { return arguments.load_key(zkey); }).share();
+  const auto load = [&] {
+    return engine::load_key(zkey.bytes(), arguments.threads, arguments.system);
+  };
+  const auto key = std::async(std::launch::async, load).share();
   ZKP_TRY(const auto read, read_witness_files(arguments.files));
-  const KeyCache cache(arguments.zkey, arguments.threads);
+  const OptionalCache cache(arguments.zkey, arguments.threads);
   cache.use_for(*read.program);
   const auto await_key = [&]() -> base::Result<const prover::LoadedKey*> {
     if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
@@ -128,12 +163,39 @@ void declare_proof(CLI::App& command, ProofArguments& arguments) {
       ->check(CLI::Range(1, 1024));
 }
 
+// Prints the verdict of `verify` for the proof system with this name. A refusal is printed only if
+// the program runs as `snarkjs`. In either case, the command's error gives the reason.
+void say_verdict(std::string_view system, ProofVerdict verdict) {
+  const bool is_groth16 = system == "groth16", is_fflonk = system == "fflonk";
+  const auto refuse = [](const char* text) { say_as_snarkjs(stdout, {text}, EntryLevel::error); };
+  if (!is_groth16) {
+    say_as_snarkjs(stdout, {is_fflonk ? "FFLONK VERIFIER STARTED" : "PLONK VERIFIER STARTED"});
+  }
+  if (verdict == ProofVerdict::bad_signals) return refuse("Public inputs are not valid.");
+  if (verdict == ProofVerdict::bad_proof) {
+    return refuse(is_fflonk ? "Proof commitments are not valid"
+                            : "Proof commitments are not valid.");
+  }
+  if (verdict == ProofVerdict::wrong_count && !is_groth16) {
+    return refuse(is_fflonk ? "Number of public signals does not match with vk"
+                            : "Invalid number of public inputs");
+  }
+  if (verdict == ProofVerdict::valid) {
+    say_as_zkp(stdout, {"OK: the proof is valid"});
+    say_as_snarkjs(stdout, {is_fflonk ? "PROOF VERIFIED SUCCESSFULLY" : "OK!"});
+  } else if (is_groth16) {
+    refuse("Invalid proof");
+  } else {
+    say_as_snarkjs(stdout, {"Invalid Proof"}, EntryLevel::warn);
+  }
+  if (is_fflonk) say_as_snarkjs(stdout, {"FFLONK VERIFIER FINISHED"});
+}
+
 struct VerifyArguments {
   std::string system, verification_key, public_signals = "public.json", proof = "proof.json";
 };
 
 base::Status verify_files(const VerifyArguments& arguments, const Environment& environment) {
-  using prover::ProofVerdict;
   ZKP_TRY(const auto key_file,
           UserFile::open_json(arguments.verification_key, base::Subject::verification_key));
   const prover::Curve& curve = engine::curve_of_json(key_file.text());
@@ -173,14 +235,14 @@ struct SystemGroup {
   const char* verification_key = "verification_key.json";
 };
 
-void add_system_group(CLI::App& app, Chosen& chosen, const SystemGroup& usual) {
-  CLI::App& group = *add_command_group(app, usual.system, usual.description);
+void add_system_group(CLI::App& app, Chosen& chosen, const SystemGroup& defaults) {
+  CLI::App& group = *add_command_group(app, defaults.system, defaults.description);
   add_setup_command(group, chosen);
   add_command<ProveArguments>(
       group, chosen, "prove", "Make a proof from a key and a witness, and verify it",
-      [&](CLI::App& command, ProveArguments& arguments) {
-        arguments.system = usual.system;
-        arguments.zkey = usual.zkey;
+      [defaults](CLI::App& command, ProveArguments& arguments) {
+        arguments.system = defaults.system;
+        arguments.zkey = defaults.zkey;
         add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
         add_file_argument(command, "witness", arguments.witness,
                           "Witness (.wtns), - for standard input");
@@ -190,10 +252,10 @@ void add_system_group(CLI::App& app, Chosen& chosen, const SystemGroup& usual) {
   add_command<FullProveArguments>(
       group, chosen, "fullprove",
       "Calculate a witness with circom's program, make a proof and verify it",
-      [&](CLI::App& command, FullProveArguments& arguments) {
-        arguments.system = usual.system;
-        arguments.zkey = usual.zkey;
-        arguments.files.input = usual.input;
+      [defaults](CLI::App& command, FullProveArguments& arguments) {
+        arguments.system = defaults.system;
+        arguments.zkey = defaults.zkey;
+        arguments.files.input = defaults.input;
         add_file_argument(command, "input", arguments.files.input,
                           "Inputs (JSON), - for standard input");
         add_file_argument(command, "wasm", arguments.files.wasm, "Witness program (.wasm)");
@@ -203,9 +265,9 @@ void add_system_group(CLI::App& app, Chosen& chosen, const SystemGroup& usual) {
       full_prove);
   add_command<VerifyArguments>(
       group, chosen, "verify", "Verify a proof; exit status 0 if it is valid",
-      [&](CLI::App& command, VerifyArguments& arguments) {
-        arguments.system = usual.system;
-        arguments.verification_key = usual.verification_key;
+      [defaults](CLI::App& command, VerifyArguments& arguments) {
+        arguments.system = defaults.system;
+        arguments.verification_key = defaults.verification_key;
         add_file_argument(command, "verification_key", arguments.verification_key,
                           "Verification key (JSON)");
         add_file_argument(command, "public", arguments.public_signals, "Public signals (JSON)");

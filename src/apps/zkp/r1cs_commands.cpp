@@ -1,11 +1,8 @@
-// The commands `zkp r1cs info`, `print` and `export json`, with the arguments of snarkjs.
+// The commands `zkp r1cs info`, `print` and `export json`, with snarkjs' arguments.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
-#include "apps/zkp/r1cs_file.h"
-#include "apps/zkp/streamed_output.h"
-#include "cli/output/voice.h"
-#include "prover/formats/generic/sym.h"
+#include "apps/zkp/curve_tools.h"
 
 namespace zkp::apps {
 namespace {
@@ -14,11 +11,11 @@ namespace formats = prover::formats;
 
 struct R1csArguments {
   std::string r1cs = "circuit.r1cs";
-  std::string other;  // If this path is empty, it is derived from `r1cs`.
+  std::string other;  // An empty path is derived from `r1cs`.
 };
 
 struct CheckedR1cs : R1csFile {
-  bool is_one_wire_short;  // Its header counts one wire too few.
+  bool is_one_wire_short;  // The header counts one wire too few.
 };
 
 base::Result<CheckedR1cs> open_checked_r1cs(const std::string& path) {
@@ -52,7 +49,8 @@ base::Status info(const R1csArguments& arguments, const Environment& /*environme
                     {"public_inputs", system.public_input_count},
                     {"labels", system.label_count},
                     {"outputs", system.public_output_count}});
-  say(stdout, {"Curve: bn-128", fmt::format("# of Wires: {}", system.wire_count),
+  say(stdout, {fmt::format("Curve: {}", r1cs.tools.curve().hyphenated_name()),
+               fmt::format("# of Wires: {}", system.wire_count),
                fmt::format("# of Constraints: {}", system.constraint_count),
                fmt::format("# of Private Inputs: {}", system.private_input_count),
                fmt::format("# of Public Inputs: {}", system.public_input_count),

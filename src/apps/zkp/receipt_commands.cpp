@@ -1,5 +1,4 @@
 // The command `zkp receipt verify`, which checks what a worker has signed, without the network.
-#include <algorithm>
 #include <functional>
 
 #include <fmt/format.h>

@@ -1,14 +1,12 @@
-// The command `setup` of each proof system. Its arguments are in the order of snarkjs.
+// The command `setup` of each proof system. Its arguments are in snarkjs' order.
 #include <algorithm>
 #include <bit>
 
-#include "apps/zkp/ceremony_report.h"
+#include "apps/zkp/ceremony.h"
 #include "apps/zkp/commands.h"
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/key_warnings.h"
-#include "apps/zkp/r1cs_file.h"
-#include "apps/zkp/streamed_output.h"
 #include "base/os/resources.h"
-#include "cli/output/voice.h"
 
 namespace zkp::apps {
 namespace {
@@ -52,11 +50,11 @@ base::Status set_up_for_development(const SetupArguments& arguments, const std::
   ZKP_TRY(auto out, OutputFiles::open({{zkey, Kind::zkey}}, {arguments.r1cs}, environment.stop));
   ZKP_TRY(const auto r1cs, R1csFile::open(arguments.r1cs));
   ProgressLine progress("setup");
-  const auto key = arguments.setup(r1cs.tools)
-                       .ceremony()
-                       ->make_development_key(r1cs.bytes(), watched_job(environment, progress));
-  if (!key.ok()) return about_inputs({{base::Subject::r1cs, arguments.r1cs}}, key.error());
-  ZKP_CHECK(out.save({*key}));
+  const prover::KeyCeremony& phase_2 = *arguments.setup(r1cs.tools).ceremony();
+  ZKP_TRY(const auto key, about_inputs({{base::Subject::r1cs, arguments.r1cs}},
+                                       phase_2.make_development_key(
+                                           r1cs.bytes(), watched_job(environment, progress))));
+  ZKP_CHECK(out.save({key}));
   progress.end();
   say(out.messages(), {sizes_text(zkey, r1cs.header)});
   say_warning("zkp: ",
@@ -66,7 +64,7 @@ base::Status set_up_for_development(const SetupArguments& arguments, const std::
   return {};
 }
 
-// Prints the lines of snarkjs that scripts look for in order to choose another .ptau.
+// Prints the messages that scripts look for in snarkjs' log in order to choose another .ptau.
 void say_why_powers_do_not_suit(const prover::KeySetup& setup, const R1csFile& r1cs,
                                 base::ByteView ptau, std::FILE* stream) {
   if (snarkjs_voice() == nullptr) return;
@@ -92,23 +90,23 @@ void say_why_powers_do_not_suit(const prover::KeySetup& setup, const R1csFile& r
   }
 }
 
-Entries universal_setup_entries(const std::string& system, const prover::SetupResult& made,
+Entries universal_setup_entries(const std::string& system, const prover::SetupResult& result,
                                 const R1csFile& r1cs) {
   if (system != "fflonk") {
-    return {"Reading r1cs", fmt::format("Plonk constraints: {}", made.gate_count),
+    return {"Reading r1cs", fmt::format("Plonk constraints: {}", result.gate_count),
             "Setup Finished"};
   }
   const R1csHeader& header = r1cs.header;
-  const std::size_t additions = made.gate_count - header.constraint_count - header.public_count();
+  const std::size_t additions = result.gate_count - header.constraint_count - header.public_count();
   return {"FFLONK SETUP STARTED",
           "----------------------------",
           "  FFLONK SETUP SETTINGS",
           fmt::format("  Curve:         {}", r1cs.tools.curve().name()),
-          fmt::format("  Circuit power: {}", std::countr_zero(made.row_count)),
-          fmt::format("  Domain size:   {}", made.row_count),
+          fmt::format("  Circuit power: {}", std::countr_zero(result.row_count)),
+          fmt::format("  Domain size:   {}", result.row_count),
           fmt::format("  Vars:          {}", header.wire_count + additions),
           fmt::format("  Public vars:   {}", header.public_count()),
-          fmt::format("  Constraints:   {}", made.gate_count),
+          fmt::format("  Constraints:   {}", result.gate_count),
           fmt::format("  Additions:     {}", additions),
           "----------------------------",
           "FFLONK SETUP FINISHED"};
@@ -127,28 +125,25 @@ base::Status set_up(const SetupArguments& arguments, const Environment& environm
   const prover::KeySetup& setup = arguments.setup(r1cs.tools);
 
   ProgressLine progress("setup");
-  prover::SetupResult made;
-  const auto write = [&](const base::Append& append) -> base::Status {
-    ZKP_TRY(made,
-            setup.write_key({r1cs.bytes(), ptau.bytes(), base::MappedFile::evict},
-                            arguments.memory_bytes(), append, watched_job(environment, progress)));
-    return {};
+  const auto write = [&](const base::Append& append) {
+    return setup.write_key({r1cs.bytes(), ptau.bytes(), base::MappedFile::evict},
+                           arguments.memory_bytes(), append, watched_job(environment, progress));
   };
-  const base::Status saved = save_streamed(
+  auto saved = save_streamed(
       out, {{base::Subject::r1cs, arguments.r1cs}, {base::Subject::ptau, arguments.ptau}},
       environment, write);
   progress.end();
   if (!saved.ok()) say_why_powers_do_not_suit(setup, r1cs, ptau.bytes(), out.messages());
-  ZKP_CHECK(saved);
+  ZKP_TRY(const prover::SetupResult result, std::move(saved));
 
   base::MappedFile::evict(ptau.bytes());
   if (!arguments.has_ceremony) {
-    warn_of(zkey, flaws_of(zkey, {.verification_key_json = made.verification_key_json,
+    warn_of(zkey, flaws_of(zkey, {.verification_key_json = result.verification_key_json,
                                   .ptau = ptau.bytes()}));
     say_as_zkp(out.messages(),
-               {fmt::format("{}: {} gates in {} rows, {} public signals", zkey, made.gate_count,
-                            made.row_count, r1cs.header.public_count())});
-    say_as_snarkjs(out.messages(), universal_setup_entries(arguments.system, made, r1cs));
+               {fmt::format("{}: {} gates in {} rows, {} public signals", zkey, result.gate_count,
+                            result.row_count, r1cs.header.public_count())});
+    say_as_snarkjs(out.messages(), universal_setup_entries(arguments.system, result, r1cs));
     return {};
   }
   warn_of(arguments.ptau, flaws_of(arguments.ptau, {.ptau = ptau.bytes()}));
@@ -156,22 +151,23 @@ base::Status set_up(const SetupArguments& arguments, const Environment& environm
               "this key has no contributions yet, so anyone can forge proofs with it. Add one with "
               "`zkp zkey contribute` before you use it",
               base::Reason::unsafe_key);
-  report_hash("circuit", made.circuit_hash);
+  report_hash("circuit", result.circuit_hash);
   say_as_zkp(out.messages(),
-             {sizes_text(zkey, r1cs.header), hash_text("Circuit Hash: ", made.circuit_hash)});
-  say_as_snarkjs(out.messages(), setup_entries(made.circuit_hash));
+             {sizes_text(zkey, r1cs.header), hash_text("Circuit Hash: ", result.circuit_hash)});
+  say_as_snarkjs(out.messages(), setup_entries(result.circuit_hash));
   return {};
 }
 
 }  // namespace
 
-void add_setup_command(CLI::App& group, Chosen& chosen) {
-  SetupArguments usual{.system = group.get_name(), .zkey = {}};
-  usual.has_ceremony = usual.setup(tools_of(prover::engine::default_curve())).ceremony() != nullptr;
-  const auto declare = [&](CLI::App& command, SetupArguments& arguments) {
-    arguments = usual;
+void add_setup_command(CLI::App& proof_system, Chosen& chosen) {
+  SetupArguments defaults{.system = proof_system.get_name(), .zkey = {}};
+  defaults.has_ceremony =
+      defaults.setup(tools_of(prover::engine::default_curve())).ceremony() != nullptr;
+  const auto declare = [defaults](CLI::App& command, SetupArguments& arguments) {
+    arguments = defaults;
     add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
-    if (!usual.has_ceremony) {
+    if (!defaults.has_ceremony) {
       arguments.zkey = "circuit.zkey";
       add_file_argument(command, "ptau", arguments.ptau, "Powers of tau (.ptau)");
       add_file_argument(command, "zkey", arguments.zkey, "Key to write (.zkey)");
@@ -186,11 +182,11 @@ void add_setup_command(CLI::App& group, Chosen& chosen) {
         ->check(CLI::Range(prover::kMinSetupMemoryBytes >> 20, std::uint64_t{1} << 24));
   };
   add_command<SetupArguments>(
-      group, chosen, "setup",
-      usual.has_ceremony
+      proof_system, chosen, "setup",
+      defaults.has_ceremony
           ? fmt::format("Make the first proving key of a ceremony, as snarkjs does.\n"
                         "`zkp {} setup CIRCUIT.r1cs KEY.zkey` makes a development key.",
-                        usual.system)
+                        defaults.system)
           : "Make a proving key from powers of tau, as snarkjs does",
       declare, set_up);
 }

@@ -3,17 +3,14 @@
 
 #include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
-#include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/client/task_request.h"
 #include "cli/client/uploads.h"
-#include "cli/output/progress_line.h"
 #include "cli/private_proving/prove_privately.h"
 #include "cli/views/views.h"
-#include "prover/engine/systems.h"
 
 namespace zkp::apps {
 namespace {
@@ -60,18 +57,18 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
   warn_if_unsafe(key_path, {.verification_key_json = key.text()});
   const WitnessFiles files{.wasm = operators.circuit.wasm, .input = options.inputs_file};
   ZKP_TRY(auto read, read_witness_files(files));
-  ZKP_TRY(const auto w, calculate_witness(read, files, environment));
+  ZKP_TRY(const auto witness, calculate_witness(read, files, environment));
   read = {};
-  ZKP_TRY(const PrivateProof made, prove_privately(operators, w,
-                                                   {.random = environment.random,
-                                                    .timeout_s = options.result.timeout_s,
-                                                    .stop = environment.stop}));
-  const Json result{{"proof", Json::parse(made.proof.proof_json)},
-                    {"public_signals", Json::parse(made.proof.public_signals_json)}};
+  ZKP_TRY(const PrivateProof proved, prove_privately(operators, witness,
+                                                     {.random = environment.random,
+                                                      .timeout_s = options.result.timeout_s,
+                                                      .stop = environment.stop}));
+  const Json result{{"proof", Json::parse(proved.proof.proof_json)},
+                    {"public_signals", Json::parse(proved.proof.public_signals_json)}};
   std::vector<ReceiptFile> receipts;
-  for (std::size_t i = 0; i < made.receipts.size(); ++i) {
+  for (std::size_t i = 0; i < proved.receipts.size(); ++i) {
     const std::string& name = operators.operators[i].name;
-    const base::Result<std::string>& receipt = made.receipts[i];
+    const base::Result<std::string>& receipt = proved.receipts[i];
     if (!receipt.ok()) {  // The proof is valid even without a receipt.
       fmt::print(stderr, "zkp: there is no receipt of operator {}: {}\n", name,
                  receipt.error().message);

@@ -5,9 +5,7 @@
 #include "apps/zkp/calldata.h"
 #include "apps/zkp/files.h"
 #include "base/os/folder.h"
-#include "cli/output/progress_line.h"
 #include "cli/views/views.h"
-#include "prover/engine/systems.h"
 
 namespace zkp::apps {
 namespace {

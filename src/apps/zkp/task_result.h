@@ -13,8 +13,8 @@ namespace zkp::apps {
 // How a command waits for a task, and what it does with the proof.
 struct ResultOptions {
   int timeout_s = 600;
-  std::string folder;     // If it is set, the files of the proof are saved there.
-  bool calldata = false;  // Print the arguments of the Solidity verifier instead of the task.
+  std::string folder;     // The files of the proof go to this folder, unless it is empty.
+  bool calldata = false;  // The Solidity verifier's arguments are printed instead of the task.
   AnswerFormat format;
 };
 void declare_result(CLI::App& command, ResultOptions& options);

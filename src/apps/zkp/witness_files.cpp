@@ -5,20 +5,15 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/curve_tools.h"
-#include "apps/zkp/files.h"
-#include "apps/zkp/witness_explanation.h"
-#include "cli/output/report.h"
-#include "cli/output/voice.h"
+#include "apps/zkp/witness_sources.h"
 
 namespace zkp::apps {
 namespace {
 
-namespace witness = prover::witness;
-
 // A program has only the hashes of its inputs' names. If inputs are missing, this looks for their
 // names in the symbols.
 base::Status refuse_missing_inputs(const prover::WitnessProgram& program,
-                                   const witness::Inputs& inputs, const WitnessFiles& files,
+                                   const prover::witness::Inputs& inputs, const WitnessFiles& files,
                                    const UserFile* sym) {
   constexpr std::ptrdiff_t kMaxNames = 50;
   const prover::WitnessTools& tools = tools_of(program.curve()).witnesses();
@@ -46,8 +41,7 @@ base::Status refuse_missing_inputs(const prover::WitnessProgram& program,
 
 base::Result<std::unique_ptr<const prover::WitnessProgram>> open_program(const std::string& path) {
   ZKP_TRY(const auto wasm, UserFile::open(path, Kind::wasm));
-  ZKP_TRY_FILE(auto program, path, prover::engine::read_program(wasm.bytes()));
-  return program;
+  return about_file(path, prover::engine::read_program(wasm.bytes()));
 }
 
 }  // namespace
@@ -66,7 +60,7 @@ base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& cu
 }
 
 base::Result<prover::witness::Inputs> read_input_file(const prover::Curve& curve,
-                                                      const files::UserFile& file,
+                                                      const UserFile& file,
                                                       const std::string& path) {
   std::vector<base::ErrorDetail> warnings;
   ZKP_TRY_FILE(auto inputs, path, curve.read_inputs(file.text(), &warnings));
@@ -95,10 +89,8 @@ prover::engine::Options engine_options(const Environment& environment) {
 base::Result<prover::circuit::Witness> calculate_witness(const ProgramAndInputs& read,
                                                          const WitnessFiles& files,
                                                          const Environment& environment) {
-  ZKP_TRY_FILE(
-      auto values, files.wasm,
-      prover::engine::calculate_witness(*read.program, read.inputs, engine_options(environment)));
-  return values;
+  return about_file(files.wasm, prover::engine::calculate_witness(*read.program, read.inputs,
+                                                                  engine_options(environment)));
 }
 
 }  // namespace zkp::apps

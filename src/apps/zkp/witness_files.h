@@ -1,9 +1,6 @@
 #pragma once
 
-#include <string>
-
-#include "cli/command/command.h"
-#include "files/user_file.h"
+#include "apps/zkp/files.h"
 #include "prover/engine/prove.h"
 
 // Reads witnesses, witness programs and their inputs from files.
@@ -15,25 +12,24 @@ struct WitnessFiles {
 };
 
 // Reads a .wtns, and warns if it has values that are not below r.
-base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& curve,
-                                                         files::UserFile file,
+base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& curve, UserFile file,
                                                          const std::string& path);
 
 // Reads circom's input.json, and prints its warnings. Errors name `path`.
 base::Result<prover::witness::Inputs> read_input_file(const prover::Curve& curve,
-                                                      const files::UserFile& file,
+                                                      const UserFile& file,
                                                       const std::string& path);
 
 struct ProgramAndInputs {
   std::unique_ptr<const prover::WitnessProgram> program;
   prover::witness::Inputs inputs;
 };
-// An error names the missing inputs if `sym`, or else a .sym file near the program, has their
-// names.
+// Reads a witness program and its inputs. An error lists the missing inputs if `sym`, or else a
+// .sym file near the program, has their names.
 base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files,
-                                                  const files::UserFile* sym = nullptr);
+                                                  const UserFile* sym = nullptr);
 
-// With these options, the circuit's log() goes to standard error.
+// Returns options with which the circuit's log() goes to standard error.
 prover::engine::Options engine_options(const Environment& environment);
 
 base::Result<prover::circuit::Witness> calculate_witness(const ProgramAndInputs& read,

@@ -4,8 +4,6 @@
 #include <filesystem>
 #include <set>
 
-#include "base/os/file.h"
-
 namespace zkp::apps {
 namespace {
 
@@ -20,7 +18,7 @@ void add_once(SourcePaths& paths, const std::filesystem::path& path) {
   if (std::ranges::count(paths, normal) == 0) paths.push_back(normal);
 }
 
-// The nearest folders come first.
+// Returns the folders of the files, the working folder and their parents, nearest first.
 SourcePaths folders_around(const std::vector<std::string>& files) {
   SourcePaths starts, folders;
   for (const std::string& file : files) starts.push_back(std::filesystem::path(file).parent_path());
@@ -96,7 +94,7 @@ class SourceFinder {
 
   void add_includes() {
     for (; followed_ < files_.size(); ++followed_) {
-      const SourceFile& file = files_[followed_];  // It is valid until add() is called.
+      const SourceFile& file = files_[followed_];  // add() invalidates this reference.
       const auto folder = std::filesystem::path(file.path()).parent_path();
       for (const std::string& name : std::vector(file.includes().begin(), file.includes().end())) {
         const auto is_in = [&](const std::filesystem::path& other) { return add(other / name); };
@@ -130,6 +128,37 @@ class SourceFinder {
 };
 
 }  // namespace
+
+std::string find_sym_file(const std::string& wasm) {
+  const std::filesystem::path beside = with_extension(wasm, "sym");
+  const auto above = (beside.parent_path() / ".." / beside.filename()).lexically_normal();
+  return (!base::File::open(beside).ok() && base::File::open(above).ok() ? above : beside).string();
+}
+
+void declare_sources(CLI::App& command, SourceArguments& arguments) {
+  command
+      .add_option("--circom", arguments.main_file,
+                  "The circuit's main source file (default: NAME.circom near the other files)")
+      ->type_name("FILE");
+  command
+      .add_option("-l,--library", arguments.libraries,
+                  "A folder with included files, as for circom")
+      ->type_name("FOLDER")
+      ->allow_extra_args(false);
+}
+
+base::Status check_sources(const SourceArguments& arguments) {
+  if (!arguments.main_file.empty()) ZKP_CHECK(base::File::open(arguments.main_file));
+#if !defined(__wasm__)
+  for (const std::string& library : arguments.libraries) {
+    std::error_code error;
+    if (!std::filesystem::is_directory(library, error)) {
+      warn({library, "there is no such folder, so -l has no effect"});
+    }
+  }
+#endif
+  return {};
+}
 
 prover::FindSources source_finder(SourceArguments arguments, std::vector<std::string> outputs) {
   return [arguments = std::move(arguments), outputs = std::move(outputs)](const std::string& file,

@@ -1,17 +1,24 @@
 #pragma once
 
-#include <string>
-#include <vector>
-
+#include "apps/zkp/files.h"
 #include "prover/tools/witness_tools.h"
 
+// Finds a circuit's symbols and source files, with which a wrong witness is explained.
 namespace zkp::apps {
+
+// Returns the path of the .sym file of a witness program. It is beside the program, or beside the
+// folder NAME_js where circom writes it. If there is none, the result is the first of these.
+std::string find_sym_file(const std::string& wasm);
 
 // The user's optional hints about where the .circom files are.
 struct SourceArguments {
   std::string main_file;
-  std::vector<std::string> libraries;  // These are folders, like those of circom's -l.
+  std::vector<std::string> libraries;  // Each is a folder, as for circom's option -l.
 };
+
+void declare_sources(CLI::App& command, SourceArguments& arguments);
+// Fails if the user has named a file that cannot be read, and warns of a missing folder.
+base::Status check_sources(const SourceArguments& arguments);
 
 // Returns a function that looks for the circuit's .circom files. The main file has the name of one
 // of circom's `outputs`. It is in one of their folders or the working folder, above these, or in a

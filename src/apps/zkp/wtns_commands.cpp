@@ -1,22 +1,25 @@
-// The commands `zkp wtns calculate`, `debug`, `check` and `export json`. Their arguments are in the
-// order of snarkjs.
+// The commands `zkp wtns calculate`, `debug`, `check` and `export json`. Their arguments are in
+// snarkjs' order.
 #include <fmt/format.h>
 
 #include "apps/zkp/commands.h"
-#include "apps/zkp/r1cs_file.h"
-#include "apps/zkp/streamed_output.h"
-#include "apps/zkp/witness_explanation.h"
+#include "apps/zkp/curve_tools.h"
 #include "apps/zkp/witness_files.h"
-#include "cli/output/voice.h"
-#include "prover/formats/generic/sym.h"
+#include "apps/zkp/witness_sources.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace formats = prover::formats;
 
-base::Status about_path(const std::string& path, base::Status status) {
-  return status.ok() ? status : about_file(path, std::move(status).error());
+// Prints the explanation, or puts it into the report of --json. Under the name `snarkjs`, it goes
+// to standard error, because scripts read standard output.
+void show_explanation(const prover::ExplanationTexts& explanation, std::FILE* stream) {
+  if (has_report()) return report("explanation", explanation.json);
+  if (snarkjs_voice() != nullptr) stream = stderr;
+  std::fflush(stdout);
+  std::fputs((explanation.text + "\n\n").c_str(), stream);
+  std::fflush(stream);
 }
 
 struct CalculateArguments {
@@ -63,7 +66,7 @@ class Debugger {
     ZKP_CHECK(read_symbols());
     ZKP_TRY(const auto r1cs, R1csFile::open(arguments_.r1cs));
     ZKP_TRY_FILE(system_, arguments_.r1cs, tools_.read_constraints(r1cs.bytes()));
-    return about_path(arguments_.r1cs, system_->check_fit(*read_.program));
+    return about_file(arguments_.r1cs, system_->check_fit(*read_.program));
   }
 
   base::Result<prover::circuit::Witness> calculate(const Environment& environment) {
@@ -97,7 +100,7 @@ class Debugger {
  private:
   base::Status read_symbols() {
     ZKP_TRY_FILE(symbols_, arguments_.sym, formats::read_symbols(sym_));
-    return about_path(arguments_.sym, tools_.fit_symbols(symbols_, *read_.program));
+    return about_file(arguments_.sym, tools_.fit_symbols(symbols_, *read_.program));
   }
 
   const DebugArguments& arguments_;
@@ -153,7 +156,7 @@ base::Status export_witness(const ExportWitnessArguments& arguments,
   ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
   const prover::CurveTools& tools = tools_of_file(wtns.bytes());
   ZKP_TRY(const auto witness, read_witness_file(tools.curve(), std::move(wtns), arguments.witness));
-  return out.save_pieces([&](std::size_t, const base::Append& append) {
+  return save_with(out, [&](const base::Append& append) {
     return tools.witnesses().export_json(witness, append);
   });
 }
@@ -189,7 +192,7 @@ base::Status check(const CheckArguments& arguments, const Environment& /*environ
     ZKP_CHECK(check_sources(arguments.sources));
     ZKP_TRY(sym, UserFile::open(arguments.sym, Kind::sym));
     ZKP_TRY_FILE(symbols, arguments.sym, formats::read_symbols(sym->text()));
-    ZKP_CHECK(about_path(arguments.sym, constraints->fit_symbols(symbols)));
+    ZKP_CHECK(about_file(arguments.sym, constraints->fit_symbols(symbols)));
   }
   const prover::Curve& curve = r1cs.tools.curve();
   ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));

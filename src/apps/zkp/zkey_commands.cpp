@@ -5,7 +5,6 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
-#include "cli/output/voice.h"
 #include "prover/engine/systems.h"
 #include "prover/solidity/contract.h"
 
@@ -55,8 +54,7 @@ struct CalldataArguments {
   std::string first = "public.json", proof = "proof.json";
 };
 
-// snarkjs has a file for the public signals and one for the proof. Answers of the network have
-// both.
+// snarkjs has separate files for the signals and the proof. An answer of the network has both.
 base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
   ZKP_TRY(const auto first, UserFile::open_json(arguments.first, base::Subject::public_signals));
   const Json answer = Json::parse(first.text(), nullptr, false);
@@ -65,9 +63,7 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
   }
   const auto second = UserFile::open_json(arguments.proof, base::Subject::proof);
   const prover::Curve& curve = engine::curve_of_json(second.ok() ? second->text() : "");
-  if (const auto signals = curve.normalize_public_signals(first.text()); !signals.ok()) {
-    return about_file(arguments.first, signals.error());
-  }
+  ZKP_CHECK(about_file(arguments.first, curve.normalize_public_signals(first.text())));
   if (!second.ok()) return second.error();
   const statement::Proof proof{.proof_json = std::string(second->text()),
                                .public_signals_json = std::string(first.text())};
@@ -75,7 +71,7 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
   if (calldata.ok() && Json::parse(proof.proof_json, nullptr, false).contains("eval_r")) {
     warn({arguments.proof, prover::kProofBeforeSnarkjs07});
   }
-  return calldata.ok() ? calldata : about_file(arguments.proof, calldata.error());
+  return about_file(arguments.proof, std::move(calldata));
 }
 
 base::Status export_solidity_calldata(const CalldataArguments& arguments, const Environment&) {
@@ -114,6 +110,7 @@ void add_zkey_commands(CLI::App& app, Chosen& chosen) {
         add_file_argument(command, "proof", arguments.proof, "Proof (JSON)");
       },
       export_solidity_calldata);
+  add_key_exchange_commands(*group, chosen);
 }
 
 }  // namespace zkp::apps

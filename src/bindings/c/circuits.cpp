@@ -5,7 +5,6 @@
 
 #include "bindings/c/handles.h"
 #include "files/about_file.h"
-#include "prover/engine/systems.h"
 
 namespace zkp::bindings {
 namespace {

@@ -21,9 +21,17 @@ std::string_view text_view(const void* data, std::size_t size_bytes) {
   return {static_cast<const char*>(data), size_bytes};
 }
 
-base::Status output_text(std::string_view text, zkp_buffer** output) {
-  *output = buffer_of(base::as_bytes(text)).release();
-  return {};
+using Text = base::Result<std::string>;
+
+// Runs `make_text` as the body of a function whose output is a text.
+template <class MakeText>
+zkp_error* call_for_text(zkp_buffer** output, const MakeText& make_text) {
+  const auto work = [&]() -> base::Status {
+    ZKP_TRY(const std::string text, make_text());
+    *output = buffer_of(base::as_bytes(text)).release();
+    return {};
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, output);
 }
 
 // The witness is freed before the shares are copied.
@@ -42,11 +50,11 @@ std::unique_ptr<zkp_buffer> serialize_shares(const prover::PrivateProving::Share
   return buffer;
 }
 
-base::Status list_flaws(const prover::safety::Evidence& evidence, zkp_buffer** lines) {
+Text list_flaws(const prover::safety::Evidence& evidence) {
   ZKP_TRY(const auto flaws, engine::find_flaws(evidence));
   std::string text;
   for (const auto& flaw : flaws) text += std::string(name_of(flaw.kind)) + ' ' + flaw.text + '\n';
-  return output_text(text, lines);
+  return text;
 }
 
 }  // namespace
@@ -55,53 +63,45 @@ base::Status list_flaws(const prover::safety::Evidence& evidence, zkp_buffer** l
 using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
 
 zkp_error* zkp_js_verification_key(const void* excerpt, size_t size, zkp_buffer** key_json) {
-  const auto work = [&]() -> zkp::base::Status {
+  return call_for_text(key_json, [&]() -> Text {
     const auto zkey = byte_view(excerpt, size);
-    ZKP_TRY(const auto json, engine::system_of_key(zkey).verification_key_json_from_excerpt(zkey));
-    return output_text(json, key_json);
-  };
-  return call(ZKP_INVALID_ARGUMENT, work, key_json);
+    return engine::system_of_key(zkey).verification_key_json_from_excerpt(zkey);
+  });
 }
 
 zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void* public_json,
                            size_t public_size, zkp_buffer** calldata) {
-  const auto work = [&]() -> zkp::base::Status {
+  return call_for_text(calldata, [&]() -> Text {
     const zkp::statement::Proof proof{std::string(text_view(proof_json, proof_size)),
                                       std::string(text_view(public_json, public_size))};
-    ZKP_TRY(const auto text, engine::system_of_json(proof.proof_json).solidity_calldata(proof));
-    return output_text(text, calldata);
-  };
-  return call(ZKP_INVALID_ARGUMENT, work, calldata);
+    return engine::system_of_json(proof.proof_json).solidity_calldata(proof);
+  });
 }
 
 zkp_error* zkp_js_check_proof(const void* proof_json, size_t proof_size, const void* public_json,
                               size_t public_size, zkp_buffer** empty) {
-  const auto work = [&]() -> zkp::base::Status {
+  return call_for_text(empty, [&]() -> Text {
     const std::string_view proof = text_view(proof_json, proof_size);
     const auto& curve = engine::curve_of_json(proof);
     ZKP_CHECK(curve.normalize_public_signals(text_view(public_json, public_size)));
     ZKP_CHECK(groth16_over(curve).check_proof_points(proof));
-    return output_text("", empty);
-  };
-  return call(ZKP_INVALID_ARGUMENT, work, empty);
+    return std::string();
+  });
 }
 
 zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** lines) {
-  const auto work = [&] {
-    return list_flaws({.verification_key_json = text_view(key_json, key_size)}, lines);
-  };
-  return call(ZKP_INVALID_ARGUMENT, work, lines);
+  return call_for_text(lines, [&]() -> Text {
+    return list_flaws({.verification_key_json = text_view(key_json, key_size)});
+  });
 }
 
 zkp_error* zkp_js_judge_zkey(const void* key_json, size_t key_size, const void* contributions,
                              size_t contributions_size, zkp_buffer** lines) {
-  const auto work = [&] {
+  return call_for_text(lines, [&]() -> Text {
     return list_flaws({.verification_key_json = text_view(key_json, key_size),
                        .contributions = byte_view(contributions, contributions_size),
-                       .is_thorough = contributions_size == 0},
-                      lines);
-  };
-  return call(ZKP_INVALID_ARGUMENT, work, lines);
+                       .is_thorough = contributions_size == 0});
+  });
 }
 
 zkp_error* zkp_js_split(const void* r1cs, size_t r1cs_size, const void* wtns, size_t wtns_size,
@@ -121,16 +121,13 @@ zkp_error* zkp_js_combine(const void* key_json, size_t key_size, const void* pub
                           size_t public_size, const void* answer_1, size_t size_1,
                           const void* answer_2, size_t size_2, const void* answer_3, size_t size_3,
                           zkp_buffer** proof_json) {
-  const auto work = [&]() -> zkp::base::Status {
+  return call_for_text(proof_json, [&]() -> Text {
     ZKP_TRY(const auto options, default_options());
     const std::string_view key = text_view(key_json, key_size);
     const auto& client = *groth16_over(engine::curve_of_json(key)).private_proving();
-    ZKP_TRY(const auto proof,
-            client.combine(key, text_view(public_json, public_size),
-                           {byte_view(answer_1, size_1), byte_view(answer_2, size_2),
-                            byte_view(answer_3, size_3)},
-                           options.random));
-    return output_text(proof, proof_json);
-  };
-  return call(ZKP_INVALID_ARGUMENT, work, proof_json);
+    return client.combine(
+        key, text_view(public_json, public_size),
+        {byte_view(answer_1, size_1), byte_view(answer_2, size_2), byte_view(answer_3, size_3)},
+        options.random);
+  });
 }

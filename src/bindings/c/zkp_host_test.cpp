@@ -17,7 +17,7 @@
 namespace zkp::bindings::calls {
 namespace {
 
-// Loads, logs, starts a translation, proves, verifies, traps and fails.
+// Loads, logs, starts to unroll, proves, verifies, traps and fails.
 void use_the_library() {
   const auto job = new_job();
   zkp_job_set_threads(job, 2);

@@ -49,8 +49,8 @@ class Job : public testing::Test {
     return result;
   }
 
-  // Calculates witnesses without a job until the program has been translated to its faster form.
-  static void translate(const zkp_program* slow, std::string_view inputs) {
+  // Calculates witnesses without a job until the program has been unrolled.
+  static void unroll(const zkp_program* slow, std::string_view inputs) {
     const std::uint64_t before = zkp_program_memory_bytes(slow);
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(5);
     while (zkp_program_memory_bytes(slow) == before) {
@@ -126,10 +126,10 @@ TEST_F(Job, GivesTheLinesBeforeAFailedAssertion) {
   EXPECT_THAT(lines, ElementsAre("counting to 3", "done"));
 }
 
-TEST_F(Job, ATranslatedProgramGivesTheSameWitnessesLinesAndErrors) {
+TEST_F(Job, AnUnrolledProgramGivesTheSameWitnessesLinesAndErrors) {
   const auto weigh = open_program(kWeigh + ".wasm");
   const std::string inputs = read(kWeigh + ".json"), expected = read(kWeigh + ".wtns");
-  ASSERT_NO_FATAL_FAILURE(translate(weigh, inputs));
+  ASSERT_NO_FATAL_FAILURE(unroll(weigh, inputs));
   for (int i = 0; i < 3; ++i) {
     EXPECT_EQ(calculate(weigh, inputs).bytes, expected);
     EXPECT_EQ(calculate(weigh, inputs, job).bytes, expected);
@@ -139,7 +139,7 @@ TEST_F(Job, ATranslatedProgramGivesTheSameWitnessesLinesAndErrors) {
   EXPECT_THAT(lines, ElementsAre("b is 7", "b is 7", "b is 7"));
 }
 
-TEST_F(Job, AProgramCanBeFreedDuringItsTranslation) {
+TEST_F(Job, AProgramCanBeFreedWhileItIsUnrolled) {
   const std::string wasm = read(kWeigh + ".wasm"), inputs = read(kWeigh + ".json");
   for (int round = 0; round < 10; ++round) {
     const auto weigh = program_from(wasm);
@@ -219,7 +219,7 @@ TEST_F(Job, CircuitsOutliveTheJobThatLoadedThem) {
   const auto own_program = open_program(kProduct + "product.wasm", loader);
   zkp_job_cancel(loader);
   loader.handle.reset();
-  translate(own_program, kProductInputs);
+  unroll(own_program, kProductInputs);
   EXPECT_TRUE(proves_product(full_prove(own_key, own_program, kProductInputs)));
 }
 
@@ -262,7 +262,7 @@ TEST_F(Job, CancellingEndsAllCallsThatShareTheJob) {
   for (auto& result : results) EXPECT_EQ(result.get(), ZKP_CANCELLED);
 }
 
-// The program is translated in the background during this test.
+// The program is unrolled in the background during this test.
 TEST_F(Job, ManyThreadsShareAKeyAProgramAVerifierAndAJob) {
   const auto shared_job = new_job();
   const auto shared_key = open_key(kProduct + "product.zkey");

@@ -89,7 +89,7 @@ TEST_F(Prepared, TheCacheCanBeCopiedToOtherKeysAsBytesOrAsAFile) {
   }
 }
 
-TEST_F(Prepared, AProgramGetsItsTranslationFromTheCacheBesideTheKey) {
+TEST_F(Prepared, AProgramGetsItsStepsFromTheCacheBesideTheKey) {
   ASSERT_EQ(prepare(), ZKP_OK);
   const KeyWithCache files(zkey, export_cache(key).bytes);
   const auto opened = open_key(files.key.path());

@@ -8,11 +8,6 @@ const prover::ProofSystem& groth16_for(base::ByteView zkey) {
   return prover::engine::system_named(prover::engine::curve_of_file(zkey), statement::kGroth16);
 }
 
-base::Status require_groth16(const prover::LoadedKey& key) {
-  ZKP_CHECK(groth16_for(key.file()).public_count(key.file()));
-  return {};
-}
-
 base::Result<statement::Proof> compact_proof(const prover::LoadedKey& key, base::ByteView wtns) {
   ZKP_TRY(const auto options, default_options());
   ZKP_TRY(const auto witness, prover::engine::read_witness(key, wtns));

@@ -8,9 +8,6 @@ namespace zkp::bindings {
 // Returns Groth16 over the curve of this key. Its readers refuse the keys of other proof systems.
 const prover::ProofSystem& groth16_for(base::ByteView zkey);
 
-// Returns invalid_argument unless the key is for Groth16, the only proof system of rapidsnark.
-base::Status require_groth16(const prover::LoadedKey& key);
-
 // Proves a witness (.wtns) with engine::prove(), and returns JSON without white space.
 base::Result<statement::Proof> compact_proof(const prover::LoadedKey& key, base::ByteView wtns);
 

@@ -1,5 +1,4 @@
 // Implements rapidsnark's C interface, include/rapidsnark/prover.h, with our engine.
-#include <algorithm>
 
 #include <fmt/format.h>
 #include <rapidsnark/prover.h>
@@ -43,6 +42,12 @@ int run_call(char* message, Size message_size, const Work& work) {
 Result<base::ByteView> view_of(const void* data, Size size, const char* name) {
   ZKP_CHECK(require(data, name));
   return base::ByteView(static_cast<const std::uint8_t*>(data), size);
+}
+
+// Fails with invalid_argument unless the key is for Groth16, rapidsnark's only proof system.
+Status require_groth16(const prover::LoadedKey& key) {
+  ZKP_CHECK(groth16_for(key.file()).public_count(key.file()));
+  return {};
 }
 
 Result<HeldKey> open_groth16_key(const char* path) {

@@ -11,7 +11,7 @@ extern "C" {
 
 // Copies the request, and has the given executor call zkp_wasm_help() with it.
 [[clang::import_module("host"), clang::import_name("send")]]
-void zkp_host_send(unsigned helper, const void* request, std::size_t size);
+void zkp_host_send(unsigned executor, const void* request, std::size_t size);
 [[clang::import_module("host"), clang::import_name("progress")]]
 void zkp_host_progress(double fraction);
 [[clang::import_module("host"), clang::import_name("log")]]
@@ -36,9 +36,9 @@ void zkp_wasm_translate(const zkp_program* program);
 // outputs stay null until the proof is complete, and the key must live until then. A new proof or
 // an error ends the previous proof, and the caller must drop any further answers for it.
 zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* wtns, std::size_t size,
-                                unsigned helpers, zkp_buffer** proof_json,
+                                unsigned executors, zkp_buffer** proof_json,
                                 zkp_buffer** public_json);
-zkp_error* zkp_wasm_take_answer(unsigned helper, const void* answer, std::size_t size,
+zkp_error* zkp_wasm_take_answer(unsigned executor, const void* answer, std::size_t size,
                                 zkp_buffer** proof_json, zkp_buffer** public_json);
 
 // Answers a request on an executor. Frees the request, which must come from zkp_wasm_allocate().

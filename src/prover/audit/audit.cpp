@@ -2,9 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/audit/contract_code.h"
-#include "prover/audit/origin.h"
-#include "prover/audit/unused_signals.h"
+#include "prover/audit/checks.h"
 #include "prover/ceremony/verify_powers.h"
 #include "prover/engine/systems.h"
 #include "prover/formats/ptau_layout.h"

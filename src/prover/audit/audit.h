@@ -1,9 +1,5 @@
 #pragma once
 
-#include <optional>
-#include <vector>
-
-#include "base/result.h"
 #include "prover/job/job.h"
 #include "prover/tools/audit_report.h"
 

@@ -1,10 +1,10 @@
-#include "prover/audit/contract_code.h"
-
+// Checks the code of a Solidity verifier.
 #include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "prover/audit/checks.h"
 #include "prover/formats/prime.h"
 #include "prover/safety/flaws.h"
 #include "prover/solidity/contract.h"

@@ -1,8 +1,8 @@
-#include "prover/audit/origin.h"
-
+// Checks whether a key was made from the circuit and the powers of tau that it comes with.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "prover/audit/checks.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/r1cs_layout.h"
@@ -16,7 +16,8 @@ namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
 
 // Turns the result of a check into a line of the report. Returns whether it has passed.
-base::Result<bool> record(const base::Status& check, const char* kind, const File& file,
+template <class T>
+base::Result<bool> record(const base::Result<T>& check, const char* kind, const File& file,
                           std::string passed, Report& report) {
   if (check.ok()) {
     report.checked.push_back(std::move(passed));
@@ -27,13 +28,10 @@ base::Result<bool> record(const base::Status& check, const char* kind, const Fil
   return false;
 }
 
-base::Error mismatch(std::string message) {
-  return {base::ErrorCode::failed_precondition, std::move(message)};
-}
-
-// Returns the number of wires. For Groth16, this leaves points at infinity to engine::find_flaws().
-base::Result<std::uint64_t> check_whole(const Key& key, std::optional<base::ByteView> r1cs,
-                                        const Job& job) {
+// Checks a .zkey, and returns its number of wires. For Groth16, points at infinity are left to
+// engine::find_flaws().
+base::Result<std::uint64_t> check_all_sections(const Key& key, std::optional<base::ByteView> r1cs,
+                                               const Job& job) {
   if (!key.is_groth16()) {
     ZKP_TRY(const KeyFacts facts, key.setup.system().check_key({r1cs, key.file.bytes}, job));
     return facts.wire_count;
@@ -61,14 +59,14 @@ base::Status audit_program(const File& wasm, std::uint64_t wire_count, const Fil
 base::Result<std::string> key_made_again(const Key& key, const SetupFiles& files, const Job& job) {
   if (!key.is_groth16()) {
     const base::Append discard = [](base::ByteView) { return base::Status(); };
-    ZKP_TRY(SetupResult made, key.setup.write_key(files, kUsualSetupMemoryBytes, discard, job));
-    return std::move(made.verification_key_json);
+    ZKP_TRY(SetupResult result, key.setup.write_key(files, kUsualSetupMemoryBytes, discard, job));
+    return std::move(result.verification_key_json);
   }
   ZKP_TRY(const auto system, formats::read_r1cs(files.r1cs));
   ZKP_TRY(const base::Bytes first, ceremony::initial_key(system, files.ptau, job));
-  ZKP_TRY(groth16::VerifyingKey made, groth16::read_zkey_verifying_key(first));
-  made.delta2 = groth16::read_verification_key_json(key.json).value().delta2;
-  return write_verification_key_json(made);
+  ZKP_TRY(groth16::VerifyingKey expected, groth16::read_zkey_verifying_key(first));
+  expected.delta2 = groth16::read_verification_key_json(key.json).value().delta2;
+  return write_verification_key_json(expected);
 }
 
 base::Status check_made_from(const Key& key, const SetupFiles& files, const Job& job,
@@ -77,10 +75,11 @@ base::Status check_made_from(const Key& key, const SetupFiles& files, const Job&
     ZKP_CHECK(key.setup.verify_origin(files.r1cs, files.ptau, key.file.bytes, job));
     return {};
   }
-  ZKP_TRY(const std::string made, key_made_again(key, files, job));
-  const std::string members = differences(key.json, made);
+  ZKP_TRY(const std::string expected, key_made_again(key, files, job));
+  const std::string members = differences(key.json, expected);
   if (members.empty()) return {};
-  return mismatch("it was not made from this circuit: a setup gives other values of " + members);
+  return base::Error{base::ErrorCode::failed_precondition,
+                     "it was not made from this circuit: a setup gives other values of " + members};
 }
 
 // Makes the checks that need no setup.
@@ -88,7 +87,7 @@ base::Status audit_without_setup(const Key& key, const Files& files, bool has_ch
                                  Report& report) {
   if (has_chain) {
     const auto chain = ceremony::verify_contributions(key.file.bytes, job.stop, job.progress);
-    ZKP_CHECK(record(chain.ok() ? base::Status() : chain.error(), "invalid_ceremony", key.file,
+    ZKP_CHECK(record(chain, "invalid_ceremony", key.file,
                      fmt::format("The contributions to {} lead to its delta.", key.file.name),
                      report));
   }
@@ -107,18 +106,16 @@ base::Status audit_without_setup(const Key& key, const Files& files, bool has_ch
 
 base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job, Report& report) {
   const auto with_circuit =
-      files.r1cs ? std::optional(check_whole(key, files.r1cs->bytes, job)) : std::nullopt;
-  const auto wires = with_circuit && with_circuit->ok() ? *with_circuit : check_whole(key, {}, job);
-  const auto status_of = [](const auto& result) {
-    return result.ok() ? base::Status() : result.error();
-  };
+      files.r1cs ? std::optional(check_all_sections(key, files.r1cs->bytes, job)) : std::nullopt;
+  const auto wires =
+      with_circuit && with_circuit->ok() ? *with_circuit : check_all_sections(key, {}, job);
   ZKP_TRY(
       const bool is_intact,
-      record(status_of(wires), "damaged", key.file,
+      record(wires, "damaged", key.file,
              fmt::format("Each number and point of {} is well-formed.", key.file.name), report));
   if (!is_intact) return false;
   if (with_circuit) {
-    ZKP_CHECK(record(status_of(*with_circuit), "mismatch", key.file,
+    ZKP_CHECK(record(*with_circuit, "mismatch", key.file,
                      fmt::format("{} has the {} of {}.", key.file.name,
                                  key.is_groth16() ? "matrices A and B" : "gates", files.r1cs->name),
                      report));

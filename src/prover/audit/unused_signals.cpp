@@ -1,8 +1,8 @@
-#include "prover/audit/unused_signals.h"
-
+// Finds the public signals that no constraint uses.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "prover/audit/checks.h"
 #include "prover/formats/generic/sym.h"
 #include "prover/formats/r1cs_layout.h"
 

@@ -69,12 +69,12 @@ ExpectedSignals signals_in(const circuit::Witness& witness, std::size_t count) {
 
 std::span<const Family> CircomChecker::families() const {
   static const std::vector<Family> families = [] {
-    std::vector<Family> made;
+    std::vector<Family> all;
     for (const statement::CatalogueEntry& entry : circuit::catalogue()) {
       const Shape example = Shape::parse(entry.example_shape).value();
-      made.push_back({entry, circuit::build(example).value().constraint_count()});
+      all.push_back({entry, circuit::build(example).value().constraint_count()});
     }
-    return made;
+    return all;
   }();
   return families;
 }

@@ -1,7 +1,6 @@
 #include "prover/engine/prepared.h"
 
 #include <algorithm>
-#include <cstring>
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -31,7 +30,7 @@ struct CacheHead {
   Digest key, program;
 };
 static_assert(sizeof(CacheHead) == base::kArrayAlignment);
-constexpr std::size_t kCheckedFrom = offsetof(CacheHead, key);
+constexpr std::size_t kChecksumEnd = offsetof(CacheHead, key);
 
 CacheHead head_of(ByteView file) { return base::load_le<CacheHead>(file.data()); }
 
@@ -64,7 +63,7 @@ Result<base::SharedBytes> make_cache(const LoadedKey& key, const Preparation& pr
   const std::span<std::uint8_t> file(pages.data(), pages.size_bytes());
   std::move(arrays).move_to(file.subspan(sizeof head));
   base::store_le(file.data(), head);
-  head.checksum = digest_of(file.subspan(kCheckedFrom));
+  head.checksum = digest_of(file.subspan(kChecksumEnd));
   base::store_le(file.data(), head);
   return shared(std::move(pages));
 }
@@ -97,7 +96,7 @@ Result<Cache> Cache::read(base::SharedBytes file, unsigned threads) {
     return Error{ErrorCode::data_loss,
                  fmt::format("it has the version {}, want {}", head.version, kCacheVersion)};
   }
-  if (digest_on(threads, bytes.subspan(kCheckedFrom)) != head.checksum) return damaged;
+  if (digest_on(threads, bytes.subspan(kChecksumEnd)) != head.checksum) return damaged;
   if (reinterpret_cast<std::uintptr_t>(bytes.data()) % base::kArrayAlignment == 0) {
     return Cache(std::move(file));
   }

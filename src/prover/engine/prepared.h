@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <string_view>
 
 #include "base/shared_bytes.h"
 #include "prover/engine/prove.h"

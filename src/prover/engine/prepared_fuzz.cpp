@@ -17,14 +17,15 @@ base::MappedFile test_file(const char* name) {
 // Forges a cache: each three bytes of the input give a position and a new byte, and then the
 // checksum is corrected. Every accepted cache must lead to a proof of the right statement.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  constexpr std::size_t kChecksumAt = 16, kCheckedAt = 32;
+  // The checksum covers all bytes after it.
+  constexpr std::size_t kChecksumAt = 16, kChecksumEnd = kChecksumAt + sizeof(prover::Digest);
   static const auto kZkey = test_file("product.zkey"), kWasm = test_file("product.wasm");
   static const auto kInputs = prover::witness::read_inputs_json(R"({"x": 6, "y": 7})").value();
   static const auto kKey = load_key(kZkey.bytes()).value();
   base::SeededRandom random(1);
   const Options options{**prover::backend::choose_kernels(), random, 1};
   const CircomProgram program = CircomProgram::read(kWasm.bytes(), {}).value();
-  static const auto kRight = full_prove(*kKey, program, kInputs, options).value();
+  static const auto kExpected = full_prove(*kKey, program, kInputs, options).value();
   static const auto kCache =  // It is small, so that many positions are in its program.
       prepare(*kKey, {.program = &program, .memory_bytes = 40'000}, options).value();
 
@@ -32,11 +33,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   for (std::size_t i = 0; i + 3 <= size; i += 3) {
     (*file)[base::load_le<std::uint16_t>(data + i) % file->size()] = data[i + 2];
   }
-  base::store_le(&(*file)[kChecksumAt], digest_of(base::ByteView(*file).subspan(kCheckedAt)));
+  base::store_le(&(*file)[kChecksumAt], digest_of(base::ByteView(*file).subspan(kChecksumEnd)));
   const auto cache = Cache::read({*file, file}, 1);
   if (!cache.ok() || !cache->use_for(*kKey, 1).ok()) return 0;
   ZKP_ASSERT(cache->use_for(program) || size >= 3);
   ZKP_ASSERT(full_prove(*kKey, program, kInputs, options).value().public_signals_json ==
-             kRight.public_signals_json);
+             kExpected.public_signals_json);
   return 0;
 }

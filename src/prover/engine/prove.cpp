@@ -68,9 +68,12 @@ base::Status check_size(const LoadedKey& key, const circuit::Witness& witness) {
       .with(base::Reason::mismatch, base::Subject::wtns);
 }
 
-Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads) {
+Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads,
+                                                  std::string_view system) {
+  const ProofSystem& reader =
+      system.empty() ? system_of_key(zkey) : system_named(curve_of_file(zkey), system);
   return about(base::Subject::zkey,
-               parallel::run_on(threads, [&] { return system_of_key(zkey).load_key(zkey); }));
+               parallel::run_on(threads, [&] { return reader.load_key(zkey); }));
 }
 
 Result<circuit::Witness> calculate_witness(const WitnessProgram& program,

@@ -22,8 +22,10 @@ struct Options {
   std::function<void(std::string_view line)> log = {};
 };
 
-// The errors are those of ProofSystem::load_key(). REQUIRES: `zkey` outlives the result.
-base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads = 0);
+// Loads a key, and fails like ProofSystem::load_key(). If `system` names a proof system, the keys
+// of other systems are refused. REQUIRES: `zkey` outlives the result.
+base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads = 0,
+                                                        std::string_view system = {});
 
 // Reads a .wtns for this key. The errors are those of Curve::read_witness().
 inline base::Result<circuit::Witness> read_witness(const LoadedKey& key, base::ByteView wtns) {

@@ -61,7 +61,8 @@ const Curve& curve_of_file(base::ByteView file) {
 }
 
 const Curve& curve_of_json(std::string_view text) {
-  return curve_of_document(base::parse_json(text));
+  // A verification key can have megabytes, so it is parsed only if there is a choice.
+  return curves().size() == 1 ? default_curve() : curve_of_document(base::parse_json(text));
 }
 
 const ProofSystem& system_named(const Curve& curve, std::string_view name) {
@@ -94,11 +95,13 @@ base::Result<std::unique_ptr<const WitnessProgram>> read_program(
 
 base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence) {
   if (!evidence.zkey.empty()) return system_of_key(evidence.zkey).find_flaws(evidence);
-  const auto key = base::parse_json(evidence.verification_key_json);
+  const std::string_view json = evidence.verification_key_json;
+  if (!evidence.system.empty()) {
+    return system_named(curve_of_json(json), evidence.system).find_flaws(evidence);
+  }
+  const auto key = base::parse_json(json);
   const Curve& curve = key.ok() ? curve_of_document(key) : curve_of_file(evidence.ptau);
-  const std::string name =
-      evidence.system.empty() ? text_member(key, "protocol") : std::string(evidence.system);
-  return system_named(curve, name).find_flaws(evidence);
+  return system_named(curve, text_member(key, "protocol")).find_flaws(evidence);
 }
 
 }  // namespace zkp::prover::engine

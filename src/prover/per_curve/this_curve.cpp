@@ -17,6 +17,10 @@ namespace {
 class ThisCurve final : public Curve {
  public:
   [[nodiscard]] std::string_view name() const override { return curve_constants::kName; }
+  [[nodiscard]] std::string_view title() const override { return curve_constants::kTitle; }
+  [[nodiscard]] std::string_view hyphenated_name() const override {
+    return curve_constants::kHyphenatedName;
+  }
   [[nodiscard]] bool has_name(std::string_view text) const override {
     return formats::is_curve_name(text);
   }

@@ -10,7 +10,6 @@
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/engine/prepared.h"
-#include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
 #include "prover/parallel/threads.h"
@@ -95,9 +94,7 @@ struct CircomProver::Program final : LoadedFile {
   Program(CircomProgram given_program, const base::Sha256Digest& new_digest)
       : program(std::move(given_program)), digest(new_digest) {}
 
-  [[nodiscard]] std::uint64_t memory_bytes() const override {
-    return program.code().memory_bytes();
-  }
+  [[nodiscard]] std::uint64_t memory_bytes() const override { return program.memory_bytes(); }
 
   CircomProgram program;
   base::Sha256Digest digest;  // This is the digest of the .wasm.
@@ -107,8 +104,8 @@ struct CircomProver::Program final : LoadedFile {
 
 CircomProver::CircomProver(const Options& options) : options_(options) {
   if (options_.programs_folder.empty()) return;
-  if (const base::Status made = base::make_folder(options_.programs_folder); !made.ok()) {
-    base::log_warning("Unrolled programs cannot be kept: {}", made.error().message);
+  if (const base::Status created = base::make_folder(options_.programs_folder); !created.ok()) {
+    base::log_warning("Unrolled programs cannot be kept: {}", created.error().message);
   }
 }
 

@@ -1,7 +1,6 @@
 #include "base/assert.h"
 #include "base/control_characters.h"
 #include "prover/engine/systems.h"
-#include "prover/safety/flaws.h"
 #include "prover/safety/rules/ceremony_record.h"
 
 // The text of a flaw becomes a comment in a contract, so it must stay one line.

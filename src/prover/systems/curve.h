@@ -23,6 +23,10 @@ class Curve {
 
   // Returns the name that JSON files have in their member "curve", such as "bn128".
   [[nodiscard]] virtual std::string_view name() const = 0;
+  // Returns the name in messages, such as "BN254".
+  [[nodiscard]] virtual std::string_view title() const = 0;
+  // Returns the name that `snarkjs r1cs info` prints, such as "bn-128".
+  [[nodiscard]] virtual std::string_view hyphenated_name() const = 0;
   // Returns whether snarkjs takes `text` for a name of this curve.
   [[nodiscard]] virtual bool has_name(std::string_view text) const = 0;
   // Returns whether `prime`, a little-endian number, is the modulus of Fq or of Fr.

@@ -12,8 +12,10 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
+// snarkjs cuts a name after 64 UTF-16 units, which is how JavaScript counts characters.
 constexpr std::size_t kMaxNameUnits = 64;
-constexpr std::size_t kMaxBytes = 255;  // The size is stored in one byte.
+// A file stores the size of a name or of a beacon's value in one byte.
+constexpr std::size_t kMaxFieldBytes = 255;
 
 // Returns the length of a UTF-8 text in UTF-16 units. Characters of four bytes count twice.
 std::size_t utf16_units(std::string_view text) {
@@ -33,9 +35,9 @@ bool is_control(char c) {
 }  // namespace
 
 base::Status check_beacon(const Beacon& beacon) {
-  if (beacon.value.empty() || beacon.value.size() > kMaxBytes) {
-    return Error{ErrorCode::invalid_argument,
-                 fmt::format("a beacon of {} bytes, want 1 to {}", beacon.value.size(), kMaxBytes)};
+  if (beacon.value.empty() || beacon.value.size() > kMaxFieldBytes) {
+    return Error{ErrorCode::invalid_argument, fmt::format("a beacon of {} bytes, want 1 to {}",
+                                                          beacon.value.size(), kMaxFieldBytes)};
   }
   if (beacon.iterations_log < Beacon::kMinIterationsLog ||
       beacon.iterations_log > Beacon::kMaxIterationsLog) {
@@ -48,7 +50,7 @@ base::Status check_beacon(const Beacon& beacon) {
 
 base::Status check_parameters(const Parameters& parameters) {
   if (const std::size_t units = utf16_units(parameters.name);
-      units > kMaxNameUnits || parameters.name.size() > kMaxBytes) {
+      units > kMaxNameUnits || parameters.name.size() > kMaxFieldBytes) {
     return Error{ErrorCode::invalid_argument,
                  fmt::format("a name of {} characters, want at most {}", units, kMaxNameUnits)};
   }

@@ -10,8 +10,8 @@ base::Result<std::size_t> KeySetup::verify_origin(base::ByteView r1cs, base::Byt
     return history.contributions.size();
   }
   ZKP_TRY(const std::string key, system().verification_key_json(zkey));
-  ZKP_TRY(const bool has_secrets, has_secrets_of(key, ptau));
-  if (has_secrets) return std::size_t{0};
+  ZKP_TRY(const bool fits, has_secrets_of(key, ptau));
+  if (fits) return std::size_t{0};
   return base::Error{base::ErrorCode::failed_precondition,
                      "the key was not made from these powers of tau"};
 }

@@ -17,6 +17,7 @@ namespace zkp::prover::curves::bn254 {
 inline constexpr const char* kTitle = "BN254";
 inline constexpr const char* kName = "bn128";
 inline constexpr const char* kAcceptedNames[] = {"BN128", "BN254", "ALTBN128"};
+inline constexpr const char* kHyphenatedName = "bn-128";  // `snarkjs r1cs info` prints this name.
 
 // Describes the scalar field, in which circuits compute.
 struct FrParams {

@@ -3,10 +3,10 @@
 #include <fstream>
 #include <malloc.h>
 
-#include <fmt/format.h>
 #include <sys/prctl.h>
 
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
+
 double peak_memory_mb() {
   std::ifstream status("/proc/self/status");
   for (std::string line; std::getline(status, line);) {
@@ -30,4 +30,4 @@ double spread(const std::vector<double>& sorted) {
   return (sorted.back() - sorted.front()) / median(sorted);
 }
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

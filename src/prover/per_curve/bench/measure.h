@@ -1,11 +1,13 @@
 #pragma once
 
+#include <algorithm>
 #include <chrono>
+#include <vector>
 
 // Measures the time and the memory of a computation.
-namespace zkp::prover {
+namespace zkp::prover::inline ZKP_CURVE {
 
-// The peak memory since reset_peak_memory(); see proc_pid_status(5).
+// Returns the peak memory since reset_peak_memory(); see proc_pid_status(5).
 double peak_memory_mb();
 void reset_peak_memory();
 
@@ -26,4 +28,4 @@ double median(const std::vector<double>& sorted);
 // Returns the range of the runs divided by the median, as a measure of the noise.
 double spread(const std::vector<double>& sorted);
 
-}  // namespace zkp::prover
+}  // namespace zkp::prover::inline ZKP_CURVE

@@ -45,10 +45,10 @@ Benchmarks::Report describe_scaling(const parallel::Scaling& scaling) {
 
 base::Result<Benchmarks::Example> ThisCurveBenchmarks::make_example(
     std::optional<std::string_view> request_json, std::size_t constraints, const Job& job) const {
-  ZKP_TRY(auto made, request_json ? circuit_of_request(*request_json)
-                                  : groth16::synthetic_circuit(constraints, 1));
-  ZKP_TRY(const auto key, groth16::setup(made.system, job));
-  return Example{groth16::write_zkey(key), std::move(made.witness)};
+  ZKP_TRY(auto example, request_json ? circuit_of_request(*request_json)
+                                     : groth16::synthetic_circuit(constraints, 1));
+  ZKP_TRY(const auto key, groth16::setup(example.system, job));
+  return Example{groth16::write_zkey(key), std::move(example.witness)};
 }
 
 base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(

@@ -24,8 +24,9 @@ class PlonkishSetup final : public KeySetup {
                                       const base::Append& out, const Job& job) const override {
     ZKP_TRY(const auto constraints, formats::read_r1cs(files.r1cs));
     if (files.evict) files.evict(files.r1cs);
-    ZKP_TRY(auto made, system_.setup(constraints, files.ptau, job, out));
-    return SetupResult{made.gate_count, made.row_count, std::move(made.verification_key_json)};
+    ZKP_TRY(auto result, system_.setup(constraints, files.ptau, job, out));
+    return SetupResult{result.gate_count, result.row_count,
+                       std::move(result.verification_key_json)};
   }
 
   // A ceremony of 2^p has 2^(p + 1) - 1 powers.

@@ -1,7 +1,5 @@
 #include "prover/safety/rules/findings.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "prover/formats/points.h"

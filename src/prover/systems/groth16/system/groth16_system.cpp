@@ -8,11 +8,47 @@
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/private_proving/client.h"
+#include "prover/systems/groth16/system/batch_verifier.h"
 #include "prover/systems/groth16/system/groth16_key.h"
-#include "prover/systems/groth16/system/groth16_verifier.h"
 
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
+
+class Groth16Verifier final : public ProofVerifier {
+ public:
+  Groth16Verifier(VerifyingKey key, const VerifierOptions& options)
+      : public_count_(key.public_count()) {
+    if (options.is_for_one_proof) {
+      plain_key_ = std::move(key);
+    } else {
+      batches_.emplace(PrecomputedVerifyingKey(std::move(key)), options);
+    }
+  }
+
+  [[nodiscard]] std::size_t public_count() const override { return public_count_; }
+
+  [[nodiscard]] Outcome check(const statement::Proof& texts) const override {
+    const auto proof = read_proof_json(texts.proof_json);
+    if (!proof.ok()) return {ProofVerdict::bad_proof, proof.error()};
+    const auto signals = read_public_json(texts.public_signals_json);
+    if (!signals.ok()) return {ProofVerdict::bad_signals, signals.error()};
+    const Verdict verdict = batches_ ? batches_->verify(*signals, *proof)
+                                     : groth16::verify(*plain_key_, *signals, *proof);
+    if (verdict.valid) {
+      return {ProofVerdict::valid,
+              statement::Proof{write_proof_json(*proof), write_public_json(*signals)}};
+    }
+    const auto& [a, b, c] = *proof;
+    return refusal(verdict.reason, a.is_on_curve() && b.is_on_curve() && c.is_on_curve(),
+                   signals->size());
+  }
+
+ private:
+  const std::size_t public_count_;
+  // Either plain_key_ or batches_ holds the key.
+  std::optional<VerifyingKey> plain_key_;
+  mutable std::optional<BatchVerifier> batches_;
+};
 
 class Groth16PrivateProving final : public PrivateProving {
  public:

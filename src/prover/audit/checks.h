@@ -1,0 +1,26 @@
+#pragma once
+
+#include "prover/audit/keys.h"
+
+// The checks that an audit consists of. Each adds what it finds to the report, and fails only if it
+// is cancelled or cannot read a file.
+namespace zkp::prover::audit::inline ZKP_CURVE {
+
+// Checks each number and point of a .zkey, and compares it with the .r1cs and the .wasm. Returns
+// whether the key is intact.
+base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job, Report& report);
+
+// Makes the key again, or verifies its ceremony.
+// REQUIRES: `ptau` is null, or the key is derived from it.
+base::Status audit_origin(const Key& key, const Files& files, const File* ptau, const Job& job,
+                          Report& report);
+
+// Compares a contract with the one that zkp exports, or else looks for the known faults of snarkjs'
+// contracts.
+void audit_contract_code(const Key& contract, bool is_strict, Report& report);
+
+// Reports the public signals that no constraint uses. Takes the constraints from the .r1cs, or else
+// from `zkey`, which may be null. REQUIRES: That key has passed its proof system's checks.
+base::Status audit_public_signals(const Files& files, const Key* zkey, Report& report);
+
+}  // namespace zkp::prover::audit::inline ZKP_CURVE
