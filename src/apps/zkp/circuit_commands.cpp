@@ -1,4 +1,4 @@
-// The commands `zkp circuit list`, `show`, `add` and `use`, which call the HTTP API.
+// The commands of `zkp circuit`, which call the HTTP API.
 #include <algorithm>
 #include <climits>
 #include <map>
@@ -191,6 +191,16 @@ base::Status use(const CircuitOptions& options, const Environment& environment) 
   return {};
 }
 
+base::Status delete_circuit(const CircuitOptions& options, const Environment& environment) {
+  ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
+  ZKP_TRY(const Json answer, api.call({.method = "DELETE",
+                                       .target = "/api/v1/circuits/" + encode_path(options.name),
+                                       .stop = environment.stop,
+                                       .needs_answer = true}));
+  print_answer(options.format, answer, describe_deletion);
+  return {};
+}
+
 void declare_add(CLI::App& command, CircuitOptions& options) {
   command.footer(
       "Example:\n  zkp circuit add vote --wasm vote.wasm --zkey vote.zkey --input example.json");
@@ -250,6 +260,14 @@ void add_circuit_commands(CLI::App& app, Chosen& chosen) {
         declare_server(command, options);
       },
       use);
+  add_command<CircuitOptions>(
+      *group, chosen, "delete", "Delete a version of a circuit, or all its versions",
+      [](CLI::App& command, CircuitOptions& options) {
+        declare_name(command, options, "vote@2 for one version, vote for all versions");
+        add_answer_format(command, options.format);
+        declare_api(command, options.api);
+      },
+      delete_circuit);
 }
 
 }  // namespace zkp::apps

@@ -5,13 +5,13 @@
 namespace zkp::apps {
 
 // Each function adds its commands to its first argument. Parsing the command line stores the
-// selected one in `chosen`. REQUIRES: `chosen` outlives the parsing. The groups that a function
-// extends exist already: `export` for key exchange, and `proof` and `circuit` for accounts.
+// selected one in `chosen`. REQUIRES: `chosen` outlives the parsing.
 void add_proof_system_commands(CLI::App& app, Chosen& chosen);
 void add_setup_command(CLI::App& proof_system, Chosen& chosen);
 void add_zkey_commands(CLI::App& app, Chosen& chosen);
 void add_wtns_commands(CLI::App& app, Chosen& chosen);
 void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen);
+// REQUIRES: `zkey` has the group `export`.
 void add_key_exchange_commands(CLI::App& zkey, Chosen& chosen);
 void add_prepare_command(CLI::App& zkey, Chosen& chosen);
 void add_powersoftau_commands(CLI::App& app, Chosen& chosen);
@@ -37,7 +37,7 @@ inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
 void add_proof_commands(CLI::App& app, Chosen& chosen);
 void add_submit_command(CLI::App& proof, Chosen& chosen);
 void add_circuit_commands(CLI::App& app, Chosen& chosen);
-void add_account_commands(CLI::App& app, Chosen& chosen);
+void add_usage_command(CLI::App& app, Chosen& chosen);
 void add_certs_commands(CLI::App& app, Chosen& chosen);
 void add_receipt_commands(CLI::App& app, Chosen& chosen);
 void add_operator_commands(CLI::App& app, Chosen& chosen);

@@ -59,7 +59,7 @@ struct CheckOptions {
 };
 
 // Prints an operator's answer, and saves the evidence if the answer is wrong.
-base::Status report(const std::string& name, const Canary& canary, const path& folder) {
+base::Status report_canary(const std::string& name, const Canary& canary, const path& folder) {
   if (!canary.answer.ok()) {
     fmt::print("{}: no answer: {}\n", name, printable(canary.answer.error().message));
     return {};
@@ -88,7 +88,7 @@ base::Status check_operators(const CheckOptions& options, const Environment& env
                                               .stop = environment.stop}));
   std::size_t right = 0;
   for (std::size_t i = 0; i < canaries.size(); ++i) {
-    ZKP_CHECK(report(operators.operators[i].name, canaries[i], options.folder));
+    ZKP_CHECK(report_canary(operators.operators[i].name, canaries[i], options.folder));
     if (canaries[i].is_right) ++right;
   }
   if (right == canaries.size()) return {};

@@ -1,10 +1,12 @@
-// The commands `zkp proof status`, `wait`, `calldata`, `cancel` and `list`, over the HTTP API.
+// The commands of `zkp proof`, which call the HTTP API. `submit` has its own file.
 #include <fmt/format.h>
 
 #include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
+#include "apps/zkp/files.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
+#include "base/hex.h"
 #include "cli/views/views.h"
 
 namespace zkp::apps {
@@ -88,6 +90,55 @@ void declare_task(CLI::App& command, TaskOptions& options) {
   add_api_answer_format(command, options.result.format);
 }
 
+struct BatchOptions {
+  ApiOptions api;
+  std::string file, idempotency_key;
+  AnswerFormat format;
+};
+
+void declare_batch(CLI::App& command, BatchOptions& options) {
+  command
+      .add_option(
+          "file", options.file,
+          R"(JSON: {"tasks": [{"circuit_type": "vote", "inputs": {...}}, ...]}. - is standard input)")
+      ->required();
+  command.add_option(
+      "--idempotency-key", options.idempotency_key,
+      "With the same key and file, only the tasks that were refused are submitted again");
+  add_answer_format(command, options.format);
+  declare_api(command, options.api);
+}
+
+base::Status submit_batch(const BatchOptions& options, const Environment& environment) {
+  const std::string key = options.idempotency_key.empty() ? base::random_id(environment.random)
+                                                          : options.idempotency_key;
+  if (key.find_first_of("\r\n") != std::string::npos) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       "idempotency key: want a text without line breaks"};
+  }
+  ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
+  ZKP_TRY(const UserFile file, UserFile::open(options.file, Kind::json));
+  const std::string again =
+      fmt::format("The same command with --idempotency-key {} submits no task twice", key);
+  auto answer = api.call({.method = "POST",
+                          .target = "/api/v1/proofs",
+                          .body = std::string(file.text()),
+                          .idempotency_key = key,
+                          .stop = environment.stop,
+                          .needs_answer = true});
+  if (!answer.ok()) {
+    base::Error error = std::move(answer).error();
+    if (error.code == base::ErrorCode::unavailable) error.message += ". " + again;
+    return error;
+  }
+  print_answer(options.format, *answer, describe_batch);
+  const double refused = number_at(*answer, "refused").value_or(0);
+  if (refused == 0) return {};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     fmt::format("the network refused {} of {} tasks. {}", refused,
+                                 list_at(*answer, "results").size(), again)};
+}
+
 }  // namespace
 
 void add_proof_commands(CLI::App& app, Chosen& chosen) {
@@ -107,6 +158,8 @@ void add_proof_commands(CLI::App& app, Chosen& chosen) {
   add_command<TaskOptions>(*group, chosen, "cancel", "Cancel a task", declare_task, cancel_task);
   add_command<ListOptions>(*group, chosen, "list", "List tasks, newest first", declare_list,
                            list_tasks);
+  add_command<BatchOptions>(*group, chosen, "batch", "Submit up to 1,000 tasks from a file",
+                            declare_batch, submit_batch);
 }
 
 }  // namespace zkp::apps

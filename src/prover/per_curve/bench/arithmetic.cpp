@@ -37,14 +37,15 @@ struct MultiplicationNs {
     const std::vector<Field> b = random_elements<Field>(kBatch, random);
     const auto& table = backend::kernels_for<Field>(kernels);
     const double ns = 1e9 / (kBatch * kRepeats);
-    arrays = ns * median(measure(7, [&] {
-               for (std::size_t i = 0; i < kRepeats; ++i) {
-                 table.multiply(a.data(), a.data(), b.data(), kBatch);
-               }
-             }));
-    peak = ns * median(measure(7, [&] {
-             table.multiply_repeatedly(a.data(), a.data(), b.data(), kRepeats, kBatch);
-           }));
+    const auto multiply_arrays = [&] {
+      for (std::size_t i = 0; i < kRepeats; ++i)
+        table.multiply(a.data(), a.data(), b.data(), kBatch);
+    };
+    const auto multiply_in_registers = [&] {
+      table.multiply_repeatedly(a.data(), a.data(), b.data(), kRepeats, kBatch);
+    };
+    arrays = ns * measure(7, multiply_arrays).seconds;
+    peak = ns * measure(7, multiply_in_registers).seconds;
   }
 };
 
@@ -72,28 +73,28 @@ base::Result<Report> measure_msm(const Affine& generator, const Options& options
       });
     });
   };
-  const auto seconds = run(0);
+  const Timing timing = run(0);
   const curve::MsmPlan plan = curve::plan_msm(scalars);
   Report report;
   report["group"] = options.group;
   report["log_size"] = options.log_size;
-  report["seconds"] = median(seconds);
-  report["spread"] = spread(seconds);
-  report["points_per_second"] = static_cast<double>(count) / median(seconds);
+  report["seconds"] = timing.seconds;
+  report["spread"] = timing.spread;
+  report["points_per_second"] = static_cast<double>(count) / timing.seconds;
   report["window_bits"] = plan.window_bits;
   report["additions"] = plan.additions;
   const double peak = MultiplicationNs<Fq>(job.kernels, job.random).peak * 1e-9;
   report["share_of_product_peak"] = plan.additions * multiplications_per_addition(generator) *
-                                    peak / options.threads / median(seconds);
+                                    peak / options.threads / timing.seconds;
   if (options.windows) {
     // Converts the model's costs to seconds, with the time of the chosen width.
-    const double second = median(seconds) / plan.cost;
+    const double second = timing.seconds / plan.cost;
     for (std::size_t bits = plan.window_bits - std::min<std::size_t>(plan.window_bits - 2, 4);
          bits <= plan.window_bits + 4 && status.ok(); ++bits) {
       const auto planned = curve::plan_msm(scalars, bits);
       report["windows"].push_back({{"bits", bits},
                                    {"predicted_seconds", planned.cost * second},
-                                   {"seconds", median(run(bits))}});
+                                   {"seconds", run(bits).seconds}});
     }
   }
   if (!status.ok()) return status.error();
@@ -123,16 +124,16 @@ base::Result<Report> ThisCurveBenchmarks::ntt(const Options& options, const Job&
   std::vector<Fr> values = random_elements<Fr>(domain.size(), job.random);
   base::Status status;
   tbb::task_arena arena(options.threads);
-  const auto seconds = measure(
+  const Timing timing = measure(
       options.runs, [&] { arena.execute([&] { status = domain.forward(values, job.stop); }); });
   if (!status.ok()) return status.error();
   Report report;
   report["log_size"] = options.log_size;
-  report["seconds"] = median(seconds);
-  report["spread"] = spread(seconds);
+  report["seconds"] = timing.seconds;
+  report["spread"] = timing.spread;
   const double multiplications = static_cast<double>(domain.size()) / 2 * options.log_size;
   const double peak = MultiplicationNs<Fr>(job.kernels, job.random).peak * 1e-9;
-  report["share_of_product_peak"] = multiplications * peak / options.threads / median(seconds);
+  report["share_of_product_peak"] = multiplications * peak / options.threads / timing.seconds;
   report["peak_memory_mb"] = peak_memory_mb();
   return report;
 }
@@ -164,15 +165,15 @@ base::Result<Report> ThisCurveBenchmarks::witness(base::ByteView wasm,
   Report report;
   report["threads"] = 1;
   report["wires"] = program->witness_size();
-  report["read_ms"] = 1e3 * median(reading);
-  report["interpreted_ms"] = 1e3 * median(interpreted);
+  report["read_ms"] = 1e3 * reading.seconds;
+  report["interpreted_ms"] = 1e3 * interpreted.seconds;
   const auto unrolling = measure(
       1, [&] { status = program->unroll(witness::signals_of(inputs), {.stop = job.stop}); });
   if (status.ok()) {
     // The first run compares the steps with the interpreter.
     (void)witness::calculate(*program, inputs, {});
-    report["unroll_ms"] = 1e3 * median(unrolling);
-    report["unrolled_ms"] = 1e3 * median(calculate());
+    report["unroll_ms"] = 1e3 * unrolling.seconds;
+    report["unrolled_ms"] = 1e3 * calculate().seconds;
     report["is_used"] = program->unrolled().trust == witness::Program::Trust::confirmed;
   } else {
     report["not_unrolled"] = status.error().message;

@@ -24,10 +24,4 @@ void reset_peak_memory() {
   if (was_dumpable != 1) prctl(PR_SET_DUMPABLE, 0);
 }
 
-double median(const std::vector<double>& sorted) { return sorted[sorted.size() / 2]; }
-
-double spread(const std::vector<double>& sorted) {
-  return (sorted.back() - sorted.front()) / median(sorted);
-}
-
 }  // namespace zkp::prover::inline ZKP_CURVE

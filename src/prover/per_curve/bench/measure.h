@@ -11,9 +11,13 @@ namespace zkp::prover::inline ZKP_CURVE {
 double peak_memory_mb();
 void reset_peak_memory();
 
-// Returns the seconds of each run of `work`, sorted.
+struct Timing {
+  double seconds;  // The time is the median of all runs.
+  double spread;   // The range of the times, divided by their median, shows the noise.
+};
+
 template <class Work>
-std::vector<double> measure(int runs, const Work& work) {
+Timing measure(int runs, const Work& work) {
   std::vector<double> seconds;
   for (int i = 0; i < runs; ++i) {
     const auto begin = std::chrono::steady_clock::now();
@@ -22,10 +26,8 @@ std::vector<double> measure(int runs, const Work& work) {
         std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count());
   }
   std::ranges::sort(seconds);
-  return seconds;
+  const double median = seconds[seconds.size() / 2];
+  return {median, (seconds.back() - seconds.front()) / median};
 }
-double median(const std::vector<double>& sorted);
-// Returns the range of the runs divided by the median, as a measure of the noise.
-double spread(const std::vector<double>& sorted);
 
 }  // namespace zkp::prover::inline ZKP_CURVE

@@ -60,7 +60,7 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
     ZKP_TRY(prepared, about(base::Subject::cache, groth16::read_prepared_key(*cache, proving_key)));
   }
   ZKP_TRY(const auto signals, groth16::public_signals_of(proving_key, witness));
-  groth16::ProveTimings timings;
+  groth16::ProveTimings phases;
   const auto prove = [&](groth16::ProveTimings* phase_timings) {
     return groth16::prove(proving_key, witness,
                           {.kernels = job.kernels,
@@ -75,12 +75,12 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
   };
   std::vector<base::Result<groth16::Proof>> proofs;
   reset_peak_memory();
-  const auto seconds = measure(options.runs, [&] {
+  const Timing timing = measure(options.runs, [&] {
     std::vector<std::future<base::Result<groth16::Proof>>> others;
     for (int i = 1; i < options.at_once; ++i) {
       others.push_back(std::async(std::launch::async, prove_in_parallel, nullptr));
     }
-    proofs.push_back(prove_in_parallel(&timings));
+    proofs.push_back(prove_in_parallel(&phases));
     for (auto& other : others) proofs.push_back(other.get());
   });
   const double peak_memory = peak_memory_mb();
@@ -96,18 +96,18 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
   Report report;
   report["wires"] = proving_key.wire_count;
   report["domain_size"] = proving_key.domain_size();
-  report["seconds"] = median(seconds);
-  report["spread"] = spread(seconds);
+  report["seconds"] = timing.seconds;
+  report["spread"] = timing.spread;
   if (options.at_once > 1) {
     report["proofs_at_once"] = options.at_once;
-    report["proofs_per_second"] = options.at_once / median(seconds);
+    report["proofs_per_second"] = options.at_once / timing.seconds;
   }
-  report["verify_seconds"] = median(verdict_time);
+  report["verify_seconds"] = verdict_time.seconds;
   // These times come from the last run. Phases overlap, so their sum may exceed the total.
-  report["phases_seconds"] = {{"rows", timings.rows},     {"transforms", timings.ntt},
-                              {"msm_a", timings.msm_a},   {"msm_b1", timings.msm_b1},
-                              {"msm_b2", timings.msm_b2}, {"msm_c", timings.msm_c},
-                              {"msm_h", timings.msm_h},   {"total", timings.total}};
+  report["phases_seconds"] = {{"rows", phases.rows},     {"transforms", phases.ntt},
+                              {"msm_a", phases.msm_a},   {"msm_b1", phases.msm_b1},
+                              {"msm_b2", phases.msm_b2}, {"msm_c", phases.msm_c},
+                              {"msm_h", phases.msm_h},   {"total", phases.total}};
   const groth16::KeySizes sizes{.wire_count = proving_key.wire_count,
                                 .public_count = proving_key.public_count,
                                 .domain_size = proving_key.domain_size(),
