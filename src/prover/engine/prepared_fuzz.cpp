@@ -1,3 +1,5 @@
+// Fuzzes the cache of a prepared key. Each group of three input bytes is a position and a new byte,
+// and the checksum is then corrected. Every accepted cache must give a proof of the right signals.
 #include "base/os/file.h"
 #include "base/test_source_path.h"
 #include "prover/engine/prepared.h"
@@ -14,8 +16,6 @@ base::MappedFile test_file(const char* name) {
 
 }  // namespace
 
-// Forges a cache: each three bytes of the input give a position and a new byte, and then the
-// checksum is corrected. Every accepted cache must lead to a proof of the right statement.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   // The checksum covers all bytes after it.
   constexpr std::size_t kChecksumAt = 16, kChecksumEnd = kChecksumAt + sizeof(prover::Digest);
@@ -24,19 +24,21 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static const auto kKey = load_key(kZkey.bytes()).value();
   base::SeededRandom random(1);
   const Options options{**prover::backend::choose_kernels(), random, 1};
-  const CircomProgram program = CircomProgram::read(kWasm.bytes(), {}).value();
+  const auto program = prover::CircomProgram::read(kWasm.bytes(), {}).value();
   static const auto kExpected = full_prove(*kKey, program, kInputs, options).value();
-  static const auto kCache =  // It is small, so that many positions are in its program.
+  // The cache is kept small, so that many changes hit the program's steps.
+  static const auto kCache =
       prepare(*kKey, {.program = &program, .memory_bytes = 40'000}, options).value();
 
   const auto file = std::make_shared<base::Bytes>(kCache.bytes.begin(), kCache.bytes.end());
   for (std::size_t i = 0; i + 3 <= size; i += 3) {
     (*file)[base::load_le<std::uint16_t>(data + i) % file->size()] = data[i + 2];
   }
-  base::store_le(&(*file)[kChecksumAt], digest_of(base::ByteView(*file).subspan(kChecksumEnd)));
+  base::store_le(&(*file)[kChecksumAt],
+                 prover::digest_of(base::ByteView(*file).subspan(kChecksumEnd)));
   const auto cache = Cache::read({*file, file}, 1);
   if (!cache.ok() || !cache->use_for(*kKey, 1).ok()) return 0;
-  ZKP_ASSERT(cache->use_for(program) || size >= 3);
+  ZKP_ASSERT(cache->use_for(program) || size >= 3);  // An unchanged cache must be accepted.
   ZKP_ASSERT(full_prove(*kKey, program, kInputs, options).value().public_signals_json ==
              kExpected.public_signals_json);
   return 0;

@@ -38,8 +38,9 @@ struct MultiplicationNs {
     const auto& table = backend::kernels_for<Field>(kernels);
     const double ns = 1e9 / (kBatch * kRepeats);
     const auto multiply_arrays = [&] {
-      for (std::size_t i = 0; i < kRepeats; ++i)
+      for (std::size_t i = 0; i < kRepeats; ++i) {
         table.multiply(a.data(), a.data(), b.data(), kBatch);
+      }
     };
     const auto multiply_in_registers = [&] {
       table.multiply_repeatedly(a.data(), a.data(), b.data(), kRepeats, kBatch);
@@ -49,7 +50,7 @@ struct MultiplicationNs {
   }
 };
 
-// These return the multiplications in Fq that one affine addition in a batch takes.
+// Returns the number of multiplications in Fq that one affine addition in a batch takes.
 double multiplications_per_addition(const curve::G1Affine& /*group*/) { return 6; }
 double multiplications_per_addition(const curve::G2Affine& /*group*/) { return 15; }
 
