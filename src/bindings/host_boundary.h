@@ -39,7 +39,7 @@ base::Result<prover::engine::Options> default_options();
 // A loaded proving key, together with its file, its cache and the flaws that make it unsafe.
 struct HeldKey {
   static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
-  // With the cache beside the file: see KeyCache::use_beside(). Errors name the file.
+  // Loads a key and the cache beside it, as in KeyCache::use_beside(). Errors name the file.
   static base::Result<HeldKey> open(const char* path, const prover::engine::Options& options);
 
   files::HeldFile file;

@@ -16,7 +16,7 @@ class KeyCache {
     std::string name;  // Errors begin with this name.
   };
 
-  // Copies a file into the memory of the process. The errors are those of HeldFile::read().
+  // Copies a file into the memory of the process. Fails like HeldFile::read().
   static base::Result<base::SharedBytes> read(const std::string& path);
 
   // REQUIRES: `key` outlives this object.
@@ -30,14 +30,14 @@ class KeyCache {
   void use_beside(const std::string& key_path, const prover::engine::Options& options,
                   prover::engine::Cache::ReadFile read_file = read);
 
-  // Fails with not_found if there never was a cache. It frees a cache that the key has refuted.
+  // Returns the cache, or not_found if there never was one. A refuted cache is freed instead.
   base::Result<std::shared_ptr<const InUse>> in_use() const;
 
  private:
   base::Status install(InUse next, const prover::engine::Options& options);
 
   const prover::LoadedKey& key_;
-  std::mutex replacing_;  // It is held for a long time, so proofs must not need it.
+  std::mutex replacing_;  // install() holds this mutex for long, so proofs must not need it.
 
   mutable std::mutex mutex_;
   mutable base::Result<std::shared_ptr<const InUse>> in_use_ =

@@ -11,7 +11,7 @@ void add_setup_command(CLI::App& proof_system, Chosen& chosen);
 void add_zkey_commands(CLI::App& app, Chosen& chosen);
 void add_wtns_commands(CLI::App& app, Chosen& chosen);
 void add_key_ceremony_commands(CLI::App& zkey, Chosen& chosen);
-// REQUIRES: `zkey` has the group `export`.
+// REQUIRES: `zkey` already has the group `export`.
 void add_key_exchange_commands(CLI::App& zkey, Chosen& chosen);
 void add_prepare_command(CLI::App& zkey, Chosen& chosen);
 void add_powersoftau_commands(CLI::App& app, Chosen& chosen);

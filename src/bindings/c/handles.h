@@ -68,7 +68,7 @@ zkp_error* call(zkp_code precondition_code, const Work& work, Handles**... outpu
   return to_handle(without_exceptions(checked), precondition_code);
 }
 
-// These functions wrap the caller's bytes without a copy, unless the bytes need decompression or
+// Wraps the caller's bytes without a copy, unless the bytes need decompression or
 // decoding. `name` names the parameter in errors.
 base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, files::Kind kind,
                                      const char* name);

@@ -1,3 +1,5 @@
+// Fuzzes libzkp. The input consists of files that are separated by "<next>": a key and a witness, a
+// program and its inputs, or a verification key, a proof and its public signals.
 #include <cstdint>
 #include <cstdlib>
 #include <string_view>
@@ -11,8 +13,7 @@ void require(bool condition) {
   if (!condition) std::abort();
 }
 
-// Returns whether a call has succeeded. Otherwise frees its error, which needs a code and a
-// message.
+// Returns whether a call has succeeded, and frees its error, which must have a code and a message.
 bool succeeds(zkp_error* error) {
   const bool failed = error != nullptr;
   require(failed == (zkp_error_code(error) != ZKP_OK));
@@ -72,8 +73,6 @@ void verify(std::string_view key, std::string_view proof, std::string_view signa
 
 }  // namespace
 
-// Fuzzes libzkp. The input consists of files that are separated by "<next>": a key and a witness, a
-// program and its inputs, or a verification key, a proof and its public signals.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto files = split({reinterpret_cast<const char*>(data), size});
   zkp_job* job = nullptr;

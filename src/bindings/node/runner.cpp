@@ -16,7 +16,7 @@ namespace zkp::bindings::node {
 // or progress, and then once for the outcome.
 class Runner::Thread {
  public:
-  // Only the JavaScript thread uses these two members.
+  // Only the JavaScript thread uses the promise and the listener.
   napi_deferred promise = nullptr;
   napi_ref listener = nullptr;
 
@@ -53,7 +53,7 @@ class Runner::Thread {
     return line;
   }
 
-  // REQUIRES: the signal for the outcome has arrived.
+  // REQUIRES: The signal for the outcome has arrived.
   Outcome take_outcome() { return std::exchange(outcome_, false); }
 
  private:
@@ -144,13 +144,13 @@ class Runner::Thread {
   int sent_percent_ = -1;
   Outcome outcome_;
 
-  std::mutex mutex_;  // The mutex guards the next three members.
+  std::mutex mutex_;  // The mutex guards work_, lines_ and cancelled_.
   Work work_;
   std::deque<std::unique_ptr<Bytes>> lines_;
   bool cancelled_ = false;
   std::condition_variable changed_;
 
-  std::thread thread_;  // This comes last, because the thread uses the other members.
+  std::thread thread_;  // The thread comes last, because it uses the other members.
 };
 
 Runner::Runner(napi_env env) : env_(env) {}

@@ -54,7 +54,8 @@ class Runner {
   std::vector<std::unique_ptr<Thread>> threads_;
   // The threads without a call. They form stacks, so few are used, and only their heaps grow.
   std::vector<Thread*> pools_[2];
-  std::size_t awaited_ = 0;  // These calls keep the event loop alive.
+  // The number of calls that keep the event loop alive.
+  std::size_t awaited_ = 0;
   bool stopped_ = false;
   BeforeExit before_exit_{[this] { stop(); }};
 };

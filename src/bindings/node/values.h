@@ -62,7 +62,7 @@ class Arguments {
     return nullptr;
   }
 
-  // Returns null if the argument is `undefined`.
+  // Works like resource(), but returns null if the argument is `undefined`.
   template <typename T>
   std::shared_ptr<T> optional_resource(std::size_t index) {
     return has_type(index, napi_undefined) ? nullptr : resource<T>(index);

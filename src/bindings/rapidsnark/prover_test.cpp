@@ -1,4 +1,4 @@
-// Tests rapidsnark's interface. The codes and the rules for buffers are those of its commit
+// Tests rapidsnark's interface. The codes and the rules for buffers come from its commit
 // 81eddf1a.
 #include <algorithm>
 #include <functional>

@@ -36,7 +36,7 @@ const char* zkp_wasm_kernels() {
   return kernels.ok() ? (*kernels)->name : "";
 }
 
-// If the translation fails, the program is still interpreted.
+// If unrolling fails, the program is still interpreted.
 void zkp_wasm_translate(const zkp_program* program) {
   constexpr std::uint64_t kMemoryBytes = std::uint64_t{256} << 20;
   static_cast<void>(zkp::bindings::without_exceptions([program]() -> zkp::base::Status {

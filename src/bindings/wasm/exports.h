@@ -5,7 +5,8 @@
 
 // The imports and exports of the WebAssembly module in addition to zkp.h, for
 // clients/js/src/provers/wasm. An instance has one thread, so a proof uses several instances in web
-// workers: a dispatcher holds the key, and executors compute MSMs. They start and end together.
+// workers: a dispatcher holds the key, and executors compute MSMs. The dispatcher remembers which
+// tables each executor has, so no instance may be replaced on its own.
 
 extern "C" {
 
@@ -29,10 +30,10 @@ void zkp_wasm_free(void* bytes, std::size_t size);
 zkp_job* zkp_wasm_new_job();
 // Returns the name of the backend whose kernels are in use.
 const char* zkp_wasm_kernels();
-// Translates a witness program into its faster form, which native builds do in the background.
+// Unrolls a witness program, which makes it faster. Native builds do that in the background.
 void zkp_wasm_translate(const zkp_program* program);
 
-// These functions run zkp_prove() in steps on the dispatcher, with zero or more executors. The
+// The dispatcher runs zkp_prove() in steps, with the answers of zero or more executors. The
 // outputs stay null until the proof is complete, and the key must live until then. A new proof or
 // an error ends the previous proof, and the caller must drop any further answers for it.
 zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* wtns, std::size_t size,

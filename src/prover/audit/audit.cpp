@@ -86,7 +86,7 @@ base::Result<const File*> powers_of(const Key& key, const Files& files, Report& 
   return &*files.ptau;
 }
 
-// Returns whether this is an intact .zkey.
+// Audits one key, and returns whether it is an intact .zkey.
 base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job, Report& report) {
   const bool is_zkey = key.form == Key::Form::zkey, is_groth16 = key.is_groth16();
   ZKP_TRY(const File* ptau, powers_of(key, files, report));
@@ -118,7 +118,7 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
   return is_zkey;
 }
 
-// Returns the first intact .zkey, or null.
+// Compares and audits the keys. Returns the first intact .zkey, or null.
 base::Result<const Key*> audit_keys(const std::vector<Key>& keys, const Files& files,
                                     Options options, const Job& job, Report& report) {
   const Key* intact = nullptr;

@@ -6,8 +6,8 @@
 // Answers whether the files of one circuit are safe to ship, as far as files can show that.
 namespace zkp::prover::audit::inline ZKP_CURVE {
 
-// May take as long as the verification of a ceremony, on the threads of the calling TBB arena.
-// Fails with invalid_argument, which names a file that cannot be read, or with cancelled.
+// Runs all checks that the files allow on the threads of the calling TBB arena, which may take as
+// long as verifying a ceremony. Fails with cancelled, or invalid_argument for an unreadable file.
 base::Result<Report> audit(const Files& files, Options options, const Job& job);
 
 }  // namespace zkp::prover::audit::inline ZKP_CURVE

@@ -17,16 +17,17 @@ struct Key {
   const File& file;
   Form form;
   const KeySetup& setup;
-  std::string json;  // It is written as snarkjs exports it.
+  std::string json;  // All forms are converted to the JSON that snarkjs exports.
 
   [[nodiscard]] bool is_groth16() const { return setup.system().name() == statement::kGroth16; }
   [[nodiscard]] std::size_t public_count() const;
 };
 
-// The keys of .zkey files come first. REQUIRES: `files` outlives the result.
+// Reads the keys of all files, with .zkey files first. REQUIRES: `files` outlives the result.
 base::Result<std::vector<Key>> read_keys(const Files& files);
 
-// Lists the members in which two verification keys differ, such as "vk_delta_2, IC".
+// Lists the members in which two verification keys differ, such as "vk_delta_2, IC", or returns "".
+// It skips vk_alphabeta_12, which follows from alpha and beta.
 std::string differences(const std::string& first_json, const std::string& second_json);
 
 }  // namespace zkp::prover::audit::inline ZKP_CURVE

@@ -39,7 +39,7 @@ struct ProgramFacts {
   InputSignals inputs;
 };
 
-// Workers can have a lower limit for the program's memory.
+// Reads a witness program with the default limits. Workers can have a lower limit for its memory.
 Result<ProgramFacts> check_program(base::ByteView wasm, const CheckOptions& options) {
   const auto image = witness::read_image(wasm, {});
   if (options.evict) options.evict(wasm);

@@ -55,7 +55,7 @@ class CircomChecker final : public Checker {
   }
 
  private:
-  // Adds the names that the files contain.
+  // Adds the names of the inputs that the symbols and the example contain.
   base::Result<statement::InputSignals> name_inputs(const CircuitFiles& files,
                                                     statement::InputSignals inputs,
                                                     const CheckOptions& options) const;
@@ -64,7 +64,7 @@ class CircomChecker final : public Checker {
 
   const Options options_;
   mutable BatchCounters counters_;
-  mutable std::mutex mutex_;  // It guards sizes_.
+  mutable std::mutex mutex_;  // The mutex guards sizes_.
   mutable std::map<Shape, FamilySize> sizes_;
 };
 

@@ -26,7 +26,7 @@ constexpr std::uint64_t kCacheVersion = 1;
 struct CacheHead {
   std::array<char, 8> magic;
   std::uint64_t version;
-  Digest checksum;  // It covers all bytes after it.
+  Digest checksum;  // The checksum covers the rest of the file.
   Digest key, program;
 };
 static_assert(sizeof(CacheHead) == base::kArrayAlignment);
@@ -125,7 +125,7 @@ Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads) co
     return Error{ErrorCode::data_loss, "it is of another key"};
   }
   base::ArrayReader arrays(file_.bytes.subspan(sizeof(CacheHead)));
-  arrays.view<std::uint8_t>();  // This skips the steps of the program.
+  arrays.view<std::uint8_t>();  // The program's steps are skipped.
   return arrays;
 }
 

@@ -19,12 +19,12 @@ inline constexpr unsigned kProofsBeforePreparing = 20;
 
 struct Preparation {
   std::optional<base::ByteView> constraints = {};  // With the .r1cs, most keys gain more.
-  const WitnessProgram* program = nullptr;         // If it is set, the cache gets its steps.
+  const WitnessProgram* program = nullptr;         // The cache gets this program's steps.
   // The memory that prepare() may allocate. The cache has at most half of it.
   std::uint64_t memory_bytes = std::uint64_t{4} << 30;
 };
 
-// Makes a cache, in the time of 10 to 200 proofs. If nothing pays or fits into the memory, the
+// Makes a cache, in the time of 10 to 200 proofs. If nothing helps or fits into the memory, the
 // result is a valid cache that changes nothing. Progress is reported many times a second with the
 // stage `key`. The callback may block, which pauses the work. The errors are:
 //   conflict            The constraint system or the program belongs to another circuit.
@@ -43,8 +43,7 @@ class Cache {
 
   using ReadFile = base::Result<base::SharedBytes> (*)(const std::string& path);
   static base::Result<base::SharedBytes> map_file(const std::string& path);
-  // Reads the cache beside a key's file, if there is one. The errors are those of `read_file` and
-  // of read().
+  // Reads the cache beside a key's file, if there is one. Fails like `read_file` and read().
   static base::Result<std::optional<Cache>> read_beside(const std::string& key_path,
                                                         unsigned threads,
                                                         ReadFile read_file = map_file);

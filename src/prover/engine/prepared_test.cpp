@@ -79,7 +79,7 @@ TEST_F(PreparedKeys, ACacheIsOnlyForItsOwnFiles) {
   EXPECT_EQ(other->cache_state(), CacheState::none);
 
   Bytes wasm = test_file("product.wasm");
-  wasm.insert(wasm.end(), {0, 2, 1, 'x'});  // This appends a custom section.
+  wasm.insert(wasm.end(), {0, 2, 1, 'x'});  // The bytes are a custom section.
   EXPECT_FALSE(cache.use_for(CircomProgram::read(wasm, {}).value()));
   EXPECT_FALSE(read(cache_of({}))->use_for(program()));
 }

@@ -36,7 +36,7 @@ Result<circuit::Witness> calculate(const WitnessProgram& program, const witness:
                                     .is_verified = is_verified});
 }
 
-// The tests of applications look for these words of snarkjs.
+// Returns snarkjs' message for a wrong length, which the tests of applications look for.
 std::string words_for_length(const LoadedKey& key, std::size_t values) {
   return fmt::format("(Invalid witness length. Circuit: {}, witness: {})", key.wire_count(),
                      values);
@@ -106,7 +106,7 @@ Error with_reason_of_proof(const Error& error) {
 
 Result<statement::Proof> full_prove(const LoadedKey& key, const WitnessProgram& program,
                                     const witness::Inputs& inputs, const Options& options) {
-  // This comes first, because a wrong program may allocate a huge witness.
+  // The sizes are compared first, because a wrong program may allocate a huge witness.
   ZKP_CHECK(check_one_circuit(key, program));
   return full_prove([&] { return Result<const LoadedKey*>(&key); }, program, inputs, options);
 }

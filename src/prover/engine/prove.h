@@ -27,21 +27,21 @@ struct Options {
 base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads = 0,
                                                         std::string_view system = {});
 
-// Reads a .wtns for this key. The errors are those of Curve::read_witness().
+// Reads a .wtns for this key. Fails like Curve::read_witness().
 inline base::Result<circuit::Witness> read_witness(const LoadedKey& key, base::ByteView wtns) {
   return curve_of_file(key.file()).read_witness(wtns, nullptr);
 }
 
-// These fail with conflict if the numbers of wires differ.
+// Checks that a program or a witness has the key's number of wires, or fails with conflict.
 base::Status check_one_circuit(const LoadedKey& key, const WitnessProgram& program);
 base::Status check_size(const LoadedKey& key, const circuit::Witness& witness);
 
-// The errors are those of WitnessProgram::calculate().
+// Runs the program. Fails like WitnessProgram::calculate().
 base::Result<circuit::Witness> calculate_witness(const WitnessProgram& program,
                                                  const witness::Inputs& inputs,
                                                  const Options& options);
 
-// The errors are those of LoadedKey::prove() and check_size().
+// Makes a verified proof. Fails like LoadedKey::prove() and check_size().
 base::Result<statement::Proof> prove(const LoadedKey& key, const circuit::Witness& witness,
                                      const Options& options);
 // Adds the reason and the subject to an error of LoadedKey::prove() or ProofInProgress::resume().

@@ -11,7 +11,7 @@ namespace zkp::prover::engine {
 
 std::span<const Curve* const> curves();
 inline const Curve& default_curve() { return *curves().front(); }
-// Returns null if no curve has this name.
+// Returns the curve with this name, or null if there is none.
 const Curve* curve_named(std::string_view name);
 // Finds the curve of a .zkey, .ptau, .r1cs or .wtns by the prime in its header.
 const Curve& curve_of_file(base::ByteView file);
@@ -23,12 +23,12 @@ const ProofSystem& system_of_key(base::ByteView zkey);
 // Finds the system of a proof or a verification key by its members "protocol" and "curve".
 const ProofSystem& system_of_json(std::string_view text);
 
-// Reads a .wasm of any curve. The errors are those of Curve::read_program().
+// Reads a .wasm of any curve. Fails like Curve::read_program().
 base::Result<std::unique_ptr<const WitnessProgram>> read_program(
     base::ByteView wasm, const WitnessProgram::Options& options = {});
 
 // Finds the flaws of a key or of powers of tau. Every command, library and service calls this
-// function, so that they all agree. The errors are those of ProofSystem::find_flaws().
+// function, so that they all agree. Fails like ProofSystem::find_flaws().
 base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence);
 
 }  // namespace zkp::prover::engine

@@ -35,7 +35,7 @@ TEST(ProofVerifiers, TellWhyTheyRefuseAProof) {
     const std::string key = test_text(prefix + "verification_key.json");
     const std::string proof = test_text(prefix + "proof.json");
     std::string off_curve = proof;
-    off_curve[proof.find('"', proof.find('[')) + 9] ^= 1;  // This is a digit of the first point.
+    off_curve[proof.find('"', proof.find('[')) + 9] ^= 1;  // A digit of the first point changes.
     for (const bool is_for_one_proof : {false, true}) {
       const VerifierOptions options{backend::portable_kernels(), random, nullptr, is_for_one_proof};
       const auto verifier = system_of_json(key).verifier(key, options).value();

@@ -11,7 +11,7 @@ namespace zkp::prover::inline ZKP_CURVE {
 // implementation of WitnessProgram. Copies share all state.
 class CircomProgram final : public WitnessProgram {
  public:
-  // The errors are those of witness::Program::read().
+  // Reads a .wasm. Fails like witness::Program::read().
   static base::Result<CircomProgram> read(base::ByteView wasm, const Options& options);
 
   [[nodiscard]] const witness::Program& code() const;

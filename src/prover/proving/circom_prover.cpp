@@ -97,7 +97,7 @@ struct CircomProver::Program final : LoadedFile {
   [[nodiscard]] std::uint64_t memory_bytes() const override { return program.memory_bytes(); }
 
   CircomProgram program;
-  base::Sha256Digest digest;  // This is the digest of the .wasm.
+  base::Sha256Digest digest;  // The digest of the .wasm names the saved steps.
   // Whether the unrolled program has been saved, or is about to be.
   mutable std::atomic<bool> is_saved = false;
 };

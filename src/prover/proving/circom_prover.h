@@ -17,7 +17,7 @@ class CircomProver final : public Prover {
   struct Options {
     const backend::Kernels& kernels;
     base::Random& random;
-    witness::Limits witness_limits = {};  // They apply to the programs of registered circuits.
+    witness::Limits witness_limits = {};  // The limits apply to registered circuits.
     // The folder where unrolled programs are kept for the next start, or empty. Only this process
     // may write to it, because its files decide what the witnesses are.
     std::filesystem::path programs_folder = {};

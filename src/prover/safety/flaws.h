@@ -28,7 +28,7 @@ struct Flaw {
   };
 
   Kind kind;
-  std::string text;  // One line with the cause, the danger and the remedy.
+  std::string text;  // One line gives the cause, the danger and the remedy.
   // The phase in which a contribution with a secret repairs the flaw, if any does.
   std::optional<Phase> repaired_in = {};
 };
@@ -40,15 +40,14 @@ const char* name_of(Flaw::Kind kind);
 // What is known of a key. Each part may be empty, and more parts can show more flaws.
 struct Evidence {
   base::ByteView zkey = {};
-  // These two stand in for the .zkey. The second is section 10 of a key for Groth16.
+  // The verification key and a Groth16 key's contributions (section 10) can replace the .zkey.
   std::string_view verification_key_json = {};
   base::ByteView contributions = {};
   // The proof system that the caller uses the verification key with, whichever the key names.
   std::string_view system = {};
   // The powers that the key was made from. Without a key, they are checked for all proof systems.
   base::ByteView ptau = {};
-  // Whether to guess secrets up to 2^24 instead of 2^8, and more roots of unity. That takes a
-  // second.
+  // Whether to spend a second on guessing secrets up to 2^24 (not 2^8), and more roots of unity.
   bool is_thorough = false;
 };
 

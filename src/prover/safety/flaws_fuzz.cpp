@@ -1,9 +1,10 @@
+// Fuzzes the search for flaws. The input is read as a .zkey, a .ptau, a verification key and a list
+// of contributions. The text of a flaw becomes a comment in a contract, so it must stay one line.
 #include "base/assert.h"
 #include "base/control_characters.h"
 #include "prover/engine/systems.h"
 #include "prover/safety/rules/ceremony_record.h"
 
-// The text of a flaw becomes a comment in a contract, so it must stay one line.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   namespace safety = zkp::prover::safety;
   const zkp::base::ByteView file(data, size);

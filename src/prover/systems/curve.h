@@ -34,7 +34,7 @@ class Curve {
   // Returns the proof systems over this curve. Groth16 is the first.
   [[nodiscard]] virtual std::span<const ProofSystem* const> proof_systems() const = 0;
 
-  // Reads a .wasm of circom. The errors are those of witness::Program::read().
+  // Reads a .wasm of circom. Fails like witness::Program::read().
   virtual base::Result<std::unique_ptr<const WitnessProgram>> read_program(
       base::ByteView wasm, const WitnessProgram::Options& options) const = 0;
   // Reads circom's input.json, like witness::read_inputs_json(). `warnings` may be null.

@@ -39,11 +39,11 @@ class LoadedKey {
   [[nodiscard]] virtual std::uint32_t wire_count() const = 0;
   [[nodiscard]] virtual std::uint32_t public_count() const = 0;
   [[nodiscard]] virtual base::ByteView file() const = 0;
-  // The result includes the file, and a cache that is in use.
+  // Returns the memory that the key takes, including its file and a cache that is in use.
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
   [[nodiscard]] virtual std::string verification_key_json() const = 0;
 
-  // Returns only a proof that it has verified. REQUIRES: The witness has wire_count() values.
+  // Makes a proof and verifies it. REQUIRES: The witness has wire_count() values.
   //   invalid_argument     the values are not a witness
   //   failed_precondition  the witness does not satisfy the circuit
   //   data_loss            the bytes of the key have changed
@@ -76,9 +76,10 @@ struct KeyFacts {
   std::uint64_t proof_memory_bytes = 0;
 };
 
+// The .r1cs and the .zkey of a circuit.
 struct KeyFiles {
-  std::optional<base::ByteView> constraints;  // This is the .r1cs.
-  base::ByteView key;                         // This is the .zkey.
+  std::optional<base::ByteView> constraints;
+  base::ByteView key;
   // An optional callback for each part of a file that has been read, to release its memory.
   std::function<void(base::ByteView part)> evict = {};
 };
@@ -90,17 +91,17 @@ class ProofSystem {
  public:
   virtual ~ProofSystem() = default;
 
-  // These return the name in the member "protocol" of JSON, and the number in section 1 of a .zkey.
+  // Files name a system by the member "protocol" of JSON, or by a number in a .zkey's section 1.
   [[nodiscard]] virtual std::string_view name() const = 0;
   [[nodiscard]] virtual std::uint32_t zkey_protocol() const = 0;
 
-  // Also refuses a key whose proofs would not hide the witness.
+  // Checks a key and loads it. A key whose proofs would not hide the witness is refused.
   // REQUIRES: `zkey` outlives the result.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
   // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint
   // system. The subject of an error is the r1cs or the zkey. The check can be cancelled.
   virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;
-  // These two check the header of a key and the sizes of its sections, but not their contents.
+  // public_count() and verification_key_json() check only a key's header and its sections' sizes.
   virtual base::Result<std::uint32_t> public_count(base::ByteView zkey) const = 0;
   virtual base::Result<std::string> verification_key_json(base::ByteView zkey) const = 0;
   // Reads the verification key from a .zkey that lacks all sections which it does not need. The
@@ -118,7 +119,7 @@ class ProofSystem {
   // Returns the arguments for the contract of solidity/contract.h.
   virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;
 
-  // Returns null if the system cannot prove with secret shares.
+  // Returns the client's side of private proving, or null if the system has none.
   [[nodiscard]] virtual const PrivateProving* private_proving() const { return nullptr; }
 };
 

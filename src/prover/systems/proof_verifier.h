@@ -14,13 +14,13 @@ struct BatchCounters {
   std::atomic<std::size_t> waiting = 0, verified = 0, batches = 0;
 };
 
-// REQUIRES: The objects that the options refer to outlive the verifier.
+// How a verifier works. REQUIRES: The objects that the options refer to outlive the verifier.
 struct VerifierOptions {
   const backend::Kernels& kernels;
   base::Random& random;
-  // If this is set, proofs that arrive together may be verified as one batch.
+  // With counters, proofs that arrive together may be verified as one batch.
   BatchCounters* batches = nullptr;
-  // If this is set, the verifier precomputes nothing, because that pays only for several proofs.
+  // A verifier for one proof precomputes nothing, because that would take longer than it saves.
   bool is_for_one_proof = false;
 };
 

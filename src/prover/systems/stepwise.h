@@ -14,8 +14,8 @@ class ProofInProgress {
  public:
   virtual ~ProofInProgress() = default;
 
-  // Runs the next step. The last step returns the proof. The errors are those of
-  // LoadedKey::prove(), and after an error the runner must drop its MSMs.
+  // Runs the next step. The last step returns the proof. Fails like LoadedKey::prove(), and after
+  // an error the runner must drop its MSMs.
   // REQUIRES: The runner has finished the MSMs of the previous step.
   virtual base::Result<std::optional<statement::Proof>> resume() = 0;
 };
@@ -23,7 +23,7 @@ class ProofInProgress {
 // The base class of every proof system's LoadedKey.
 class StepwiseKey : public LoadedKey {
  public:
-  // REQUIRES: The key and the arguments outlive the result.
+  // Starts a proof. REQUIRES: The key and the arguments outlive the result.
   virtual std::unique_ptr<ProofInProgress> begin_proof(const circuit::Witness& witness,
                                                        const Job& job,
                                                        msm::MsmRunner& msms) const = 0;

@@ -44,7 +44,7 @@ class WitnessProgram {
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
   [[nodiscard]] virtual Mode mode() const = 0;
 
-  // The errors are those of witness::calculate(), with a reason and a subject.
+  // Calculates a witness. Fails like witness::calculate(), and adds a reason and a subject.
   virtual base::Result<circuit::Witness> calculate(
       const witness::Inputs& inputs, const witness::CalculateOptions& options) const = 0;
   // Drops the steps for good. Call it if a witness turns out to be wrong.

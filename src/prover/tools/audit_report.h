@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/result.h"
 
+// The input and the result of `zkp audit`.
 namespace zkp::prover::audit {
 
 struct File {
@@ -38,7 +39,7 @@ enum class Severity : std::uint8_t { error, warning };
 
 struct Finding {
   Severity severity;
-  std::string kind;  // It is a name for programs. docs/guides/audit.md lists them all.
+  std::string kind;  // docs/guides/audit.md lists the kinds, which are meant for programs.
   std::string file, text;
 };
 

@@ -18,11 +18,11 @@ class Benchmarks {
   using Report = nlohmann::ordered_json;
   struct Options {
     int threads = 1, runs = 5;
-    // These are for an NTT or an MSM. `windows` also measures other window widths.
+    // The options for an NTT or an MSM. `windows` also measures other window widths.
     int log_size = 16;
     std::string group = "g1";
     bool windows = false;
-    // These are for proofs. `scaling` also estimates the speed-up on more cores.
+    // The options for proofs. `scaling` also estimates the speed-up on more cores.
     int at_once = 1;
     bool scaling = false;
   };
@@ -42,7 +42,7 @@ class Benchmarks {
   // for a synthetic circuit with this many constraints.
   virtual base::Result<Example> make_example(std::optional<std::string_view> request_json,
                                              std::size_t constraints, const Job& job) const = 0;
-  // `cache` is the key's part of its cache. The points of the key are not checked.
+  // Measures proofs. `cache` is the key's part of its cache. The key's points are not checked.
   virtual base::Result<Report> groth16(base::ByteView zkey, const circuit::Witness& witness,
                                        std::optional<base::ArrayReader> cache,
                                        const Options& options, const Job& job) const = 0;

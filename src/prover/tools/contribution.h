@@ -17,18 +17,18 @@ using TranscriptHash = base::Blake2bDigest;
 // from the value by repeated hashing, so anybody can verify that contribution completely.
 struct Beacon {
   static constexpr unsigned kMinIterationsLog = 10, kMaxIterationsLog = 63;
-  base::Bytes value;                // It has 1 to 255 bytes.
+  base::Bytes value;                // The value has 1 to 255 bytes.
   std::uint8_t iterations_log = 0;  // The value is hashed 2^iterations_log times.
 };
 
-// What a file publishes about a contribution. One with a random secret has no beacon.
+// What a file publishes about a contribution. A contribution with a random secret has no beacon.
 struct Parameters {
   std::string name;
   std::optional<Beacon> beacon;
 };
 
-// These fail with invalid_argument if the beacon is out of range, or if the name has control
-// characters or more than 64 UTF-16 units, which is the limit of snarkjs.
+// The checks fail with invalid_argument if the beacon is out of range, or if the name has control
+// characters or more than 64 UTF-16 units, which is snarkjs' limit.
 base::Status check_beacon(const Beacon& beacon);
 base::Status check_parameters(const Parameters& parameters);
 

@@ -27,7 +27,7 @@ class CurveTools {
   [[nodiscard]] virtual const Curve& curve() const = 0;
   [[nodiscard]] virtual const ceremony::PowersOfTau& powers_of_tau() const = 0;
   [[nodiscard]] virtual const WitnessTools& witnesses() const = 0;
-  // REQUIRES: `system` is one of curve().proof_systems().
+  // Returns a proof system's setup. REQUIRES: `system` is one of curve().proof_systems().
   [[nodiscard]] virtual const KeySetup& key_setup(const ProofSystem& system) const = 0;
 
   // Checks whether the files of a circuit are safe to ship. See audit::audit().
@@ -39,9 +39,9 @@ class CurveTools {
   virtual base::Result<R1csInfo> read_r1cs_info(base::ByteView r1cs, bool is_for_proofs) const = 0;
   // Reads all constraints, and returns whether the header counts one wire too few.
   virtual base::Result<bool> check_r1cs(base::ByteView r1cs) const = 0;
-  // These write the same text as `snarkjs r1cs export json` and `snarkjs r1cs print`.
-  // REQUIRES: `names` has an entry for each wire.
+  // Writes the same text as `snarkjs r1cs export json`.
   virtual base::Status export_r1cs_json(base::ByteView r1cs, const base::Append& out) const = 0;
+  // Writes the same text as `snarkjs r1cs print`. REQUIRES: `names` has an entry for each wire.
   virtual base::Status print_r1cs(base::ByteView r1cs, std::span<const std::string> names,
                                   const base::Append& out) const = 0;
 };

@@ -31,14 +31,14 @@ struct SetupResult {
 // The size of a circuit in a proof system's own terms.
 struct PowersDemand {
   std::size_t gate_count;
-  std::uint32_t min_power;  // This is the power of the smallest ceremony that is large enough.
+  std::uint32_t min_power;  // A ceremony with a smaller power is too small for the circuit.
 };
 
 // Which wires the constraints use, from wire 0 to the last public signal.
 struct WireUses {
   std::vector<bool> is_used;
   std::uint32_t wire_count = 0;
-  std::uint32_t output_count = 0;  // It is 0 if the file does not tell outputs from inputs.
+  std::uint32_t output_count = 0;  // The count is 0 if the file does not tell outputs from inputs.
 
   void add(std::uint32_t wire) {
     if (wire < is_used.size()) is_used[wire] = true;
@@ -105,11 +105,11 @@ class KeyCeremony {
   // Checks that the key is the result of its contributions, but not that it is safe.
   virtual base::Result<KeyHistory> verify(const Files& files, const Job& job) const = 0;
 
-  // These write the same bytes as `snarkjs zkey export json` and `export bellman`.
+  // The exports write the same bytes as `snarkjs zkey export json` and `export bellman`.
   virtual base::Status export_json(base::ByteView zkey, const base::Append& out) const = 0;
   virtual base::Status export_bellman(base::ByteView zkey, const base::Append& out,
                                       const Job& job) const = 0;
-  // REQUIRES: `file` outlives the result.
+  // Reads a .mpcparams file. REQUIRES: `file` outlives the result.
   virtual base::Result<std::unique_ptr<const BellmanParameters>> read_bellman(
       base::ByteView file) const = 0;
 };
@@ -120,18 +120,18 @@ class KeySetup {
   virtual ~KeySetup() = default;
 
   [[nodiscard]] virtual const ProofSystem& system() const = 0;
-  // Returns null for a universal system, whose key follows from the circuit and the powers alone.
+  // Returns phase 2, or null for a universal system, whose keys have no secrets of their own.
   [[nodiscard]] virtual const KeyCeremony* ceremony() const { return nullptr; }
 
-  // Writes the same .zkey as the setup of snarkjs. Only a system with a ceremony heeds the limit
-  // of the memory. REQUIRES: memory_bytes >= kMinSetupMemoryBytes.
+  // Writes the same .zkey as snarkjs' setup. Only a system with a ceremony stays within
+  // `memory_bytes`. REQUIRES: memory_bytes >= kMinSetupMemoryBytes.
   virtual base::Result<SetupResult> write_key(const SetupFiles& files, std::uint64_t memory_bytes,
                                               const base::Append& out, const Job& job) const = 0;
   virtual base::Result<PowersDemand> demand_of(base::ByteView r1cs) const = 0;
-  // Returns whether a verification key has the secrets of these powers of tau.
+  // Returns whether a verification key is derived from these powers of tau.
   virtual base::Result<bool> has_secrets_of(std::string_view verification_key_json,
                                             base::ByteView ptau) const = 0;
-  // REQUIRES: The key has passed the checks of its proof system.
+  // Finds the wires that a key's constraints use. REQUIRES: The key has passed its system's checks.
   virtual base::Result<WireUses> wire_uses(base::ByteView zkey) const = 0;
 
   // Checks that a key was made from the powers of tau, and returns the number of its contributions.

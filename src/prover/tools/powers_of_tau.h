@@ -16,15 +16,15 @@ inline constexpr std::uint32_t kMaxPower = 28;
 
 struct PowersHeader {
   std::uint32_t power = 0;
-  std::uint32_t ceremony_power = 0;  // It is larger than `power` if the file was truncated.
+  std::uint32_t ceremony_power = 0;  // A truncated file has a smaller `power` than its ceremony.
   bool has_bases = false;            // The file has the Lagrange bases, so it is ready for phase 2.
   bool lists_no_contribution = false;
 };
 
 // The part of a contribution that people compare and publish.
 struct PowersRecord {
-  TranscriptHash response{};        // It hashes the last challenge, the new powers and the proofs.
-  TranscriptHash next_challenge{};  // It hashes the response and the new powers.
+  TranscriptHash response{};  // The hash covers the last challenge, the powers and the proofs.
+  TranscriptHash next_challenge{};  // The hash covers the response and the new powers.
   Parameters parameters;
 };
 
@@ -33,7 +33,7 @@ struct PowersReport {
   std::uint32_t power = 0, ceremony_power = 0;
   bool has_bases = false;
   TranscriptHash first_challenge{};
-  TranscriptHash next_challenge{};  // It is computed from the points in the file.
+  TranscriptHash next_challenge{};  // The hash is computed from the points in the file.
   std::vector<PowersRecord> contributions = {};
 };
 
@@ -93,7 +93,7 @@ class PowersOfTau {
   virtual base::Result<PowersReport> verify(base::ByteView ptau, const Job& job,
                                             const Pieces& pieces) const = 0;
 
-  // With these three steps, somebody can contribute who does not get the .ptau.
+  // Through a challenge and its response, somebody can contribute who does not get the .ptau.
   virtual base::Result<ChallengeHashes> export_challenge(base::ByteView ptau,
                                                          const base::Append& out, const Job& job,
                                                          const Pieces& pieces) const = 0;
@@ -108,7 +108,7 @@ class PowersOfTau {
   virtual base::Result<std::unique_ptr<const BasesWriter>> plan_bases(
       base::ByteView ptau, BasesWriter::Bases bases, const Job& job,
       const Pieces& pieces) const = 0;
-  // These two need a file with its bases. REQUIRES: `power` is at least 1, and below the file's.
+  // truncate() and export_json() need a file with its bases. REQUIRES: 1 <= power < the file's.
   virtual base::Status truncate(base::ByteView ptau, std::uint32_t power, const base::Append& out,
                                 const Job& job, const Pieces& pieces) const = 0;
   virtual base::Status export_json(base::ByteView ptau, const base::Append& out, const Job& job,

@@ -38,10 +38,10 @@ class Constraints {
       const circuit::Witness& witness) const = 0;
   // Returns the error for a witness that breaks this constraint.
   [[nodiscard]] virtual base::Error unsatisfied(std::size_t constraint) const = 0;
-  // These check that the other file comes from the same run of circom. See explain/fit.h.
+  // Checks that the program or the symbols come from the same run of circom. See explain/fit.h.
   virtual base::Status check_fit(const WitnessProgram& program) const = 0;
   virtual base::Status fit_symbols(std::span<formats::Symbol> symbols) const = 0;
-  // REQUIRES: The symbols fit, and find_unsatisfied() finds a constraint.
+  // Explains a broken constraint. REQUIRES: The symbols fit, and find_unsatisfied() finds one.
   [[nodiscard]] virtual ExplanationTexts explain(const circuit::Witness& witness,
                                                  std::span<const formats::Symbol> symbols,
                                                  const FindSources& find_sources) const = 0;

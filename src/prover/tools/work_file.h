@@ -10,7 +10,7 @@
 namespace zkp::prover::ceremony {
 
 // A file with random access that outlives the process, so that interrupted work can continue. Only
-// one process has it open. The errors are those of base/os/file.h.
+// one process has it open. Its functions fail as described in base/os/file.h.
 class WorkFile {
  public:
   // Creates the file if necessary. Fails with conflict if another process has it open.
@@ -18,9 +18,9 @@ class WorkFile {
   // Creates a file in `folder` that is deleted with this object.
   static base::Result<WorkFile> open_unnamed(const std::filesystem::path& folder);
 
-  // New bytes are zeros.
+  // Sets the file's size. New bytes are zeros.
   base::Status resize(std::uint64_t size_bytes);
-  // REQUIRES: These bytes are within the file.
+  // Reads or writes at an offset. REQUIRES: The bytes are within the file.
   base::Status read(std::uint64_t offset, std::span<std::uint8_t> out) const;
   base::Status write(std::uint64_t offset, base::ByteView bytes);
 

@@ -76,7 +76,7 @@ std::optional<std::uint64_t> find_small_ratio(const AffinePoint<Params>& point,
   const std::size_t m = std::size_t{1} << (bits + 1) / 2;
   const auto baby_steps = walk(Jacobian::infinity(), base, m + 1);
   const Jacobian stride = Jacobian::from_affine(baby_steps.back()).doubled();
-  Jacobian half_way = stride;  // It becomes m / 2 strides.
+  Jacobian half_way = stride;  // The loop doubles this point up to m / 2 strides.
   for (std::size_t count = 1; count < m / 2; count *= 2) half_way = half_way.doubled();
   const auto giant_steps = walk(-half_way + point, stride.to_affine(), m + 1);
   const std::optional<Meeting> met = find_meeting(baby_steps, giant_steps);
@@ -105,7 +105,7 @@ bool is_root_of_unity(const AffinePoint<Params>& point, const AffinePoint<Params
 template bool is_root_of_unity(const curve::G1Affine&, const curve::G1Affine&, unsigned);
 template bool is_root_of_unity(const G2Affine&, const G2Affine&, unsigned);
 
-// The other six roots are the negatives of these.
+// Only six roots are tried, because the other six are their negatives and have the same x.
 bool is_twelfth_root_of_unity(const curve::G1Affine& point) {
   const Fr root = root_of_order_3_times(2);
   curve::G1 multiple = curve::G1::from_affine(curve::g1_generator());

@@ -15,13 +15,13 @@ std::optional<std::uint64_t> find_small_ratio(const curve::AffinePoint<Params>& 
                                               const curve::AffinePoint<Params>& base,
                                               unsigned bits);
 
-// Returns whether the secret of `point` is a root of unity whose order divides 3 * 2^log. REQUIRES:
-// log <= 28.
+// Returns whether the secret of `point` is a root of unity whose order divides 3 * 2^log.
+// REQUIRES: log <= 28.
 template <class Params>
 bool is_root_of_unity(const curve::AffinePoint<Params>& point,
                       const curve::AffinePoint<Params>& generator, unsigned log);
 
-// Does the same for the order 12, in half a millisecond.
+// Works like is_root_of_unity() for the order 12, in half a millisecond.
 bool is_twelfth_root_of_unity(const curve::G1Affine& point);
 
 // Returns whether the point results from a single beacon whose value appears in tutorials and

@@ -4,7 +4,7 @@
 
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
-// Returns Groth16, with the keys and proofs of snarkjs.
+// Returns Groth16, with snarkjs' formats for keys and proofs.
 const ProofSystem& proof_system();
 
 // Implements ProofSystem::find_flaws().
