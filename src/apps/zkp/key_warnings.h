@@ -13,7 +13,7 @@ prover::safety::Flaws flaws_of(const std::string& path, const prover::safety::Ev
 
 void warn_of(const std::string& path, std::span<const prover::safety::Flaw> flaws);
 
-// Warns about all flaws except that of a development key.
+// Warns about all flaws, except that a key is a development key.
 void warn_if_unsafe(const std::string& path, const prover::safety::Evidence& evidence);
 
 }  // namespace zkp::apps

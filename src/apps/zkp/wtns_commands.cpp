@@ -80,7 +80,7 @@ class Debugger {
       }
     } else {
       const auto names = formats::read_wire_names(sym_, static_cast<std::uint32_t>(witness.size()));
-      // Symbols of circom 0.5 can name too many wires, and still be those of the program.
+      // Symbols of circom 0.5 can name too many wires, and still belong to the program.
       if (!names.ok() && !read_symbols().ok()) return about_file(arguments_.sym, names.error());
     }
     return witness;

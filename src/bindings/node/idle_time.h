@@ -1,5 +1,5 @@
 // Lets background work wait for idle time, in which the process runs no other call of the addon.
-// This is thread-safe without locks, because a low-priority thread could hold a lock for long.
+// The functions are thread-safe without locks, which a low-priority thread could hold for long.
 #pragma once
 
 #include <stop_token>
