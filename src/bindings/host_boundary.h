@@ -7,8 +7,6 @@
 
 #include "bindings/key_cache.h"
 #include "files/held_file.h"
-#include "prover/engine/prove.h"
-#include "prover/safety/flaws.h"
 
 // The boundary between a host program and the engine, which all bindings share. No exception may
 // cross it, and nothing can rely on setup in a main() of ours. The functions are thread-safe.
@@ -41,7 +39,7 @@ base::Result<prover::engine::Options> default_options();
 // A loaded proving key, together with its file, its cache and the flaws that make it unsafe.
 struct HeldKey {
   static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
-  // With the cache beside the file: see KeyCache::use_beside(). Errors name the file.
+  // Loads a key and the cache beside it, as in KeyCache::use_beside(). Errors name the file.
   static base::Result<HeldKey> open(const char* path, const prover::engine::Options& options);
 
   files::HeldFile file;

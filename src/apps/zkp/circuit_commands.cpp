@@ -1,4 +1,4 @@
-// The commands `zkp circuit list`, `show`, `add` and `use`, which call the HTTP API.
+// The commands of `zkp circuit`, which call the HTTP API.
 #include <algorithm>
 #include <climits>
 #include <map>
@@ -7,14 +7,11 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
-#include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/network_names.h"
-#include "apps/zkp/streamed_output.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/client/uploads.h"
-#include "cli/output/progress_line.h"
 #include "cli/views/views.h"
 #include "statement/statement.h"
 
@@ -194,6 +191,16 @@ base::Status use(const CircuitOptions& options, const Environment& environment) 
   return {};
 }
 
+base::Status delete_circuit(const CircuitOptions& options, const Environment& environment) {
+  ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
+  ZKP_TRY(const Json answer, api.call({.method = "DELETE",
+                                       .target = "/api/v1/circuits/" + encode_path(options.name),
+                                       .stop = environment.stop,
+                                       .needs_answer = true}));
+  print_answer(options.format, answer, describe_deletion);
+  return {};
+}
+
 void declare_add(CLI::App& command, CircuitOptions& options) {
   command.footer(
       "Example:\n  zkp circuit add vote --wasm vote.wasm --zkey vote.zkey --input example.json");
@@ -253,6 +260,14 @@ void add_circuit_commands(CLI::App& app, Chosen& chosen) {
         declare_server(command, options);
       },
       use);
+  add_command<CircuitOptions>(
+      *group, chosen, "delete", "Delete a version of a circuit, or all its versions",
+      [](CLI::App& command, CircuitOptions& options) {
+        declare_name(command, options, "vote@2 for one version, vote for all versions");
+        add_answer_format(command, options.format);
+        declare_api(command, options.api);
+      },
+      delete_circuit);
 }
 
 }  // namespace zkp::apps

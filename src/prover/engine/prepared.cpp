@@ -1,7 +1,6 @@
 #include "prover/engine/prepared.h"
 
 #include <algorithm>
-#include <cstring>
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -27,11 +26,11 @@ constexpr std::uint64_t kCacheVersion = 1;
 struct CacheHead {
   std::array<char, 8> magic;
   std::uint64_t version;
-  Digest checksum;  // It covers all bytes after it.
+  Digest checksum;  // The checksum covers the rest of the file.
   Digest key, program;
 };
 static_assert(sizeof(CacheHead) == base::kArrayAlignment);
-constexpr std::size_t kCheckedFrom = offsetof(CacheHead, key);
+constexpr std::size_t kChecksumEnd = offsetof(CacheHead, key);
 
 CacheHead head_of(ByteView file) { return base::load_le<CacheHead>(file.data()); }
 
@@ -64,7 +63,7 @@ Result<base::SharedBytes> make_cache(const LoadedKey& key, const Preparation& pr
   const std::span<std::uint8_t> file(pages.data(), pages.size_bytes());
   std::move(arrays).move_to(file.subspan(sizeof head));
   base::store_le(file.data(), head);
-  head.checksum = digest_of(file.subspan(kCheckedFrom));
+  head.checksum = digest_of(file.subspan(kChecksumEnd));
   base::store_le(file.data(), head);
   return shared(std::move(pages));
 }
@@ -97,7 +96,7 @@ Result<Cache> Cache::read(base::SharedBytes file, unsigned threads) {
     return Error{ErrorCode::data_loss,
                  fmt::format("it has the version {}, want {}", head.version, kCacheVersion)};
   }
-  if (digest_on(threads, bytes.subspan(kCheckedFrom)) != head.checksum) return damaged;
+  if (digest_on(threads, bytes.subspan(kChecksumEnd)) != head.checksum) return damaged;
   if (reinterpret_cast<std::uintptr_t>(bytes.data()) % base::kArrayAlignment == 0) {
     return Cache(std::move(file));
   }
@@ -126,7 +125,7 @@ Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads) co
     return Error{ErrorCode::data_loss, "it is of another key"};
   }
   base::ArrayReader arrays(file_.bytes.subspan(sizeof(CacheHead)));
-  arrays.view<std::uint8_t>();  // This skips the steps of the program.
+  arrays.view<std::uint8_t>();  // The program's steps are skipped.
   return arrays;
 }
 

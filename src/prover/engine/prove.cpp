@@ -36,7 +36,7 @@ Result<circuit::Witness> calculate(const WitnessProgram& program, const witness:
                                     .is_verified = is_verified});
 }
 
-// The tests of applications look for these words of snarkjs.
+// Returns snarkjs' message for a wrong length, which the tests of applications look for.
 std::string words_for_length(const LoadedKey& key, std::size_t values) {
   return fmt::format("(Invalid witness length. Circuit: {}, witness: {})", key.wire_count(),
                      values);
@@ -68,9 +68,12 @@ base::Status check_size(const LoadedKey& key, const circuit::Witness& witness) {
       .with(base::Reason::mismatch, base::Subject::wtns);
 }
 
-Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads) {
+Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads,
+                                                  std::string_view system) {
+  const ProofSystem& reader =
+      system.empty() ? system_of_key(zkey) : system_named(curve_of_file(zkey), system);
   return about(base::Subject::zkey,
-               parallel::run_on(threads, [&] { return system_of_key(zkey).load_key(zkey); }));
+               parallel::run_on(threads, [&] { return reader.load_key(zkey); }));
 }
 
 Result<circuit::Witness> calculate_witness(const WitnessProgram& program,
@@ -103,7 +106,7 @@ Error with_reason_of_proof(const Error& error) {
 
 Result<statement::Proof> full_prove(const LoadedKey& key, const WitnessProgram& program,
                                     const witness::Inputs& inputs, const Options& options) {
-  // This comes first, because a wrong program may allocate a huge witness.
+  // The sizes are compared first, because a wrong program may allocate a huge witness.
   ZKP_CHECK(check_one_circuit(key, program));
   return full_prove([&] { return Result<const LoadedKey*>(&key); }, program, inputs, options);
 }
