@@ -58,7 +58,7 @@ struct CheckedKey {
   std::uint64_t proof_memory_bytes = 0;
   std::size_t public_signal_count = 0;
   statement::SetupKind setup_kind = statement::SetupKind::insecure;
-  std::string forgeable;  // If the key is `insecure`, this says why anybody can forge proofs.
+  std::string forgery_reason;  // If the key is `insecure`, this says why anybody can forge proofs.
   statement::InputSignals inputs = {};  // The inputs of the witness program.
 };
 

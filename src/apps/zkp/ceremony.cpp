@@ -49,7 +49,7 @@ void declare_entropy(CLI::App& command, std::string& entropy) {
       ->envname("ZKP_ENTROPY");
 }
 
-base::Result<prover::ceremony::Seed> seed_for(const prover::ceremony::Parameters& parameters,
+base::Result<prover::ceremony::Seed> seed_for(const prover::ceremony::ContributionInfo& parameters,
                                               std::string_view entropy, const prover::Job& job) {
   if (!parameters.beacon) return prover::ceremony::seed_of(job.random, entropy);
   return prover::ceremony::seed_of(*parameters.beacon, job.stop, job.progress);
@@ -59,14 +59,14 @@ void ContributionArguments::declare_beacon(CLI::App& command) {
   using prover::ceremony::Beacon;
   beacon.emplace();
   command.add_option("value", beacon->value, "Random value (hexadecimal)")->required();
-  command.add_option("iterations", beacon->iterations_log, "log2 of the number of hashes")
+  command.add_option("iterations", beacon->iterations_log2, "log2 of the number of hashes")
       ->required()
       ->transform(read_as_parse_int)
-      ->check(CLI::Range(Beacon::kMinIterationsLog, Beacon::kMaxIterationsLog));
+      ->check(CLI::Range(Beacon::kMinIterationsLog2, Beacon::kMaxIterationsLog2));
 }
 
-base::Result<prover::ceremony::Parameters> ContributionArguments::parameters() const {
-  prover::ceremony::Parameters result{.name = name, .beacon = {}};
+base::Result<prover::ceremony::ContributionInfo> ContributionArguments::parameters() const {
+  prover::ceremony::ContributionInfo result{.name = name, .beacon = {}};
   if (beacon) {
     std::string_view digits = beacon->value;
     take_hex_prefix(digits);
@@ -76,7 +76,7 @@ base::Result<prover::ceremony::Parameters> ContributionArguments::parameters() c
           base::Reason::wrong_arguments);
     }
     result.beacon =
-        prover::ceremony::Beacon{*bytes, static_cast<std::uint8_t>(beacon->iterations_log)};
+        prover::ceremony::Beacon{*bytes, static_cast<std::uint8_t>(beacon->iterations_log2)};
   }
   ZKP_CHECK(prover::ceremony::check_parameters(result));
   return result;
@@ -97,10 +97,10 @@ Entries setup_entries(base::ByteView circuit_hash) {
           "Reading alphatauG1", "Reading betatauG1", hash_text("Circuit hash: ", circuit_hash)};
 }
 
-Entries beacon_lines(const prover::ceremony::Parameters& parameters) {
+Entries beacon_lines(const prover::ceremony::ContributionInfo& parameters) {
   if (!parameters.beacon) return {};
   return {"Beacon generator: " + base::to_hex(parameters.beacon->value),
-          fmt::format("Beacon iterations Exp: {}", parameters.beacon->iterations_log)};
+          fmt::format("Beacon iterations Exp: {}", parameters.beacon->iterations_log2)};
 }
 
 }  // namespace zkp::apps

@@ -14,12 +14,12 @@ void declare_curve(CLI::App& command, std::string& curve);
 void declare_entropy(CLI::App& command, std::string& entropy);
 
 // Returns the seed of the beacon if there is one, and otherwise a random one.
-base::Result<prover::ceremony::Seed> seed_for(const prover::ceremony::Parameters& parameters,
+base::Result<prover::ceremony::Seed> seed_for(const prover::ceremony::ContributionInfo& parameters,
                                               std::string_view entropy, const prover::Job& job);
 
 struct BeaconArguments {
   std::string value;
-  unsigned iterations_log = 0;
+  unsigned iterations_log2 = 0;
 };
 
 // The arguments of the commands `contribute` and `beacon`.
@@ -29,7 +29,7 @@ struct ContributionArguments {
 
   void declare_beacon(CLI::App& command);
   // Fails like check_parameters(), or if a beacon's value is not hexadecimal. It may begin with 0x.
-  [[nodiscard]] base::Result<prover::ceremony::Parameters> parameters() const;
+  [[nodiscard]] base::Result<prover::ceremony::ContributionInfo> parameters() const;
 };
 
 // Formats a hash like snarkjs, as four lines of four words, so that people can compare both.
@@ -39,6 +39,6 @@ std::string hash_text(std::string_view title, base::ByteView hash);
 Entries setup_entries(base::ByteView circuit_hash);
 
 // Returns the lines that describe the contribution's beacon, if it has one.
-Entries beacon_lines(const prover::ceremony::Parameters& parameters);
+Entries beacon_lines(const prover::ceremony::ContributionInfo& parameters);
 
 }  // namespace zkp::apps

@@ -15,7 +15,7 @@ namespace ceremony = prover::ceremony;
 using prover::KeyCeremony;
 
 base::Status contribute(const ContributionArguments& arguments, const Environment& environment) {
-  ZKP_TRY(const ceremony::Parameters parameters, arguments.parameters());
+  ZKP_TRY(const ceremony::ContributionInfo parameters, arguments.parameters());
   const bool is_beacon = parameters.beacon.has_value();
   // The new key may replace the old key, because it keeps all its contributions.
   ZKP_TRY(auto out, OutputFiles::open({{arguments.out, Kind::zkey}}, {}, environment.stop));

@@ -18,7 +18,7 @@ void say_response_hash(std::FILE* stream, const ceremony::PowersRecord& record) 
 }
 
 base::Status contribute_to_powers(const ContributionArguments& arguments, const PowersRun& run) {
-  ZKP_TRY(const ceremony::Parameters parameters, arguments.parameters());
+  ZKP_TRY(const ceremony::ContributionInfo parameters, arguments.parameters());
   // The new file may replace the old file, because it keeps all its contributions.
   ZKP_TRY(auto out, PtauOutput::open(arguments.out, {}, run));
   ZKP_TRY(const auto ptau, UserFile::open(arguments.in, Kind::ptau));

@@ -74,7 +74,7 @@ base::Status audit_powers(const File& ptau, Options options, const Job& job, Rep
 // Returns the .ptau if the key was made from it, and null otherwise.
 base::Result<const File*> powers_of(const Key& key, const Files& files, Report& report) {
   if (!files.ptau) return nullptr;
-  const auto fits = key.setup.has_secrets_of(key.json, files.ptau->bytes);
+  const auto fits = key.setup.is_derived_from(key.json, files.ptau->bytes);
   if (!fits.ok()) return files.ptau->add_name(fits.error());
   if (!*fits) {
     report.error("mismatch", key.file,

@@ -6,7 +6,7 @@ namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 constexpr std::uint32_t kRandomContribution = 0, kBeaconContribution = 1;
-constexpr std::uint8_t kName = 1, kIterationsLog = 2, kBeaconValue = 3;
+constexpr std::uint8_t kName = 1, kIterationsLog2 = 2, kBeaconValue = 3;
 
 // Reads the parameters, which are sorted by id.
 class ParameterReader {
@@ -14,7 +14,7 @@ class ParameterReader {
   explicit ParameterReader(base::ByteView bytes) : rest_(bytes) {}
 
   // Returns what is wrong, or null.
-  const char* read(Parameters& parameters, Beacon& beacon) {
+  const char* read(ContributionInfo& parameters, Beacon& beacon) {
     std::uint8_t last = 0;
     while (!rest_.empty()) {
       const std::uint8_t id = rest_[0];
@@ -27,12 +27,12 @@ class ParameterReader {
   }
 
  private:
-  bool read_one(std::uint8_t id, Parameters& parameters, Beacon& beacon) {
+  bool read_one(std::uint8_t id, ContributionInfo& parameters, Beacon& beacon) {
     if (rest_.empty() || id > kBeaconValue) return false;
     const std::uint8_t number = rest_[0];
     rest_ = rest_.subspan(1);
-    if (id == kIterationsLog) {
-      beacon.iterations_log = number;
+    if (id == kIterationsLog2) {
+      beacon.iterations_log2 = number;
       return true;
     }
     if (number > rest_.size()) return false;
@@ -48,8 +48,8 @@ class ParameterReader {
 
 }  // namespace
 
-base::Result<Parameters> take_parameters(const formats::Container& file, base::ByteView& bytes,
-                                         std::string_view who) {
+base::Result<ContributionInfo> take_parameters(const formats::Container& file,
+                                               base::ByteView& bytes, std::string_view who) {
   constexpr std::size_t kFixedBytes = 8;
   if (bytes.size() < kFixedBytes) return file.error(fmt::format("{} is truncated", who));
   const auto type = base::load_le<std::uint32_t>(bytes.data());
@@ -62,7 +62,7 @@ base::Result<Parameters> take_parameters(const formats::Container& file, base::B
   if (type != kRandomContribution && type != kBeaconContribution) {
     return file.error(fmt::format("{} is of type {}, want 0 or 1 (a beacon)", who, type));
   }
-  Parameters parameters;
+  ContributionInfo parameters;
   Beacon beacon;
   if (const char* error = ParameterReader(bytes.first(size)).read(parameters, beacon)) {
     return file.error(fmt::format("{} {}", who, error));
@@ -76,7 +76,7 @@ base::Result<Parameters> take_parameters(const formats::Container& file, base::B
   return parameters;
 }
 
-void append_parameters(base::Bytes& out, const Parameters& parameters) {
+void append_parameters(base::Bytes& out, const ContributionInfo& parameters) {
   base::Bytes bytes;
   const auto append_sized = [&bytes](std::uint8_t id, base::ByteView value) {
     bytes.push_back(id);
@@ -85,8 +85,8 @@ void append_parameters(base::Bytes& out, const Parameters& parameters) {
   };
   if (!parameters.name.empty()) append_sized(kName, base::as_bytes(parameters.name));
   if (parameters.beacon) {
-    bytes.push_back(kIterationsLog);
-    bytes.push_back(parameters.beacon->iterations_log);
+    bytes.push_back(kIterationsLog2);
+    bytes.push_back(parameters.beacon->iterations_log2);
     append_sized(kBeaconValue, parameters.beacon->value);
   }
   std::array<std::uint8_t, 8> head;

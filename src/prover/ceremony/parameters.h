@@ -13,10 +13,10 @@ namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Reads type (u32), size (u32) and `size` bytes of parameters, and advances `bytes` past them.
 // `who` names the contribution in errors: "section 10: contribution 2".
-base::Result<Parameters> take_parameters(const formats::Container& file, base::ByteView& bytes,
-                                         std::string_view who);
+base::Result<ContributionInfo> take_parameters(const formats::Container& file,
+                                               base::ByteView& bytes, std::string_view who);
 // Appends the same encoding. REQUIRES: check_parameters(parameters) succeeds.
-void append_parameters(base::Bytes& out, const Parameters& parameters);
+void append_parameters(base::Bytes& out, const ContributionInfo& parameters);
 
 // These return the generator for the result of seed_of().
 inline base::Result<ChaCha> generator_of(const Beacon& beacon, const std::stop_token& stop,

@@ -25,11 +25,11 @@ Bytes framed(std::uint8_t type, const Bytes& content) {
   return bytes;
 }
 
-TEST(Parameters, AreParsedAsWritten) {
-  for (const Parameters& parameters :
-       {Parameters{}, Parameters{.name = "Zoë"},
-        Parameters{.name = "", .beacon = Beacon{{1, 2, 3}, 10}},
-        Parameters{.name = "x", .beacon = Beacon{Bytes(255, 7), 63}}}) {
+TEST(ContributionInfo, AreParsedAsWritten) {
+  for (const ContributionInfo& parameters :
+       {ContributionInfo{}, ContributionInfo{.name = "Zoë"},
+        ContributionInfo{.name = "", .beacon = Beacon{{1, 2, 3}, 10}},
+        ContributionInfo{.name = "x", .beacon = Beacon{Bytes(255, 7), 63}}}) {
     ASSERT_TRUE(check_parameters(parameters).ok());
     Bytes bytes;
     append_parameters(bytes, parameters);
@@ -42,11 +42,11 @@ TEST(Parameters, AreParsedAsWritten) {
     ASSERT_EQ(read->beacon.has_value(), parameters.beacon.has_value());
     if (!read->beacon) continue;
     EXPECT_EQ(read->beacon->value, parameters.beacon->value);
-    EXPECT_EQ(read->beacon->iterations_log, parameters.beacon->iterations_log);
+    EXPECT_EQ(read->beacon->iterations_log2, parameters.beacon->iterations_log2);
   }
 }
 
-TEST(Parameters, AreRefusedIfTheyAreMalformed) {
+TEST(ContributionInfo, AreRefusedIfTheyAreMalformed) {
   EXPECT_EQ(error_of({0, 0, 0, 0, 0, 0, 0}), "zkey: it is truncated");
   EXPECT_EQ(error_of({0, 0, 0, 0, 2, 0, 0, 0, 1}),
             "zkey: it has 1 bytes left for its parameters, want 2");
@@ -64,7 +64,7 @@ TEST(Parameters, AreRefusedIfTheyAreMalformed) {
             "zkey: it: a beacon of 2^64 hashes, want 2^10 to 2^63");
 }
 
-TEST(Parameters, ANameHasALengthLimitAndNoControlCharacters) {
+TEST(ContributionInfo, ANameHasALengthLimitAndNoControlCharacters) {
   const auto allowed = [](const std::string& name) {
     return check_parameters({.name = name}).ok();
   };

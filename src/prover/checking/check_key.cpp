@@ -127,11 +127,11 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
                      .proof_memory_bytes = facts->proof_memory_bytes,
                      .public_signal_count = facts->public_count,
                      .setup_kind = SetupKind::development,
-                     .forgeable = {}};
+                     .forgery_reason = {}};
   if (program) checked.inputs = std::move(program->inputs);
   if (const auto flaw = std::ranges::find_if(*flaws, makes_insecure); flaw != flaws->end()) {
     checked.setup_kind = SetupKind::insecure;
-    checked.forgeable = flaw->text;
+    checked.forgery_reason = flaw->text;
   } else if (flaws->empty()) {
     ZKP_TRY(checked.setup_kind, find_setup_kind(files, options));
   }

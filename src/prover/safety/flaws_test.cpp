@@ -132,7 +132,7 @@ TEST(FindFlaws, TriesRootsOfUnityForEachSecretOnRequest) {
 
 TEST(FindFlaws, FindsThatBeaconsAreNoContributions) {
   const auto with_beacon = [](const Bytes& zkey) {
-    const ceremony::Parameters parameters{"", ceremony::Beacon{{4, 7}, 10}};
+    const ceremony::ContributionInfo parameters{"", ceremony::Beacon{{4, 7}, 10}};
     ceremony::ChaCha generator = generator_of(*parameters.beacon, {}).value();
     Bytes file;
     EXPECT_TRUE(

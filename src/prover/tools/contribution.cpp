@@ -39,16 +39,16 @@ base::Status check_beacon(const Beacon& beacon) {
     return Error{ErrorCode::invalid_argument, fmt::format("a beacon of {} bytes, want 1 to {}",
                                                           beacon.value.size(), kMaxFieldBytes)};
   }
-  if (beacon.iterations_log < Beacon::kMinIterationsLog ||
-      beacon.iterations_log > Beacon::kMaxIterationsLog) {
+  if (beacon.iterations_log2 < Beacon::kMinIterationsLog2 ||
+      beacon.iterations_log2 > Beacon::kMaxIterationsLog2) {
     return Error{ErrorCode::invalid_argument,
-                 fmt::format("a beacon of 2^{} hashes, want 2^{} to 2^{}", beacon.iterations_log,
-                             Beacon::kMinIterationsLog, Beacon::kMaxIterationsLog)};
+                 fmt::format("a beacon of 2^{} hashes, want 2^{} to 2^{}", beacon.iterations_log2,
+                             Beacon::kMinIterationsLog2, Beacon::kMaxIterationsLog2)};
   }
   return {};
 }
 
-base::Status check_parameters(const Parameters& parameters) {
+base::Status check_parameters(const ContributionInfo& parameters) {
   if (const std::size_t units = utf16_units(parameters.name);
       units > kMaxNameUnits || parameters.name.size() > kMaxFieldBytes) {
     return Error{ErrorCode::invalid_argument,
@@ -63,7 +63,7 @@ base::Status check_parameters(const Parameters& parameters) {
 base::Result<Seed> seed_of(const Beacon& beacon, const std::stop_token& stop,
                            const Progress& progress) {
   ZKP_CHECK(check_beacon(beacon));
-  const std::uint64_t iterations = std::uint64_t{1} << beacon.iterations_log;
+  const std::uint64_t iterations = std::uint64_t{1} << beacon.iterations_log2;
   const auto per_step = static_cast<std::uint32_t>(std::min<std::uint64_t>(iterations, 1 << 16));
   base::Sha256Digest digest = base::repeated_sha256(beacon.value, per_step);
   for (std::uint64_t done = per_step; done < iterations; done += per_step) {

@@ -16,13 +16,13 @@ using TranscriptHash = base::Blake2bDigest;
 // A public random value that nobody could choose. The secret of a beacon's contribution is derived
 // from the value by repeated hashing, so anybody can verify that contribution completely.
 struct Beacon {
-  static constexpr unsigned kMinIterationsLog = 10, kMaxIterationsLog = 63;
-  base::Bytes value;                // The value has 1 to 255 bytes.
-  std::uint8_t iterations_log = 0;  // The value is hashed 2^iterations_log times.
+  static constexpr unsigned kMinIterationsLog2 = 10, kMaxIterationsLog2 = 63;
+  base::Bytes value;                 // The value has 1 to 255 bytes.
+  std::uint8_t iterations_log2 = 0;  // The value is hashed 2^iterations_log2 times.
 };
 
 // What a file publishes about a contribution. A contribution with a random secret has no beacon.
-struct Parameters {
+struct ContributionInfo {
   std::string name;
   std::optional<Beacon> beacon;
 };
@@ -30,7 +30,7 @@ struct Parameters {
 // The checks fail with invalid_argument if the beacon is out of range, or if the name has control
 // characters or more than 64 UTF-16 units, which is snarkjs' limit.
 base::Status check_beacon(const Beacon& beacon);
-base::Status check_parameters(const Parameters& parameters);
+base::Status check_parameters(const ContributionInfo& parameters);
 
 // The secrets of a contribution are drawn from a generator with the first 32 bytes of this seed.
 using Seed = base::Secret<TranscriptHash>;

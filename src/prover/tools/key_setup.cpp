@@ -10,7 +10,7 @@ base::Result<std::size_t> KeySetup::verify_origin(base::ByteView r1cs, base::Byt
     return history.contributions.size();
   }
   ZKP_TRY(const std::string key, system().verification_key_json(zkey));
-  ZKP_TRY(const bool fits, has_secrets_of(key, ptau));
+  ZKP_TRY(const bool fits, is_derived_from(key, ptau));
   if (fits) return std::size_t{0};
   return base::Error{base::ErrorCode::failed_precondition,
                      "the key was not made from these powers of tau"};

@@ -53,7 +53,7 @@ struct ContributionHashes {
 struct KeyHistory {
   struct Contribution {
     ceremony::TranscriptHash hash;
-    ceremony::Parameters parameters;
+    ceremony::ContributionInfo parameters;
   };
   ceremony::TranscriptHash circuit_hash{};
   std::vector<Contribution> contributions = {};
@@ -99,7 +99,7 @@ class KeyCeremony {
   // Writes the key with one more contribution.
   virtual base::Result<ContributionHashes> contribute(base::ByteView zkey,
                                                       const ceremony::Seed& seed,
-                                                      const ceremony::Parameters& parameters,
+                                                      const ceremony::ContributionInfo& parameters,
                                                       const base::Append& out,
                                                       const Job& job) const = 0;
   // Checks that the key is the result of its contributions, but not that it is safe.
@@ -129,8 +129,8 @@ class KeySetup {
                                               const base::Append& out, const Job& job) const = 0;
   virtual base::Result<PowersDemand> demand_of(base::ByteView r1cs) const = 0;
   // Returns whether a verification key is derived from these powers of tau.
-  virtual base::Result<bool> has_secrets_of(std::string_view verification_key_json,
-                                            base::ByteView ptau) const = 0;
+  virtual base::Result<bool> is_derived_from(std::string_view verification_key_json,
+                                             base::ByteView ptau) const = 0;
   // Finds the wires that a key's constraints use. REQUIRES: The key has passed its system's checks.
   virtual base::Result<WireUses> wire_uses(base::ByteView zkey) const = 0;
 

@@ -25,7 +25,7 @@ struct PowersHeader {
 struct PowersRecord {
   TranscriptHash response{};  // The hash covers the last challenge, the powers and the proofs.
   TranscriptHash next_challenge{};  // The hash covers the response and the new powers.
-  Parameters parameters;
+  ContributionInfo parameters;
 };
 
 // What the verification of a file has found. No hash covers the points of a truncated file.
@@ -88,8 +88,9 @@ class PowersOfTau {
                                              const Job& job) const = 0;
   // Writes the file with one more contribution. REQUIRES: check_parameters() has succeeded.
   virtual base::Result<PowersRecord> contribute(base::ByteView ptau, const Seed& seed,
-                                                const Parameters& parameters, base::NewFile& out,
-                                                const Job& job, const Pieces& pieces) const = 0;
+                                                const ContributionInfo& parameters,
+                                                base::NewFile& out, const Job& job,
+                                                const Pieces& pieces) const = 0;
   virtual base::Result<PowersReport> verify(base::ByteView ptau, const Job& job,
                                             const Pieces& pieces) const = 0;
 

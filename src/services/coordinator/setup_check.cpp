@@ -28,7 +28,8 @@ Result<base::Bytes> read_file(const std::string& digest, std::uint64_t size,
 }  // namespace
 
 Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
-                                            const SetupFiles& files, const prover::Checker& checker,
+                                            const SetupDigests& files,
+                                            const prover::Checker& checker,
                                             network::store::ArtifactStore& artifacts) {
   const statement::Shape* shape = circuit.shape();
   if (shape == nullptr) return invalid_setup("workers make no keys for registered circuits");
@@ -40,7 +41,7 @@ Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
   ZKP_TRY(const base::Bytes key, read_file(files.zkey_digest, expected.key_bytes, artifacts));
   ZKP_TRY(auto checked,
           checker.check_key({.constraints = expected.constraints, .key = key, .program = {}}, {}));
-  if (!checked.forgeable.empty()) return invalid_setup(std::move(checked.forgeable));
+  if (!checked.forgery_reason.empty()) return invalid_setup(std::move(checked.forgery_reason));
   return network::store::Circuit{
       .id = circuit,
       .ready = true,

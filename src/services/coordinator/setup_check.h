@@ -9,7 +9,7 @@
 namespace zkp::services::coordinator {
 
 // The digests of the files that a worker has made for a built-in circuit.
-struct SetupFiles {
+struct SetupDigests {
   std::string r1cs_digest, zkey_digest;
 };
 
@@ -17,7 +17,7 @@ struct SetupFiles {
 // circuit's record. Fails with unavailable if a file cannot be read at present; any other error
 // says what is wrong with the files. Can block for seconds. Thread-safe.
 base::Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
-                                                  const SetupFiles& files,
+                                                  const SetupDigests& files,
                                                   const prover::Checker& checker,
                                                   network::store::ArtifactStore& artifacts);
 

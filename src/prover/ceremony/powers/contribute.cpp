@@ -103,7 +103,7 @@ base::Status connect_response(History& history, const Response& response) {
 }  // namespace
 
 base::Result<PowersContribution> contribute(base::ByteView ptau, ChaCha& generator,
-                                            const Parameters& parameters, base::NewFile& out,
+                                            const ContributionInfo& parameters, base::NewFile& out,
                                             const Job& job, const Pieces& pieces) {
   ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(ptau));
   ZKP_TRY(History history, History::read(layout));

@@ -14,7 +14,7 @@ namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 // contribution. For a beacon, the result matches snarkjs' file byte for byte.
 // REQUIRES: check_parameters(parameters) succeeds.
 base::Result<PowersContribution> contribute(base::ByteView ptau, ChaCha& generator,
-                                            const Parameters& parameters, base::NewFile& out,
+                                            const ContributionInfo& parameters, base::NewFile& out,
                                             const Job& job, const Pieces& pieces = {});
 
 // Writes the response to a challenge (exchange.h).

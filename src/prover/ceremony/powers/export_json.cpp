@@ -56,7 +56,7 @@ void add_contribution(JsonStream& json, const PowersContribution& contribution, 
         nlohmann::json(name).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
   }
   if (beacon) {
-    json.key("numIterationsExp").number(beacon->iterations_log);
+    json.key("numIterationsExp").number(beacon->iterations_log2);
     // snarkjs fills a short value with what it has converted before.
     TranscriptHash filled = contribution.response;
     std::copy_n(beacon->value.begin(), std::min(beacon->value.size(), Fr::kBytes), filled.begin());

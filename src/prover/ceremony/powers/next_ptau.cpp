@@ -82,8 +82,8 @@ base::Result<TranscriptHash> NextPtau::hash_points(const Job& job, const Pieces&
 }
 
 base::Result<PowersContribution> NextPtau::finish(const KnowledgeProofs& proofs,
-                                                  const Parameters& parameters, const Job& job,
-                                                  const Pieces& pieces) {
+                                                  const ContributionInfo& parameters,
+                                                  const Job& job, const Pieces& pieces) {
   constexpr std::size_t kUsedBytes = 96;
   std::ranges::copy(leftover_, contribution_.before_proofs.begin() + kUsedBytes);
   contribution_.proofs = proofs;

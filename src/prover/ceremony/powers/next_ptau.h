@@ -36,7 +36,7 @@ class NextPtau {
 
   // Returns the new contribution.
   base::Result<PowersContribution> finish(const KnowledgeProofs& proofs,
-                                          const Parameters& parameters, const Job& job,
+                                          const ContributionInfo& parameters, const Job& job,
                                           const Pieces& pieces);
 
  private:

@@ -28,9 +28,9 @@ class Phase1 final : public PowersOfTau {
     ZKP_CHECK(write_new(power, out, job));
     return first_challenge(power);
   }
-  Result<PowersRecord> contribute(ByteView ptau, const Seed& seed, const Parameters& parameters,
-                                  base::NewFile& out, const Job& job,
-                                  const Pieces& pieces) const override {
+  Result<PowersRecord> contribute(ByteView ptau, const Seed& seed,
+                                  const ContributionInfo& parameters, base::NewFile& out,
+                                  const Job& job, const Pieces& pieces) const override {
     ChaCha generator(seed.reveal());
     ZKP_TRY(PowersRecord record, powers::contribute(ptau, generator, parameters, out, job, pieces));
     return record;

@@ -45,7 +45,7 @@ inline Bytes new_ptau(std::uint32_t power) {
 
 inline base::Result<Bytes> with_beacon(const Bytes& ptau, const Pieces& pieces = {},
                                        const Job& job = fast_job()) {
-  const Parameters parameters = {"x", Beacon{{1, 2}, 10}};
+  const ContributionInfo parameters = {"x", Beacon{{1, 2}, 10}};
   ChaCha generator = generator_of(*parameters.beacon, {}).value();
   return written_by([&](base::NewFile& out) {
     return contribute(ptau, generator, parameters, out, job, pieces);

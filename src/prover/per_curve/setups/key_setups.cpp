@@ -32,14 +32,15 @@ class PlonkishSetup final : public KeySetup {
   // A ceremony of 2^p has 2^(p + 1) - 1 powers.
   base::Result<PowersDemand> demand_of(base::ByteView r1cs) const override {
     ZKP_TRY(const auto constraints, formats::read_r1cs(r1cs));
-    ZKP_TRY(const auto circuit, plonkish::FixedValues::of(constraints, system_.dialect()));
+    ZKP_TRY(const auto circuit,
+            plonkish::FixedValues::from_constraints(constraints, system_.dialect()));
     const std::size_t count = system_.dialect().power_count(circuit.table.size());
     return PowersDemand{circuit.gates.rows.size(),
                         static_cast<std::uint32_t>(std::bit_width(count) - 1)};
   }
 
-  base::Result<bool> has_secrets_of(std::string_view verification_key_json,
-                                    base::ByteView ptau) const override {
+  base::Result<bool> is_derived_from(std::string_view verification_key_json,
+                                     base::ByteView ptau) const override {
     ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(ptau));
     ZKP_TRY(const auto key,
             plonkish::read_verification_key_json(verification_key_json, system_.dialect()));

@@ -78,7 +78,7 @@ base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) 
   if (files.constraints) {
     ZKP_TRY(const auto constraints, formats::read_r1cs(*files.constraints));
     evict(*files.constraints);
-    ZKP_TRY(FixedValues circuit, FixedValues::of(constraints, dialect_));
+    ZKP_TRY(FixedValues circuit, FixedValues::from_constraints(constraints, dialect_));
     const std::string difference = find_difference(key, std::move(circuit), evict);
     if (!difference.empty()) {
       return key.file.error("the key was not made for this constraint system: " + difference,

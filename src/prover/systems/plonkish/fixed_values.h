@@ -10,8 +10,8 @@ namespace zkp::prover::plonkish::inline ZKP_CURVE {
 // The gates of a circuit in the smallest table that has room for them.
 struct FixedValues {
   // Returns invalid_argument, with a message that begins with "r1cs", if the circuit is too large.
-  static base::Result<FixedValues> of(const circuit::ConstraintSystem& constraints,
-                                      const Dialect& dialect);
+  static base::Result<FixedValues> from_constraints(const circuit::ConstraintSystem& constraints,
+                                                    const Dialect& dialect);
 
   // Returns the values of a fixed polynomial in all rows.
   [[nodiscard]] Polynomial column(Fixed polynomial) const;

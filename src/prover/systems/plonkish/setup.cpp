@@ -134,7 +134,7 @@ Job part_of(const Job& job, double from, double length) {
 base::Result<NewKey> System::setup(const circuit::ConstraintSystem& constraints,
                                    base::ByteView ptau, const Job& job,
                                    const base::Append& out) const {
-  ZKP_TRY(const FixedValues circuit, FixedValues::of(constraints, dialect_));
+  ZKP_TRY(const FixedValues circuit, FixedValues::from_constraints(constraints, dialect_));
   const std::size_t n = circuit.table.size();
   ZKP_TRY(const ReferenceString srs,
           read_reference_string(ptau, dialect_.power_count(n), circuit, job));

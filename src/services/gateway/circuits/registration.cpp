@@ -57,9 +57,9 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
 // Makes the checks of a key that are specific to the network, and not to the proof system.
 base::Status check_key_policy(const prover::CheckedKey& key, bool allow_insecure) {
   std::string problem;
-  const bool is_unsafe = !key.forgeable.empty() && !allow_insecure;
+  const bool is_unsafe = !key.forgery_reason.empty() && !allow_insecure;
   if (is_unsafe) {
-    problem = key.forgeable +
+    problem = key.forgery_reason +
               ". For tests, allow_insecure_setup=true accepts such a key (in `zkp circuit add`, "
               "--allow-insecure-setup)";
   } else if (key.public_signal_count > statement::kMaxPublicSignals) {

@@ -41,8 +41,8 @@ base::Status write_scaled(const groth16::ZkeyLayout& layout, const curve::Fr& fa
 }  // namespace
 
 base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
-                                            const Parameters& parameters, const base::Append& out,
-                                            const Job& job) {
+                                            const ContributionInfo& parameters,
+                                            const base::Append& out, const Job& job) {
   ZKP_CHECK(check_parameters(parameters));
   ZKP_TRY(const groth16::ZkeyLayout layout, groth16::ZkeyLayout::parse(zkey));
   ZKP_TRY(const KeyContributions past, read_key_contributions(layout));
@@ -64,7 +64,7 @@ base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
 }
 
 base::Result<ContributionHashes> contribute(ByteView zkey, ChaCha& generator,
-                                            const Parameters& parameters,
+                                            const ContributionInfo& parameters,
                                             const std::filesystem::path& out, const Job& job) {
   ZKP_TRY(base::NewFile file, base::NewFile::create(out));
   const base::Append append = [&](ByteView bytes) { return file.append(bytes); };

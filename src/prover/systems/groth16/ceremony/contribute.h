@@ -16,11 +16,11 @@ namespace zkp::prover::ceremony::inline ZKP_CURVE {
 // with failed_precondition if delta does not match the last contribution. Uses the calling TBB
 // arena.
 base::Result<ContributionHashes> contribute(base::ByteView zkey, ChaCha& generator,
-                                            const Parameters& parameters, const base::Append& out,
-                                            const Job& job);
+                                            const ContributionInfo& parameters,
+                                            const base::Append& out, const Job& job);
 // Writes the same into a file, which is replaced only when the key is complete.
 base::Result<ContributionHashes> contribute(base::ByteView zkey, ChaCha& generator,
-                                            const Parameters& parameters,
+                                            const ContributionInfo& parameters,
                                             const std::filesystem::path& out, const Job& job);
 
 }  // namespace zkp::prover::ceremony::inline ZKP_CURVE

@@ -21,7 +21,7 @@ namespace {
 using curve::Fr;
 namespace at = product_zkey;
 
-Parameters beacon_of_product() {
+ContributionInfo beacon_of_product() {
   Beacon beacon{{}, 10};
   for (std::uint8_t i = 1; i < 32; ++i) beacon.value.push_back(i);
   return {.name = "last", .beacon = std::move(beacon)};
@@ -43,7 +43,7 @@ Bytes without_beacon() {
   return groth16::write_zkey(key);
 }
 
-std::string error_of(const Bytes& zkey, const Parameters& parameters = {},
+std::string error_of(const Bytes& zkey, const ContributionInfo& parameters = {},
                      std::stop_token stop = {}) {
   const ScratchFile out;
   base::SystemRandom random;
@@ -57,7 +57,7 @@ std::string error_of(const Bytes& zkey, const Parameters& parameters = {},
 
 TEST(Contribute, ABeaconProducesTheKeyOfSnarkjs) {
   const Bytes before = without_beacon();
-  const Parameters parameters = beacon_of_product();
+  const ContributionInfo parameters = beacon_of_product();
   for (const backend::KernelsChoice& choice : backend::all_kernels()) {
     if (!choice.runs) continue;
     const ScratchFile out;

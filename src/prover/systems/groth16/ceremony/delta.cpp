@@ -25,7 +25,7 @@ curve::AffinePoint<Params> times(const curve::AffinePoint<Params>& point, const 
 
 KeyContribution make_contribution(const KeyContributions& past, const Delta& delta,
                                   ChaCha& generator, const Fr& secret,
-                                  const Parameters& parameters) {
+                                  const ContributionInfo& parameters) {
   KeyTranscript transcript(past.circuit_hash);
   for (const KeyContribution& contribution : past.list) transcript.add(contribution);
   KeyContribution entry;
@@ -53,7 +53,7 @@ base::Result<Delta> read_delta(const groth16::ZkeyLayout& layout) {
 }
 
 base::Result<DeltaChange> change_delta(const Delta& delta, const KeyContributions& past,
-                                       ChaCha& generator, const Parameters& parameters) {
+                                       ChaCha& generator, const ContributionInfo& parameters) {
   ZKP_CHECK(check_delta(delta, past));
   const base::Secret<Fr> secret(generator.draw_scalar());
   const KeyContribution entry =

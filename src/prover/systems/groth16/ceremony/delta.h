@@ -22,7 +22,7 @@ struct DeltaChange {
 // Draws a secret from `generator`, and multiplies delta by it. Fails with failed_precondition if
 // delta does not match the last contribution. REQUIRES: delta's points are in their groups.
 base::Result<DeltaChange> change_delta(const Delta& delta, const KeyContributions& past,
-                                       ChaCha& generator, const Parameters& parameters);
+                                       ChaCha& generator, const ContributionInfo& parameters);
 
 // Returns section 2 of the key, with another delta.
 base::Bytes header_with(const groth16::ZkeyLayout& layout, const Delta& delta);

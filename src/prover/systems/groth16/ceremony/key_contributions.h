@@ -22,7 +22,7 @@ struct KeyContribution {
   Multiplication<G1Affine> proof_g1;  // s, x s
   G2Affine proof_g2;                  // x hash_to_g2(transcript)
   TranscriptHash transcript{};        // The hash of all previous contributions, s and x s.
-  Parameters parameters;
+  ContributionInfo parameters;
 };
 
 struct KeyContributions {

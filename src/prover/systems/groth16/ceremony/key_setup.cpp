@@ -62,7 +62,7 @@ class Groth16Ceremony final : public KeyCeremony {
   }
 
   base::Result<ContributionHashes> contribute(base::ByteView zkey, const ceremony::Seed& seed,
-                                              const ceremony::Parameters& parameters,
+                                              const ceremony::ContributionInfo& parameters,
                                               const base::Append& out,
                                               const Job& job) const override {
     ceremony::ChaCha generator(seed.reveal());
@@ -124,8 +124,8 @@ class Groth16Setup final : public KeySetup {
     return PowersDemand{layout.constraint_count, domain_log2};
   }
 
-  base::Result<bool> has_secrets_of(std::string_view verification_key_json,
-                                    base::ByteView ptau) const override {
+  base::Result<bool> is_derived_from(std::string_view verification_key_json,
+                                     base::ByteView ptau) const override {
     ZKP_TRY(const auto powers, formats::PtauLayout::parse_powers(ptau));
     ZKP_TRY(const VerifyingKey key, read_verification_key_json(verification_key_json));
     return key.alpha1 == base::UnalignedSpan<G1Affine>::from_bytes(powers.alpha_tau_g1)[0] &&

@@ -48,7 +48,7 @@ class ScratchFile {
 };
 
 // Adds a contribution to a key. Returns an empty file, and fails the test, if this is not possible.
-inline Bytes contributed(const Bytes& zkey, const Parameters& parameters = {}) {
+inline Bytes contributed(const Bytes& zkey, const ContributionInfo& parameters = {}) {
   const ScratchFile out;
   base::SystemRandom random;
   ChaCha generator = generator_of(random, "text");

@@ -44,7 +44,7 @@ TEST(VerifyKey, AcceptsACeremonyOfSnarkjs) {
   ASSERT_EQ(result->list.size(), 2U);
   EXPECT_EQ(result->list[0].parameters.name, "one");
   EXPECT_EQ(result->list[1].parameters.name, "last");
-  EXPECT_EQ(result->list[1].parameters.beacon->iterations_log, 10);
+  EXPECT_EQ(result->list[1].parameters.beacon->iterations_log2, 10);
 }
 
 TEST(VerifyKey, AcceptsOurContributions) {
