@@ -73,6 +73,7 @@ TEST(Erasure, TheSearchFindsASecretThatIsNotWiped) {
   {
     Bytes copy(Fr::kBytes);
     secret.to_bytes(std::span(copy).first<Fr::kBytes>());
+    __asm__ volatile("" : : "r"(copy.data()) : "memory");  // The compiler must not drop the copy.
   }
   EXPECT_EQ(freed.secrets_found(), 1U);
 }
