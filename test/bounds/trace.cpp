@@ -185,6 +185,7 @@ void trace_ntt() {
 }  // namespace zkp::prover::backend
 
 int main() {
+  using namespace zkp::prover;
   using namespace zkp::prover::backend;
   trace_sums<Modulus<curve_constants::FrParams>>();
   trace_sums<Modulus<curve_constants::FqParams>>();

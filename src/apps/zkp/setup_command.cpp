@@ -74,7 +74,7 @@ void say_why_powers_do_not_suit(const prover::KeySetup& setup, const R1csFile& r
   const auto refuse = [&](const std::string& line) {
     say_as_snarkjs(stream, {line}, EntryLevel::error);
   };
-  const std::string_view system = setup.system().name();
+  const std::string_view system = setup.proof_system().name();
   if (demand->min_power <= powers->power) {
     if (system == "groth16" && !powers->has_bases) refuse("Powers of tau is not prepared.");
   } else if (system == "fflonk") {

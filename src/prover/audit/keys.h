@@ -19,7 +19,9 @@ struct Key {
   const KeySetup& setup;
   std::string json;  // All forms are converted to the JSON that snarkjs exports.
 
-  [[nodiscard]] bool is_groth16() const { return setup.system().name() == statement::kGroth16; }
+  [[nodiscard]] bool is_groth16() const {
+    return setup.proof_system().name() == statement::kGroth16;
+  }
   [[nodiscard]] std::size_t public_count() const;
 };
 

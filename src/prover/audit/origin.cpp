@@ -33,7 +33,7 @@ base::Result<bool> record(const base::Result<T>& check, const char* kind, const 
 base::Result<std::uint64_t> check_all_sections(const Key& key, std::optional<base::ByteView> r1cs,
                                                const Job& job) {
   if (!key.is_groth16()) {
-    ZKP_TRY(const KeyFacts facts, key.setup.system().check_key({r1cs, key.file.bytes}, job));
+    ZKP_TRY(const KeyFacts facts, key.setup.proof_system().check_key({r1cs, key.file.bytes}, job));
     return facts.wire_count;
   }
   ZKP_TRY(const auto facts,

@@ -9,7 +9,7 @@ base::Result<std::size_t> KeySetup::verify_origin(base::ByteView r1cs, base::Byt
             phase_2->verify({KeyCeremony::Origin::circuit, r1cs, ptau, zkey}, job));
     return history.contributions.size();
   }
-  ZKP_TRY(const std::string key, system().verification_key_json(zkey));
+  ZKP_TRY(const std::string key, proof_system().verification_key_json(zkey));
   ZKP_TRY(const bool fits, is_derived_from(key, ptau));
   if (fits) return std::size_t{0};
   return base::Error{base::ErrorCode::failed_precondition,

@@ -119,7 +119,7 @@ class KeySetup {
  public:
   virtual ~KeySetup() = default;
 
-  [[nodiscard]] virtual const ProofSystem& system() const = 0;
+  [[nodiscard]] virtual const ProofSystem& proof_system() const = 0;
   // Returns phase 2, or null for a universal system, whose keys have no secrets of their own.
   [[nodiscard]] virtual const KeyCeremony* ceremony() const { return nullptr; }
 

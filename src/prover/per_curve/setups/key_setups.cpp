@@ -18,7 +18,7 @@ class PlonkishSetup final : public KeySetup {
  public:
   explicit PlonkishSetup(const plonkish::System& system) : system_(system) {}
 
-  [[nodiscard]] const ProofSystem& system() const override { return system_; }
+  [[nodiscard]] const ProofSystem& proof_system() const override { return system_; }
 
   base::Result<SetupResult> write_key(const SetupFiles& files, std::uint64_t /*memory_bytes*/,
                                       const base::Append& out, const Job& job) const override {
@@ -71,7 +71,7 @@ const KeySetup& key_setup_of(const ProofSystem& system) {
                                                       new PlonkishSetup(plonk::proof_system()),
                                                       new PlonkishSetup(fflonk::proof_system())};
   for (const KeySetup* setup : kAll) {
-    if (&setup->system() == &system) return *setup;
+    if (&setup->proof_system() == &system) return *setup;
   }
   ZKP_ASSERT(false);
 }

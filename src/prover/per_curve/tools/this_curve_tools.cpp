@@ -39,7 +39,7 @@ class LoadedConstraints final : public Constraints {
  public:
   explicit LoadedConstraints(circuit::ConstraintSystem system) : system_(std::move(system)) {}
 
-  [[nodiscard]] const circuit::ConstraintSystem& system() const { return system_; }
+  [[nodiscard]] const circuit::ConstraintSystem& constraints() const { return system_; }
   base::Result<std::optional<std::size_t>> find_unsatisfied(
       const circuit::Witness& witness) const override {
     return circuit::find_unsatisfied(system_, witness);
@@ -122,7 +122,7 @@ class ThisCurveWitnessTools final : public WitnessTools {
     const auto* loaded = static_cast<const LoadedConstraints*>(constraints);
     ZKP_TRY(auto explanation,
             explain::explain_inputs(code_of(program), inputs, symbols,
-                                    loaded != nullptr ? &loaded->system() : nullptr, stop));
+                                    loaded != nullptr ? &loaded->constraints() : nullptr, stop));
     return render(std::move(explanation), symbols, find_sources);
   }
 };

@@ -106,7 +106,7 @@ class Groth16Ceremony final : public KeyCeremony {
 
 class Groth16Setup final : public KeySetup {
  public:
-  [[nodiscard]] const ProofSystem& system() const override { return proof_system(); }
+  [[nodiscard]] const ProofSystem& proof_system() const override { return groth16::proof_system(); }
   [[nodiscard]] const KeyCeremony* ceremony() const override { return &ceremony_; }
 
   base::Result<SetupResult> write_key(const SetupFiles& files, std::uint64_t memory_bytes,
