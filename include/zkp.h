@@ -45,7 +45,7 @@ typedef enum zkp_code {
   ZKP_UNSATISFIED = 4,      /* The inputs or the witness do not satisfy the circuit. */
   ZKP_INVALID_PROOF = 5,    /* The proof is well-formed but does not verify. */
   ZKP_CANCELLED = 6,        /* zkp_job_cancel() was called. */
-  ZKP_LIMIT_EXCEEDED = 7,   /* A witness's time or memory, or a file's size, is over the limit. */
+  ZKP_LIMIT_EXCEEDED = 7,   /* A witness needs too much time or memory, or a file is too big. */
   ZKP_OUT_OF_MEMORY = 8,    /* Memory or threads have run out. */
   ZKP_INTERNAL = 9,         /* The witness program trapped, or the library has a bug. */
   ZKP_UNSAFE_KEY = 10,      /* Anyone can forge proofs, or proofs reveal private values. */
@@ -105,8 +105,8 @@ ZKP_API void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* cont
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
 /* Limits the memory of witness programs that this job loads. The default, 0, means 4 GiB. */
 ZKP_API void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes);
-/* Limits what zkp_key_prepare() allocates; the cache gets at most half. The default, 0, is 4
- * GiB. */
+/* Limits the memory that zkp_key_prepare() allocates. The cache that it makes takes at most half of
+ * this size. The default, 0, means 4 GiB. */
 ZKP_API void zkp_job_set_preparation_memory(zkp_job* job, uint64_t size_bytes);
 /* Makes the current and future calls of this job end soon with ZKP_CANCELLED, without waiting for
  * them. A call that is reading or checking a file finishes that first. */
@@ -157,19 +157,20 @@ ZKP_API void zkp_program_free(zkp_program* program);
  * cache has no secrets, and is the same for all CPUs. It can also hold the translation of a witness
  * program, which zkp_full_prove() then uses.
  *
- * A key may get a cache while it proves. A new cache replaces the old one, and an error leaves the
- * key unchanged. A cache that is damaged or for another key or version gives
- * ZKP_INVALID_ARGUMENT. */
+ * It is safe to give a key a cache while other threads prove with it. A new cache replaces the old
+ * one, and an error leaves the key unchanged. A cache that is damaged or for another key or version
+ * gives ZKP_INVALID_ARGUMENT. */
 
 /* Makes a cache and uses it, which takes as long as 10 to 200 proofs. `r1cs` and `program` may be
  * null, but most keys gain more with the .r1cs. To pause the call, block in its progress callback.
  * Keys for other proof systems than Groth16 give ZKP_INVALID_ARGUMENT. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
                                                const zkp_program* program, const zkp_job* job);
-/* Returns after how many proofs a host should prepare a key. The library never does so itself. */
+/* Returns the number of proofs with one key after which the application should prepare that key.
+ * The library never prepares a key by itself. */
 ZKP_API unsigned zkp_proofs_before_preparing(void);
 
-/* Both functions copy the cache into memory. */
+/* These functions make the key use an existing cache. Both copy the cache into memory. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_use_cache(zkp_key* key, const void* cache, size_t size,
                                                  const zkp_job* job);
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_use_cache_file(zkp_key* key, const char* path,
@@ -177,9 +178,10 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_key_use_cache_file(zkp_key* key, const char* 
 
 /* Returns null if the key has a cache, and ZKP_NOT_FOUND if it never had one. Any other error says
  * why zkp_key_open() ignored the file beside the key, or that the key dropped a cache that gave an
- * invalid proof. The returned proofs are valid in each case. */
+ * invalid proof. Such a proof is never returned: the library makes it again without the cache. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_check_cache(const zkp_key* key);
-/* Without a cache, these two functions return the error of zkp_key_check_cache(). */
+/* The next two functions output the key's cache, to a buffer or to a file. If the key has no cache,
+ * they return the error of zkp_key_check_cache(). */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_export_cache(const zkp_key* key, zkp_buffer** cache);
 /* Writes the file atomically, and refuses to replace a .zkey, .r1cs, .wasm or .ptau. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_save_cache(const zkp_key* key, const char* path);
@@ -212,7 +214,8 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_verifier_open(const char* path, zkp_verifier*
 ZKP_API ZKP_CHECKED zkp_error* zkp_verifier_from_memory(const char* json, size_t size,
                                                         zkp_verifier** verifier);
 /* Call this after loading, like zkp_key_check_safety(): with an unsafe key, zkp_verify() accepts
- * forged proofs. A verification key does not list its contributions, so it shows fewer flaws. */
+ * forged proofs. A verification key does not list its contributions, so this function can detect
+ * fewer flaws than zkp_key_check_safety(). */
 ZKP_API ZKP_CHECKED zkp_error* zkp_verifier_check_safety(const zkp_verifier* verifier);
 ZKP_API void zkp_verifier_free(zkp_verifier* verifier);
 

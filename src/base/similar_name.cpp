@@ -27,7 +27,8 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 }  // namespace
 
 std::string similar_name(std::string_view word, std::span<const std::string> names) {
-  constexpr std::size_t kMaxLetters = 64;  // Computing the distance takes quadratic time.
+  // Longer words and names are ignored, because computing their distance takes quadratic time.
+  constexpr std::size_t kMaxLetters = 64;
   if (word.empty() || word.size() > kMaxLetters) return {};
   // Two swapped letters count as two changes.
   std::size_t min = 2 + word.size() / 4;

@@ -70,7 +70,8 @@ Kind kind_of_text(std::string_view head) {
   return Kind::unknown;
 }
 
-// Holds what errors say about a kind of file. The advice is for a file that was not wanted.
+// Holds what errors say about a kind of file. The advice is shown when a file of this kind is given
+// where another kind is expected.
 struct Facts {
   Kind kind;
   std::string_view description;

@@ -16,7 +16,7 @@ struct Resources {
 const Resources& usable_resources();
 
 // Lowers `machine` to the limits of the process's control group (version 1 or 2) and its parents. A
-// fraction of a core counts as one core. `root` is the folder that contains proc and sys.
+// CPU quota is rounded up to whole cores. `root` is the folder that contains proc and sys.
 Resources within_cgroups(Resources machine, const std::filesystem::path& root);
 
 }  // namespace zkp::base

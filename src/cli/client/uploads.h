@@ -9,13 +9,15 @@
 namespace zkp::apps {
 
 struct UploadOptions {
-  std::size_t above_bytes = 8 << 20;  // Smaller files stay in the request.
+  // Files above this size are uploaded in parts. The others are sent in the request itself.
+  std::size_t above_bytes = 8 << 20;
   std::chrono::seconds patience{60};  // Each part is retried for this long.
 };
 
 // Uploads the large files of a multipart request that submits a witness or a secret share, or
 // registers a circuit. Then calls `send` with a request that names the uploads, or with the
-// original one if the gateway does not support uploads. request.progress covers the uploads.
+// original one if the gateway does not support uploads. If files are uploaded, request.progress
+// reports only the uploads, and not the request that follows them.
 base::Result<Json> send_with_uploads(const ApiClient& api, const HttpRequest& request,
                                      const std::function<base::Result<Json>(HttpRequest)>& send,
                                      const UploadOptions& options = {});

@@ -36,7 +36,8 @@ base::Result<Identity> accept(const base::Result<Identity>& identity) {
   return Error{ErrorCode::permission_denied, identity.error().message};
 }
 
-// Reads credentials for a role, and for an id unless that is empty.
+// Reads the credentials, and checks that their certificate has the wanted role and allows the
+// wanted id. An empty id is not checked.
 base::Result<Credentials> read_credentials_for(const Identity& wanted,
                                                const std::filesystem::path& folder) {
   ZKP_TRY(Credentials credentials, read_credentials(folder));

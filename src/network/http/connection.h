@@ -23,7 +23,8 @@ struct ServerContext {
   Budget memory{options.max_memory_bytes};
   Budget connections{options.max_connections};
   std::atomic<bool> stopping = false;
-  std::atomic<bool> is_crowded = false;  // See Server::Options::idle_timeout.
+  // Whether more than half of max_connections are open (see Server::Options::idle_timeout).
+  std::atomic<bool> is_crowded = false;
 };
 
 // A client's connection. It serves one request at a time, on the socket's strand.

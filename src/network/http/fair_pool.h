@@ -47,7 +47,7 @@ class FairPool {
     co_return *std::move(result);
   }
 
-  // See BlockingPool::join().
+  // Waits for the queued calls. BlockingPool::join() says when to call it.
   void join();
 
  private:

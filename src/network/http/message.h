@@ -35,7 +35,7 @@ struct Request {
   std::string_view body;
   std::string request_id;
   base::Trace trace;             // The trace comes from the client's `traceparent`, or is new.
-  bool is_cross_origin = false;  // See Sites.
+  bool is_cross_origin = false;  // Whether the Origin header is on the CORS list (see Sites).
   // Server::Options::admit sets `sender` and `owner`.
   std::any sender;    // The identity of the sender, for the handlers.
   std::string owner;  // Memory and the connection count towards this owner's quota (Budget).

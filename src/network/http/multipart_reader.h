@@ -19,7 +19,7 @@ class MultipartReader {
 
   // Returns the errors of the body and of the parser. Data is valid until the next call.
   Awaitable<base::Result<Event>> next();
-  // See BodySource::keep().
+  // Reserves memory for data that the handler keeps, like BodySource::keep().
   base::Status keep(std::size_t bytes) { return body_->keep(bytes); }
 
  private:

@@ -26,7 +26,9 @@ class AdministrationHandler {
   virtual void add_coordinator(const v1::CoordinatorAddress& coordinator, Done done) = 0;
   virtual void remove_coordinator(const std::string& id, Done done) = 0;
   virtual void transfer_leadership(const std::string& id, Done done) = 0;
+  // Stops giving new tasks to the worker. It does not wait for the worker's running tasks.
   virtual void drain_worker(const std::string& id, Done done) = 0;
+  // Ends the worker's quarantine. It does not undo drain_worker().
   virtual void release_worker(const std::string& id, Done done) = 0;
 };
 

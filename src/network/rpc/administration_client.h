@@ -11,15 +11,16 @@
 namespace zkp::network::rpc {
 
 // Queries coordinators, and sends commands to the leader. It is thread-safe. Calls block, at most
-// for their timeouts. Each call opens new connections, because a name may have moved to another
-// address, and another coordinator may answer at the old one.
+// for their timeouts. Each call opens new connections, because a host name may now resolve to
+// another address, and another coordinator may answer at the old one.
 class AdministrationClient {
  public:
   struct Options {
     std::vector<std::string> coordinators;  // Each is the HOST:PORT of a gRPC server.
     ChannelFactory make_channel;
     std::chrono::milliseconds describe_timeout{1'000};
-    std::chrono::milliseconds change_timeout{30'000};  // A new coordinator has to catch up.
+    // The timeout of each command. It is long because a new coordinator has to catch up.
+    std::chrono::milliseconds change_timeout{30'000};
     std::chrono::milliseconds add_retry_timeout{60'000}, add_pause{1'000};
   };
   // REQUIRES: options.coordinators is not empty.
@@ -35,7 +36,9 @@ class AdministrationClient {
   base::Status add_coordinator(const v1::CoordinatorAddress& coordinator) const;
   base::Status remove_coordinator(const std::string& id) const;
   base::Status transfer_leadership(const std::string& id) const;
+  // Stops giving new tasks to the worker. It does not wait for the worker's running tasks.
   base::Status drain_worker(const std::string& id) const;
+  // Ends the worker's quarantine. It does not undo drain_worker().
   base::Status release_worker(const std::string& id) const;
 
  private:

@@ -46,7 +46,8 @@ class CoordinatorLink {
     // If set, connections outlive their streams (kept_channels.h). While it has a stream, the link
     // keeps connecting to the other coordinators in advance, at random intervals up to this length.
     std::optional<std::chrono::milliseconds> preconnect_within = std::nullopt;
-    static constexpr std::chrono::seconds kPreconnectWithin{20};  // Remote workers use this.
+    // The value of preconnect_within that zkp-worker uses.
+    static constexpr std::chrono::seconds kPreconnectWithin{20};
     std::chrono::milliseconds min_backoff{50}, max_backoff{2000};
     // Returns the pause before the next attempt: an eighth of the time without a leader, within the
     // two limits. With exponential backoff, a worker that just missed the new leader would wait

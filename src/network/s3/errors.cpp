@@ -11,7 +11,8 @@
 namespace zkp::network::s3 {
 namespace {
 
-constexpr std::chrono::minutes kNoticedSkew{4};  // A link lasts 5 minutes.
+// A 403 is blamed on the clocks if they differ by more than this. A presigned URL lasts 5 minutes.
+constexpr std::chrono::minutes kNoticedSkew{4};
 
 bool is_one_of(std::string_view code, std::initializer_list<std::string_view> codes) {
   return std::ranges::find(codes, code) != codes.end();

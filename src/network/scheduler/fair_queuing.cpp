@@ -7,6 +7,7 @@
 namespace zkp::network::scheduler {
 namespace {
 
+// order() looks at least this far ahead, even if all attempts are shorter.
 constexpr double kMinAttemptMs = 100;
 constexpr double kInfinity = std::numeric_limits<double>::infinity();
 

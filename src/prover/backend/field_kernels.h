@@ -44,6 +44,7 @@ struct FieldKernels {
   void (*butterfly_dit)(Field* low, Field* high, const Field* twiddles, std::size_t count);
 };
 
+// There is one table for each backend. Simd128 is WebAssembly's SIMD, and Relaxed its relaxed SIMD.
 extern const FieldKernels<field::Fr> kPortableFr, kArm64Fr, kAdxFr, kAvx2FmaFr, kAvx512IfmaFr,
     kSimd128Fr, kRelaxedFr;
 extern const FieldKernels<field::Fq> kPortableFq, kArm64Fq, kAdxFq, kAvx2FmaFq, kAvx512IfmaFq,

@@ -8,7 +8,8 @@ namespace {
 using field::Fq;
 using field::Fr;
 
-constexpr std::size_t kMax = 41;  // The kernels interleave up to 32 elements.
+// The maximum length of an array. It exceeds the 32 elements that a kernel interleaves at most.
+constexpr std::size_t kMax = 41;
 
 template <class Field>
 struct Operands {

@@ -17,7 +17,8 @@ using field::Fr;
 using field::Uint256;
 using testing::HasSubstr;
 
-constexpr std::size_t kMaxCount = 41;  // The kernels interleave up to 32 elements.
+// The longest array in these tests. It exceeds the 32 elements that a kernel interleaves at most.
+constexpr std::size_t kMaxCount = 41;
 
 // Returns a mix of random elements and values that cause carries in every limb.
 template <class Field>
@@ -223,6 +224,7 @@ TEST_P(EveryBackend, KeepsTheRoundingMode) {
   const unsigned before = _mm_getcsr();
   for (const unsigned mode :
        {_MM_ROUND_NEAREST, _MM_ROUND_DOWN, _MM_ROUND_UP, _MM_ROUND_TOWARD_ZERO}) {
+    // One mode runs with all floating-point exceptions unmasked, so that raising one would trap.
     const bool fatal = mode == _MM_ROUND_DOWN;
     const unsigned expected =
         (fatal ? _MM_EXCEPT_DIV_ZERO : _MM_MASK_MASK | _MM_FLUSH_ZERO_ON) | mode;

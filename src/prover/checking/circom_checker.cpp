@@ -20,7 +20,8 @@ using statement::ExpectedSignals;
 
 namespace {
 
-constexpr const char* kNoProof = "null";  // ExpectedSignals explains this value.
+// The expected signals of a task for which no valid proof can exist. They match no proof.
+constexpr const char* kNoProof = "null";
 
 // Returns the number of public signals of a registered circuit. It does not read the key's points,
 // which would take most of the time of a submission.

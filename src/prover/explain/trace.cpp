@@ -17,13 +17,15 @@ using witness::Import;
 using witness::Instruction;
 using witness::Kind;
 
-// The limit for the run after a failed assertion, which may have guarded an endless loop. A step is
-// an operation or a copied element, and this many steps take several seconds.
+// In this file, "the stop" is the program's first failure (see Stop). A trace may continue past it,
+// but only for this many steps, because the failed assertion may have guarded an endless loop. A
+// step is an operation or a copied element, and this many steps take several seconds.
 constexpr std::uint64_t kMaxStepsAfterStop = 100'000'000;
-// A skipped branch is assumed to change all variables if it has more writes than the first limit,
-// or once all skipped branches together have covered more elements than the second.
+// A skipped branch is assumed to change all variables if it has more than kMaxSkippedWrites writes,
+// or once all skipped branches together have covered more than kMaxSkippedElements elements.
 constexpr std::size_t kMaxSkippedWrites = 1024;
 constexpr std::uint64_t kMaxSkippedElements = 1 << 24;
+// A possible write of more elements than this is treated like a write to an unknown element.
 constexpr std::uint32_t kMaxElementsOfWrite = 64;
 constexpr Instruction kEndOfTrace{.kind = Kind::unreachable};
 
@@ -57,6 +59,7 @@ Report report_after(const Instruction* next) {
   const Instruction* call = next;
   while (call - next < kMaxMoves && call->kind == Kind::move) ++call;
   if (call->kind != Kind::call || !reports_error(call[1])) return {};
+  // Finds the move that passes the line number, a constant, to buildBufferMessage().
   const auto* const line = std::find_if(next, call, [&](const Instruction& move) {
     return move.to == call->to + 2 && move.registers[0] == 0;
   });
@@ -183,7 +186,8 @@ class Tracer final : public witness::Observer {
 
  private:
   using Id = Origins::Id;
-  // A "marked" origin has this bit set if the value is not a plain copy of that origin.
+  // A "marked" origin is an Id plus this flag, which is set if the value was calculated from that
+  // origin and is not a plain copy of it.
   static constexpr Id kCalculated = 0x80000000;
 
   struct Frame {
@@ -237,6 +241,7 @@ class Tracer final : public witness::Observer {
   }
 
   // After the stop, no unions are needed: it only matters whether a value comes from a signal.
+  // Since kNone is 0, the maximum is kNone only if both origins are.
   Id join(Id a, Id b) { return trace_.stop ? std::max(a, b) : trace_.origins.join(a, b); }
 
   Shadow& shadow_at(std::uint32_t address) {
@@ -330,6 +335,7 @@ class Tracer final : public witness::Observer {
     }
   }
 
+  // Makes everything that the skipped instructions could have written depend on `condition`.
   void skip(const Instruction* start, const Instruction* end, Id condition) {
     if (trace_.stop) return;
     const auto writes = writes_of_function().between(start, end);
@@ -397,7 +403,7 @@ class Tracer final : public witness::Observer {
             base::ByteView memory) {
     if (std::max(to, from) + std::uint64_t{count} * Element::kBytes > memory.size()) return;
     if (trace_.stop && count > 1) steps_after_stop_ += count - 1;
-    last_.op = FieldOperator::add;
+    last_.op = FieldOperator::add;  // The latest operation is no longer a comparison.
     if (is_fixed(i, 0)) {
       scopes_.back().bases[i.registers[0]] = to - static_cast<std::uint32_t>(i.offsets[0]);
     }
@@ -408,6 +414,8 @@ class Tracer final : public witness::Observer {
     }
   }
 
+  // Handles a test of whether the element at `address` is true, and records which instructions
+  // depend on the outcome.
   void test(const Instruction& i, std::uint32_t address, base::ByteView memory) {
     const Id condition = join(origin_at(address), condition_at(&i));
     last_test_ = &i;
@@ -444,7 +452,7 @@ class Tracer final : public witness::Observer {
     if (is_import(i, Import::error)) return fail_in_circom_05(i, arguments, memory);
     if (!reports_error(i)) return nullptr;
     const Report report = last_test_ != nullptr ? report_after(last_test_ + 1) : Report{};
-    if (report.import != &i) return nullptr;  // The circuit did not assert anything.
+    if (report.import != &i) return nullptr;  // The error is not a failed assertion.
     stop(failed_test(), report.line, memory);
     const bool continues =
         options_.finds_later_copies && frames_.back().call.instance && is_branch(last_test_[1]);

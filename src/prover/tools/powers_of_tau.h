@@ -66,9 +66,9 @@ class BasesWriter {
   virtual ~BasesWriter() = default;
   // Returns the size of the result.
   [[nodiscard]] virtual std::uint64_t size_bytes() const = 0;
-  // Writes the result into `out`, which is not a valid .ptau until it is complete. Both files may
-  // have any content. What an interrupted call with the same input has finished in them is not
-  // calculated again, and the result is that fraction of the work.
+  // Writes the result into `out`, which is not a valid .ptau until it is complete. `notes` holds
+  // checkpoints and intermediate points. Both files may have any content. Work that an interrupted
+  // call with the same input has finished is reused. Returns the fraction of the work so reused.
   virtual base::Result<double> run(WorkFile& out, WorkFile& notes) const = 0;
 };
 

@@ -6,8 +6,9 @@ namespace zkp::services::coordinator {
 
 // Describes the cluster for status pages and operators, and converts the records of workers.
 
-// Returns the state of the cluster as this coordinator sees it. `problem` comes from
-// LeadershipWatch. `scheduler` is null unless this coordinator has taken over as the leader.
+// Returns the state of the cluster as this coordinator sees it. `problem` says why this coordinator
+// cannot act as the leader, and is empty if it can. `scheduler` is null unless this coordinator has
+// taken over as the leader.
 ClusterState describe_cluster(const network::consensus::Consensus& consensus, std::string problem,
                               const network::scheduler::Scheduler* scheduler);
 

@@ -100,7 +100,8 @@ Result<Answers> LeaderWork::claim(Term term, const std::vector<scheduler::Claim>
       event = {e.ref, ClaimResult::unusable, {FailureCode::internal, circuit.error().message}, {}};
     } else if (sealed != inputs.end()) {
       base::log_info(log_fields(e.ref), "Scheduling task");
-      const base::Duration waited = clock_.now() - e.due_since;  // The clocks can differ.
+      // The result can be negative, because the two times may come from different clocks.
+      const base::Duration waited = clock_.now() - e.due_since;
       stages_.observe(std::max(waited, base::Duration(0)), {{"stage", "waiting"}});
       event = {e.ref, ClaimResult::claimed, {}, write_assign(e, *circuit, sealed->second)};
     }

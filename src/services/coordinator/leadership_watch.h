@@ -28,7 +28,7 @@ class LeadershipWatch {
   struct Options {
     Duration poll_interval{500};     // The store is polled at this interval.
     Duration store_timeout{2'000};   // After this time, a silent store counts as unreachable.
-    Duration transfer_after{1'000};  // A leader may be unable to act for this long.
+    Duration transfer_after{1'000};  // A leader that cannot act for this long hands over.
     Duration transfer_retry{2'000};  // The search for another leader is retried after this time.
     // MembershipWatch lets elections take this long. Its advice uses own_addresses and
     // store_has_had_leader.

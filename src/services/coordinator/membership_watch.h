@@ -21,7 +21,9 @@ class MembershipWatch {
 
  private:
   void watch();
-  [[nodiscard]] std::string explain() const;  // This call blocks.
+  // Returns why this coordinator is not a voter that has caught up. It blocks, because it may ask
+  // the other coordinators.
+  [[nodiscard]] std::string explain() const;
   void log_problem(const std::string& problem);
   [[nodiscard]] std::string why_no_vote(const network::consensus::State& state) const;
 

@@ -135,7 +135,8 @@ class Node {
   CatchUp catch_up_;
   bool joining_ = false;
   struct raft_barrier barrier_{};
-  raft_term asked_term_ = 0, confirmed_term_ = 0;  // See confirm_leadership().
+  // The last terms in which confirm_leadership() appended a barrier, and saw it applied.
+  raft_term asked_term_ = 0, confirmed_term_ = 0;
   bool barrier_pending_ = false;
 
   WorkerRecords workers_;

@@ -35,6 +35,7 @@ class TlsSession {
   struct Free {
     void operator()(SSL* session) const { SSL_free(session); }
   };
+  // Returns true when the handshake is complete, and false if it needs more bytes from the peer.
   base::Result<bool> continue_handshake();
   [[nodiscard]] base::Error failure() const;
 

@@ -13,7 +13,8 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::chrono::seconds kTimeout{60};
-constexpr std::chrono::hours kConversionTimeout{24};  // The conversion copies all tasks.
+// The timeout for converting a database from format 1. It is long because all tasks are copied.
+constexpr std::chrono::hours kConversionTimeout{24};
 
 // The numbers of migrations in releases 1 and 2. Release 1 had other texts, and stored no digest.
 constexpr std::size_t kFormat1Version = 4, kFormat2Version = 5;

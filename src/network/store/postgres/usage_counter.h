@@ -21,6 +21,7 @@ class UsageCounter {
   void keep_counting();
 
  private:
+  // Counts a limited number of tasks, and returns whether the counts have caught up.
   base::Result<bool> count_some();
   void count_until(const std::stop_token& stop);
 

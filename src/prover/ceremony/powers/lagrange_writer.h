@@ -12,7 +12,8 @@ namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 // result matches snarkjs' file byte for byte. Uses the threads of the calling TBB arena.
 class LagrangeWriter final : public BasesWriter {
  public:
-  // Implements PowersOfTau::plan_bases().
+  // Checks all powers in `ptau` and lays out the result, but writes nothing yet. `bases` selects
+  // the bases to add. REQUIRES: `ptau` and `job` outlive the result.
   static base::Result<LagrangeWriter> plan(base::ByteView ptau, Bases bases, const Job& job,
                                            const Pieces& pieces = {});
 
@@ -26,6 +27,7 @@ class LagrangeWriter final : public BasesWriter {
     std::uint64_t offset, size_bytes;  // The extent of the section's content.
     base::ByteView copied;             // The content begins with these bytes.
   };
+  // A basis that has to be computed, and the size of its points, which tells G1 from G2.
   struct Task {
     Basis basis;
     std::size_t point_bytes;

@@ -47,7 +47,8 @@ void NextPtau::keep_start(std::uint32_t section, std::size_t index, const G2Affi
 // The saved hash uses 96 bytes of its block. The other 32 mean nothing, but snarkjs stores what its
 // hash function has left there: the third point of the last chunk in which it hashed section 5.
 void NextPtau::keep_leftover(std::size_t first, base::ByteView compressed) {
-  constexpr std::size_t kChunkLogs[] = {14, 18, 19};  // There is one for each Source.
+  // For each Source, the base-2 logarithm of the number of points in one of snarkjs' chunks.
+  constexpr std::size_t kChunkLogs[] = {14, 18, 19};
   constexpr std::size_t kPointBytes = encoded_bytes<curve::G1Params>(Form::compressed);
   const std::size_t count = std::size_t{1} << history_.power;
   const std::size_t chunk = std::size_t{1} << kChunkLogs[static_cast<std::size_t>(source_)];

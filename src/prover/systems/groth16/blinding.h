@@ -16,15 +16,17 @@ struct Unblinded {
 // Returns (A / u, u (B + s delta), C + s A) for uniformly random u != 0 and s. This proves the same
 // statement as (A, B, C), and has the distribution of an ordinary proof: the first two points are
 // uniform and independent, and they determine the third.
-// REQUIRES: a is not infinity, B is in G2, and delta is a generator of G2.
+// Unlike blind(), it does not need B in G1, which saves an MSM.
+// REQUIRES: A is not infinity, B is in G2, and delta is a generator of G2.
 Proof rerandomize(const Unblinded& proof, const G2Affine& delta, base::Random& random);
 
-// The blinding factors of Groth 2016, uniformly random modulo r.
+// The blinding factors r and s of Groth 2016, which are uniformly random elements of Fr.
 struct Blinding {
   Fr r, s;
 };
 
-// Blinds as in Groth 2016, section 3.2, which works for any points. `b1` is B in G1.
+// Blinds as in Groth 2016, section 3.2. Unlike rerandomize(), it has no preconditions on the
+// points. `b1` is B in G1.
 Proof blind(const Unblinded& proof, const curve::G1& b1, const ProvingKeyHeader& key,
             const Blinding& blinding);
 

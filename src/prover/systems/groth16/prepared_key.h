@@ -17,8 +17,8 @@ enum class Quotient : std::uint8_t {
   folded,  // V is folded into the points of the wires, which only suits valid witnesses.
 };
 
-// Numbers the scalars of a proof: first the wires, then one scalar for H or U in each row of the
-// domain, and then one for V in each row.
+// Gives each scalar of a proof an index, called its number: first the wires, then one scalar for H
+// or U in each row of the domain, and then one for V in each row.
 struct ValueNumbers {
   explicit ValueNumbers(const ProvingKeyHeader& key)
       : quotient(key.wire_count),

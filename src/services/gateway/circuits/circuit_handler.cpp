@@ -16,7 +16,8 @@ namespace http = network::http;
 using network::store::Circuit;
 using nlohmann::ordered_json;
 
-constexpr std::size_t kMaxVersions = 100;  // The limit also applies to the sizes of a family.
+// A response lists at most this many versions of a registered circuit, or sizes of a built-in one.
+constexpr std::size_t kMaxVersions = 100;
 constexpr std::size_t kUnlimited = std::numeric_limits<std::int32_t>::max();
 
 // Returns the name of the family or circuit that the request asks for.

@@ -25,7 +25,9 @@ class DeletionHandler {
   };
   explicit DeletionHandler(const Dependencies& deps) : deps_(deps) {}
 
-  // This call blocks.
+  // Deletes the versions, and then those of their files that nothing else uses. Fails with
+  // `conflict` for a built-in circuit, if unfinished tasks need one of the versions, or if the
+  // current version would be deleted while others remain. This call blocks.
   [[nodiscard]] base::Result<network::http::Response> remove(
       const network::http::Request& request) const;
 

@@ -30,7 +30,7 @@ class ClusterHandler {
     std::string version;
     std::filesystem::path https_certificate;  // The path is empty without HTTPS.
     bool has_pools;
-    bool is_open;  // See NetworkState::is_open.
+    bool is_open;  // Other machines can use this gateway without an API key.
   };
   // REQUIRES: all of these objects outlive the handler.
   struct Dependencies {

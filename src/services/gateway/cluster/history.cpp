@@ -11,10 +11,12 @@ using network::store::Activity;
 using network::store::Durations;
 using nlohmann::ordered_json;
 
-// The end of a task can reach the database this late, because the leader retries failed writes.
+// The database may record the end of a task up to this long after it happened, because the leader
+// retries failed writes. Anything older is "settled", and is read only once.
 constexpr base::Duration kSettleTime = 30s;
-// The length of the intervals that the store reads adapts to how long its last call took. The
-// maximum keeps a call from taking too long when a busy time follows a quiet one.
+// One query reads a span of history between kMinRead and kMaxRead. The span doubles after a query
+// that took less than kQuick, and halves after one that failed or took more than kSlow. The maximum
+// keeps a query from taking too long when a busy time follows a quiet one.
 constexpr auto kQuick = 100ms, kSlow = 300ms;
 constexpr base::Duration kMinRead = 1s, kMaxRead = 5min;
 
@@ -93,7 +95,8 @@ ordered_json History::json() const {
   // The queue's length at the end of each step is reconstructed backwards from its present length.
   std::uint64_t waiting = total.waiting;
   for (auto later = total.left_queue.upper_bound(last); later != total.left_queue.end(); ++later) {
-    total.left_queue[last] += later->second;  // The database's clock is ahead.
+    // If the database's clock is ahead, it reports future steps. They count as the last step.
+    total.left_queue[last] += later->second;
   }
   for (std::int64_t step = last; step >= first; --step) {
     pending[static_cast<std::size_t>(step - first)] = waiting;

@@ -23,7 +23,8 @@ bool BodyReader::is_object(const json& value, const std::string& pointer,
 }
 
 std::string BodyReader::name(const json& object, const char* member) {
-  constexpr std::size_t kMaxCharacters = 71;  // A key's digest has this length.
+  // The longest name is a key's digest: "sha256:" and 64 hexadecimal digits.
+  constexpr std::size_t kMaxCharacters = 71;
   const std::string pointer = std::string("/") + member;
   const auto found = object.find(member);
   if (found == object.end()) {

@@ -36,7 +36,7 @@ class Lanes {
   auto run(Lane lane, const std::string& owner, Function function) {
     return pool_.run(static_cast<std::size_t>(lane), owner, std::move(function));
   }
-  // See network::http::BlockingPool::join().
+  // Waits for the queued calls. network::http::BlockingPool::join() says when to call it.
   void join() { pool_.join(); }
 
  private:

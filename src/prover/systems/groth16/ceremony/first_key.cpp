@@ -298,6 +298,7 @@ class FirstKeyWriter {
       unreported += work_of_term;
     };
     const auto end_row = [&](std::uint32_t row) {
+      // Progress is reported when 1 / kMaxReports of the work has accumulated, and at the last row.
       constexpr double kMaxReports = 200;
       for (Trail& trail : trails) trail.reach(row * sizeof(Point));
       if (unreported * kMaxReports < lists_work_ && row + 1 < row_count()) return;

@@ -8,9 +8,10 @@ namespace {
 
 // These costs were measured, in units of one addition in G1.
 constexpr double kG2Addition = 2.3;
-constexpr double kShortValue = 0.6;
-constexpr double kNttValue = 0.055;  // The cost of one value in one layer.
-constexpr double kMultiplication = 200;
+constexpr double kShortValue = 0.6;      // The cost of an MSM term with a short scalar.
+constexpr double kNttValue = 0.055;      // The cost of one value in one layer of an NTT.
+constexpr double kMultiplication = 200;  // The cost of multiplying a point by a scalar.
+// The extra cost of a row whose product (A w) (B w) was expected to be short, but is long.
 constexpr double kLongProduct = 20;
 
 // A preparation must pay for itself within this many proofs.
@@ -89,7 +90,7 @@ std::array<std::size_t, 2> choices_of_bits(const PointCounts& points) {
 Plan choose_plan(const Census& census, std::uint64_t memory_bytes) {
   const Plan none;
   Plan best;
-  // PreparedSum numbers the values with 32 bits.
+  // PreparedSum refers to its scalars by 32-bit indices.
   if (census.wire_count + 2 * census.domain_size > std::numeric_limits<std::int32_t>::max()) {
     return none;
   }
@@ -106,6 +107,7 @@ Plan choose_plan(const Census& census, std::uint64_t memory_bytes) {
       }
     }
   }
+  // Finds the number of long products at which the plan stops being faster than the plain key.
   if (best.quotient == Quotient::domain) {
     const double gain = std::max(0.0, cost_of_c(none, census) - cost_of_c(best, census));
     best.max_long_products = census.products.long_count + std::uint64_t(gain / kLongProduct);

@@ -6,7 +6,8 @@
 // the same for all backends. docs/PREPARED_KEYS.md defines the points U and V.
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
-// Counts the finite points of a sum by whether their scalars are expected to be long or short.
+// Counts the finite points of a sum by whether their scalars are expected to be long (like random
+// field elements) or short (bits and small numbers).
 struct PointCounts {
   std::size_t long_count = 0, short_count = 0;
 

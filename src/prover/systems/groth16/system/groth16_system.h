@@ -7,7 +7,7 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 // Returns Groth16, with snarkjs' formats for keys and proofs.
 const ProofSystem& proof_system();
 
-// Implements ProofSystem::find_flaws().
+// Finds the flaws that make a Groth16 key unsafe, for ProofSystem::find_flaws().
 base::Result<safety::Flaws> find_key_flaws(const safety::Evidence& evidence);
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE
