@@ -59,6 +59,10 @@ test("without the addon and WebAssembly, exports ask the program, or else snarkj
   const jacobian = '{ pi_a: [4, 16, 2], pi_b: [[0, 0], [1, 0], [0, 0]], pi_c: [1, 2] }';
   const callData = run(`console.log(await zkp.groth16.exportSolidityCallData(${jacobian}, [7n]));`, { ZKP_PROGRAM: program });
   assert.deepEqual(JSON.parse(`[${callData.stdout}]`).flat(2).map(Number), [1, 2, 0, 0, 0, 0, 1, 2, 7]);
+  // The point at infinity needs no program.
+  const infinite = '{ pi_a: ["0", "1", "0"], pi_b: [[0, 0], [1, 0], [0, 0]], pi_c: [1, 2] }';
+  const zeros = run(`console.log(await zkp.groth16.exportSolidityCallData(${infinite}, [7n]));`);
+  assert.deepEqual(JSON.parse(`[${zeros.stdout}]`).flat(2).map(Number), [0, 0, 0, 0, 0, 0, 1, 2, 7]);
 
   const exporting = `await zkp.zKey.exportVerificationKey(${plonkKey})`;
   assert.equal(run(`console.log(${exporting}.catch((error) => error.code));`).stdout, "no_prover\n");

@@ -22,17 +22,19 @@ export function callDataOf<Name extends System>(protocol: Name) {
   };
 }
 
-// Affine points, which all provers write, only have to be printed. The functions below do that themselves, so that it
-// works for any curve, and a page that proves on a server need not download WebAssembly.
+// Affine points, which all provers write, and the point at infinity only have to be printed. The functions below do that
+// themselves, so that it works for any curve, and a page that proves on a server need not download WebAssembly.
+const isInfinity = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part) => Number(part) === 0);
 const isAffine = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part, i) => Number(part) === 1 - i);
+const isPrintable = (point: unknown[]): boolean => isAffine(point) || isInfinity(point);
 const word = (number: string): string => `0x${BigInt(number).toString(16).padStart(64, "0")}`;
 const quoted = (number: string): string => `"${word(number)}"`;
-const xy = (point: string[]): string[] => point.slice(0, 2);
+const xy = (point: string[]): string[] => (isInfinity(point) ? ["0", "0"] : point.slice(0, 2));
 const listOf = ([first, ...rest]: string[]): string => `[${first}, ${rest.join(",")}]`;
 
 export async function groth16CallData(proof: Groth16Proof, pub: PublicSignals): Promise<string> {
-  if (![proof.pi_a, proof.pi_b, proof.pi_c].every(isAffine)) return callDataOf("groth16")(proof, pub);
-  const [x, y] = proof.pi_b.slice(0, 2).map(([real, imaginary]) => [imaginary, real]);
+  if (![proof.pi_a, proof.pi_b, proof.pi_c].every(isPrintable)) return callDataOf("groth16")(proof, pub);
+  const [x, y] = proof.pi_b.map(([real, imaginary]) => (isInfinity(proof.pi_b) ? ["0", "0"] : [imaginary, real]));
   const [a, bx, by, c] = [xy(proof.pi_a), x, y, xy(proof.pi_c)].map((pair) => listOf(pair.map(quoted)));
   return `${a},[${bx},${by}],${c},[${pub.map(quoted)}]`;
 }
@@ -40,7 +42,7 @@ export async function groth16CallData(proof: Groth16Proof, pub: PublicSignals): 
 export async function plonkCallData(proof: PlonkProof, pub: PublicSignals): Promise<string> {
   const { A, B, C, Z, T1, T2, T3, Wxi, Wxiw, eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw } = proof;
   const points = [A, B, C, Z, T1, T2, T3, Wxi, Wxiw];
-  if (!points.every(isAffine)) return callDataOf("plonk")(proof, pub);
+  if (!points.every(isPrintable)) return callDataOf("plonk")(proof, pub);
   const evaluations = [eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw];
   return `${listOf([...points.flatMap(xy), ...evaluations].map(quoted))}[${pub.map(quoted)}]`;
 }
@@ -48,7 +50,7 @@ export async function plonkCallData(proof: PlonkProof, pub: PublicSignals): Prom
 /** Here the public signals come first. */
 export async function fflonkCallData(pub: PublicSignals, proof: FflonkProof): Promise<string> {
   const { C1, C2, W1, W2 } = proof.polynomials;
-  if (![C1, C2, W1, W2].every(isAffine)) return callDataOf("fflonk")(proof, pub);
+  if (![C1, C2, W1, W2].every(isPrintable)) return callDataOf("fflonk")(proof, pub);
   const { ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w, inv } = proof.evaluations;
   const evaluations = [ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w, inv];
   return `${listOf([...[C1, C2, W1, W2].flatMap(xy), ...evaluations].map(word))},[${pub.map(word)}]`;
