@@ -103,7 +103,8 @@ ZKP_API void zkp_job_set_progress(zkp_job* job, zkp_progress_callback callback, 
 ZKP_API void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* context);
 /* Limits the time for calculating one witness. The default, 0, means ten minutes. */
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
-/* Limits the memory of witness programs that this job loads. The default, 0, means 4 GiB. */
+/* Limits the memory of witness programs that this job loads. The default, 0, means 4 GiB, which is
+ * also the maximum. */
 ZKP_API void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes);
 /* Limits the memory that zkp_key_prepare() allocates. The cache that it makes takes at most half of
  * this size. The default, 0, means 4 GiB. */
@@ -115,7 +116,7 @@ ZKP_API void zkp_job_free(zkp_job* job);
 
 /* --- circuits -------------------------------------------------------------------------------- */
 
-/* A proving key (.zkey). Loading checks it, so load it once for many proofs. */
+/* A proving key (.zkey). Loading checks it, which takes time, so load it once for many proofs. */
 typedef struct zkp_key zkp_key;
 
 /* Reads the key into memory, and its cache if PATH.prepared is valid: see "prepared keys". Both
@@ -127,7 +128,7 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_key_from_memory(const void* zkey, size_t size
  * stay unchanged until the key is freed. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_borrow(const void* zkey, size_t size, const zkp_job* job,
                                               zkp_key** key);
-/* Returns the JSON that `snarkjs zkey export verificationkey` writes. */
+/* Outputs the JSON that `snarkjs zkey export verificationkey` writes. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_export_verification_key(const zkp_key* key,
                                                                zkp_buffer** json);
 /* Call this after loading, because an unsafe key loads and proves like any other. The messages of

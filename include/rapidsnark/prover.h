@@ -4,8 +4,8 @@
  * `error`, cut to `error_size` bytes including the terminating zero. `error` may be null. All
  * functions are thread-safe, and several threads may use one prover at once.
  *
- * A key that is loaded from `zkey_path` uses the cache in PATH.prepared if that file is valid
- * (docs/PREPARED_KEYS.md), and otherwise ignores it. */
+ * A key that is loaded from `zkey_path` uses the precomputed data in the file with that path plus
+ * ".prepared" (docs/PREPARED_KEYS.md). A missing or invalid file is ignored. */
 #ifndef ZKP_RAPIDSNARK_PROVER_H
 #define ZKP_RAPIDSNARK_PROVER_H
 
@@ -27,7 +27,7 @@ int groth16_public_size_for_zkey_buf(const void* zkey, unsigned long long zkey_s
 int groth16_public_size_for_zkey_file(const char* zkey_path, unsigned long long* public_size,
                                       char* error, unsigned long long error_size);
 
-/* A prover holds a copy of its key. */
+/* These functions load a key for many proofs. The prover holds its own copy of the key. */
 int groth16_prover_create(void** prover, const void* zkey, unsigned long long zkey_size,
                           char* error, unsigned long long error_size);
 int groth16_prover_create_zkey_file(void** prover, const char* zkey_path, char* error,

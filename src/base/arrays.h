@@ -25,7 +25,8 @@ class ArrayWriter {
   }
 
   [[nodiscard]] std::size_t size_bytes() const;
-  // Frees each array once it is written. REQUIRES: `out` consists of size_bytes() zeros.
+  // Writes all arrays to `out`, and frees each once it is written.
+  // REQUIRES: `out` consists of size_bytes() zeros.
   void move_to(std::span<std::uint8_t> out) &&;
   [[nodiscard]] Bytes to_bytes() &&;
 

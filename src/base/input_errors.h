@@ -14,7 +14,7 @@ std::string pointer_to(std::string_view parent, std::string_view member);
 std::string pointer_to(std::string_view parent, std::size_t index);
 
 // Collects the errors in one structured input. A parser adds each error and continues, so that the
-// caller learns of all errors at once. Neither details nor subjects contain input values.
+// caller learns of all errors at once. The texts must not contain input values.
 class InputErrors {
  public:
   // Only the first errors are kept, so that the answer stays short. All are counted.
@@ -24,8 +24,8 @@ class InputErrors {
   [[nodiscard]] std::size_t count() const { return count_; }
 
   // Returns success if there are no errors, and otherwise invalid_argument with the errors as
-  // details. Its message has the subject and the first error: "proof: /pi_a/0: want decimal
-  // digits".
+  // details. Its message is `subject`, which names the input, and then the first error:
+  // "proof: /pi_a/0: want decimal digits".
   [[nodiscard]] Status status(std::string_view subject = {}) const;
 
  private:
@@ -33,7 +33,7 @@ class InputErrors {
   std::size_t count_ = 0;
 };
 
-// Marks an error as being caused by the inputs of a circuit.
+// Gives an error the reason `wrong_input` and the subject `inputs`. Success is returned unchanged.
 Status as_wrong_input(const Status& status);
 
 }  // namespace zkp::base

@@ -19,24 +19,24 @@ enum class Reason : std::uint8_t {
   unsupported_curve,
   // The reasons why the content is rejected.
   malformed,
-  mismatch,  // The file and the others differ in circuit, ceremony or proof system.
-  wrong_input,
-  unsatisfied,
+  mismatch,        // The file and the others differ in circuit, ceremony or proof system.
+  wrong_input,     // An input signal is missing, unknown or malformed.
+  unsatisfied,     // The inputs or the witness do not satisfy the circuit.
   program_failed,  // The witness program has stopped, for example at a division by zero.
   invalid_proof,
   invalid_ceremony,
   unsafe_key,
-  too_few_powers,
-  unprepared_powers,
-  truncated_powers,
-  unusable_cache,
+  too_few_powers,     // The .ptau is too small for the circuit.
+  unprepared_powers,  // The .ptau has not been prepared for phase 2.
+  truncated_powers,   // The .ptau was cut from a larger one, so nobody can contribute to it.
+  unusable_cache,     // The cache of a prepared key cannot be used with this key.
   // The reasons that concern commands and the network.
   wrong_arguments,
   unknown_route,
-  upload_lost,
+  upload_lost,  // The upload has expired, lacks parts, or was used by another request.
   database_failed,
-  storage_failed,
-  disk_failed,
+  storage_failed,  // The object storage does not work.
+  disk_failed,     // A worker's disk does not work.
 };
 
 // Says which of the files of a call is at fault.
@@ -52,7 +52,7 @@ enum class Subject : std::uint8_t {
   verification_key,
   proof,
   public_signals,
-  challenge,
+  challenge,  // This and the next two are files that the parties of a ceremony exchange.
   response,
   mpcparams,
   cache,

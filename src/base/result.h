@@ -43,7 +43,7 @@ struct Error {
   ErrorCode code = ErrorCode::internal;
   std::string message;
   std::vector<ErrorDetail> details = {};
-  // Clients get this text if `message` names something internal, such as the database's address.
+  // If set, clients get this text instead of `message`, which then names something internal.
   std::string for_clients = {};
   Reason reason = Reason::none;
   Subject subject = Subject::none;
@@ -63,8 +63,8 @@ Error fault_in(Subject subject, Reason reason, std::string_view text,
 // Returns the message without the subject that fault_in() has put before it.
 std::string_view text_after_subject(const Error& error);
 
-// Completes an error that occurred while `subject` was read. An existing subject or reason is kept.
-// If there is no reason, invalid_argument and data_loss get the reason `malformed`.
+// Attributes an error to the file `subject`, unless it has a subject or is a cancellation. If it
+// has no reason, invalid_argument and data_loss get the reason `malformed`.
 Error about(Subject subject, Error error);
 
 // Returns the message, followed by the details that it does not already contain.

@@ -30,7 +30,7 @@ std::string similar_name(std::string_view word, std::span<const std::string> nam
   // Longer words and names are ignored, because computing their distance takes quadratic time.
   constexpr std::size_t kMaxLetters = 64;
   if (word.empty() || word.size() > kMaxLetters) return {};
-  // Two swapped letters count as two changes.
+  // A similar name needs fewer edits than this. Swapping two letters counts as two edits.
   std::size_t min = 2 + word.size() / 4;
   std::string best_name;
   for (const std::string& name : names) {

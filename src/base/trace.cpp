@@ -22,7 +22,7 @@ bool is_zero(std::string_view digits) {
 
 Trace Trace::make(Random& random) {
   std::string text;
-  // The flags 00 ask nobody to record the trace. The loop skips ids of zeros, which are invalid.
+  // The flags 00 mean "not sampled". The loop skips ids that are all zeros, which are invalid.
   do {
     text = "00-" + random_id(random) + "-" + random_id(random).substr(0, kSpanSize) + "-00";
   } while (!parse(text));

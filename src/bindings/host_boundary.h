@@ -8,8 +8,9 @@
 #include "bindings/key_cache.h"
 #include "files/held_file.h"
 
-// The boundary between a host program and the engine, which all bindings share. No exception may
-// cross it, and nothing can rely on setup in a main() of ours. The functions are thread-safe.
+// The boundary between the engine and the host: the application that has loaded the library. All
+// bindings share it. No exception may cross it, and no main() of ours has set anything up. The
+// functions are thread-safe.
 namespace zkp::bindings {
 
 // Calls `work`, which returns a Status, and turns exceptions into errors. The messages are short
@@ -33,13 +34,13 @@ base::Status without_exceptions(const Work& work) {
 base::Status require(const void* pointer, const char* name);
 
 // Returns options with the kernels for this CPU and the system's random number generator. Fails
-// with invalid_argument if ZKP_KERNELS is wrong, and with unavailable if there is no generator.
+// with invalid_argument if the variable ZKP_KERNELS is wrong, or unavailable without a generator.
 base::Result<prover::engine::Options> default_options();
 
 // A loaded proving key, together with its file, its cache and the flaws that make it unsafe.
 struct HeldKey {
   static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
-  // Loads a key and the cache beside it, as in KeyCache::use_beside(). Errors name the file.
+  // Loads a key, and the cache in PATH.prepared if that is valid. Errors name the file.
   static base::Result<HeldKey> open(const char* path, const prover::engine::Options& options);
 
   files::HeldFile file;

@@ -35,7 +35,7 @@ base::Status KeyCache::install(InUse next, const engine::Options& options) {
   auto shared = std::make_shared<const InUse>(std::move(next));
   const base::Status used = shared->cache.use_for(key_, options.threads);
   if (!used.ok()) return unusable(shared->name, used.error());
-  decltype(in_use_) replaced = std::move(shared);  // The old cache is freed after the lock.
+  decltype(in_use_) replaced = std::move(shared);  // The old cache is freed after unlocking.
   const std::scoped_lock lock(mutex_);
   std::swap(in_use_, replaced);
   return {};

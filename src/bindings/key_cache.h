@@ -8,12 +8,13 @@
 
 namespace zkp::bindings {
 
-// The cache that a key uses, or the reason why it uses none. It is thread-safe, even during proofs.
+// Holds a key's cache of precomputed points, or the reason why it has none. It is thread-safe, even
+// during proofs.
 class KeyCache {
  public:
   struct InUse {
     prover::engine::Cache cache;
-    std::string name;  // Errors begin with this name.
+    std::string name;  // The cache's path or description, with which errors begin.
   };
 
   // Copies a file into the memory of the process. Fails like HeldFile::read().
@@ -26,11 +27,12 @@ class KeyCache {
   // engine::Cache, which begins with `name`. After an error, the old cache remains in use.
   base::Status use(base::SharedBytes file, const std::string& name,
                    const prover::engine::Options& options);
-  // Uses the cache beside the key's file, if there is one. If that fails, in_use() says why.
+  // Uses the cache in KEY_PATH.prepared, if that file exists. If that fails, in_use() says why.
   void use_beside(const std::string& key_path, const prover::engine::Options& options,
                   prover::engine::Cache::ReadFile read_file = read);
 
-  // Returns the cache, or not_found if there never was one. A refuted cache is freed instead.
+  // Returns the cache, or not_found if there never was one, or the error of use_beside(). If the
+  // cache has caused an invalid proof, frees it and returns data_loss.
   base::Result<std::shared_ptr<const InUse>> in_use() const;
 
  private:

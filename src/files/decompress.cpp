@@ -19,7 +19,7 @@ namespace {
 
 using Buffer = std::span<std::uint8_t>;
 
-// The limit is twice the window of `zstd --ultra -22` or `zstd --long`, and four times xz -9's.
+// Decoders may use a window of 2^28 bytes: twice that of `zstd --long`, and four times xz -9's.
 constexpr int kMaxWindowLog = 28;
 static_assert(std::uint64_t{1} << kMaxWindowLog == kMaxWindowBytes);
 

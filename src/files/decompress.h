@@ -9,7 +9,7 @@ inline bool is_compressed(Kind kind) {
   return kind == Kind::gzip || kind == Kind::zstd || kind == Kind::xz || kind == Kind::bzip2;
 }
 
-// Passes the content of all streams in the file to `sink`; parallel compressors write several.
+// Decompresses all streams of the file into `sink`. Parallel compressors write several streams.
 // Fails with invalid_argument if the file is damaged or incomplete.
 // REQUIRES: is_compressed(kind_of(file)) is true.
 base::Status decompress(base::ByteView file, const Sink& sink);

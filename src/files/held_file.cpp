@@ -22,7 +22,7 @@ base::Result<std::span<std::uint8_t>> HeldFile::allocate(std::uint64_t size_byte
 }
 
 base::Status HeldFile::unpack_as(Kind wanted) {
-  // While the buffer grows, it takes up to three times the size of the content.
+  // The content may take a quarter of the memory, as a growing buffer needs up to 3 times as much.
   const std::uint64_t max_bytes =
       std::min(max_bytes_of(wanted), base::usable_resources().memory_bytes / 4);
   const auto keep = [&](const Producer& produce) -> base::Result<base::ByteView> {

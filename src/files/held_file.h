@@ -17,7 +17,7 @@ namespace zkp::files {
 // base/os/file.h and unpack.h, and with resource_exhausted if memory runs out.
 class HeldFile {
  public:
-  // Reads a regular file. Errors name the file.
+  // Reads a regular file, and fails if it is known not to be a `wanted` one. Errors name the file.
   static base::Result<HeldFile> read(const std::filesystem::path& path, Kind wanted);
   static base::Result<HeldFile> copy(base::ByteView file, Kind wanted);
   // Copies the bytes only if they have to be unpacked. REQUIRES: `file` outlives the result.

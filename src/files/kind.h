@@ -38,7 +38,7 @@ enum class Kind : std::uint8_t {
   executable,
   pem,
   base64,
-  zkey_chunk,
+  zkey_chunk,  // One of the files .zkeyb to .zkeyk, into which a key was split.
 };
 
 // kind_of() reads at most this many bytes.
@@ -49,7 +49,7 @@ Kind kind_of(base::ByteView file);
 // Returns words for messages, such as "a proving key (.zkey)".
 std::string_view describe(Kind kind);
 
-// Returns the subject for errors about such a file. For JSON, it is `none`.
+// Returns the Error::subject for such a file. It is `none` for JSON, which can be several subjects.
 base::Subject subject_of(Kind kind);
 
 // Returns invalid_argument, with a message that says what the file is and what to do.

@@ -9,7 +9,7 @@
 namespace zkp::files {
 namespace {
 
-// The limit allows encoded text that is compressed by its author, and again by a web server.
+// Three wrappings allow for encoded text that its author and then a web server have compressed.
 constexpr int kMaxWrappings = 3;
 
 bool is_wrapping(Kind kind) { return is_compressed(kind) || kind == Kind::encoded_text; }
@@ -71,7 +71,7 @@ Kind kind_of_content(base::ByteView file) {
 
 std::uint64_t max_bytes_of(Kind kind) {
   constexpr std::uint64_t kMiB = 1 << 20, kGiB = 1 << 30;
-  // Node allows no longer string, so snarkjs reads no more.
+  // This is the size of Node's longest string, and so of the largest JSON that snarkjs reads.
   if (kind == Kind::json) return 512 * kMiB;
   if (kind == Kind::wasm) return kGiB;  // Node accepts no larger module.
   if (kind == Kind::wtns) return 4 * kGiB;

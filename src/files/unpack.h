@@ -13,17 +13,18 @@ namespace zkp::files {
 
 struct Wanted {
   Kind kind;
-  std::uint64_t max_bytes;  // The maximum unpacked size. A plain file has no limit.
+  std::uint64_t max_bytes;  // The maximum unpacked size. It does not apply to a plain file.
 };
 
-// An xz or zstd decoder may use this much memory, but never needs more than it has unpacked.
+// The memory limit of an xz or zstd decoder. It never needs more than the size of its output.
 inline constexpr std::uint64_t kMaxWindowBytes = std::uint64_t{1} << 28;
 
 // Returns the size limit for content that is unpacked, or comes from a pipe.
 std::uint64_t max_bytes_of(Kind kind);
 
+// A Producer passes the content inside one wrapping to the sink, piece by piece.
 using Producer = std::function<base::Status(const Sink& sink)>;
-// A Keeper runs the producer, stores its output and returns it. It may then free earlier content.
+// A Keeper runs the producer, and stores and returns its output. It may then free earlier outputs.
 using Keeper = std::function<base::Result<base::ByteView>(const Producer& produce)>;
 
 base::Result<base::GrowingSecret<std::uint8_t>> collect_in_memory(const Producer& produce);

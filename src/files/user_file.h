@@ -14,14 +14,15 @@
 namespace zkp::files {
 
 // Holds the content of a file that a user has named: unpacked if it is compressed, and in UTF-8 if
-// it is text. A plain file is mapped. Inputs and witnesses are never written to disk, and their
-// memory is wiped. Moving the object does not move the bytes. This class is thread-safe.
+// it is text. A plain file is mapped. Unpacked JSON and witnesses, which may be secret, stay in
+// memory that is wiped. Other content is unpacked into a temporary file. Moving the object does not
+// move the bytes. This class is thread-safe.
 class UserFile {
  public:
   // Opens a file, a pipe, or standard input for "-". Errors come from base/os/file.h and unpack.h,
   // and name the file.
   static base::Result<UserFile> open(const std::filesystem::path& path, Kind wanted);
-  // Opens a JSON file. Its errors are about `subject`.
+  // Opens a JSON file. Its errors have `subject` as their Error::subject.
   static base::Result<UserFile> open_json(const std::filesystem::path& path, base::Subject subject);
 
   [[nodiscard]] base::ByteView bytes() const;
@@ -30,7 +31,7 @@ class UserFile {
   void close() { content_ = base::GrowingSecret<std::uint8_t>(); }
 
  private:
-  // A ptau, zkey, r1cs or wasm is always a MappedFile, so MappedFile::forget() applies to it.
+  // A ptau, zkey, r1cs or wasm is always a MappedFile, so MappedFile::evict() applies to it.
   using Content = std::variant<base::MappedFile, base::GrowingSecret<std::uint8_t>>;
   explicit UserFile(Content content) : content_(std::move(content)) {}
   static base::Result<UserFile> collect(Kind kind, const Producer& produce);

@@ -21,9 +21,9 @@ struct InputSignal {
   std::uint64_t name_hash = 0;           // The hash function is 64-bit FNV-1a.
   std::uint32_t value_count = 0;         // The number of values in all dimensions.
   std::string name;                      // The name is empty while it is unknown.
-  std::optional<Dimensions> dimensions;  // Only a registration provides them.
-  // The number of the signal's first value, or 0 if it is unknown. circom numbers the outputs from
-  // 1, then the public inputs, and then the private inputs. The public signals come first.
+  std::optional<Dimensions> dimensions;  // They are known only from a registration.
+  // The index of the signal's first value among all signals, or 0 if it is unknown. circom counts
+  // from 1: first the outputs, then the public inputs, and then the private inputs.
   std::uint32_t number = 0;
 
   friend bool operator==(const InputSignal&, const InputSignal&) = default;

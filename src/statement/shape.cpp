@@ -9,7 +9,7 @@
 namespace zkp::statement {
 namespace {
 
-constexpr std::size_t kMaxTypeBytes = 64;
+constexpr std::size_t kMaxTypeBytes = 64;  // The maximum length of a family's name.
 constexpr std::size_t kMaxSizes = 8;
 
 base::Error wrong_id() {

@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t kHashBytes = 32;
 constexpr std::size_t kAeadNonceBytes = 12;
 constexpr std::size_t kAeadTagBytes = 16;
-// The larger of the AEAD's key size and nonce size.
+// The size of a reply's nonce and of the exported secret: the larger of the AEAD's key and nonce.
 constexpr std::size_t kReplyNonceBytes = 32;
 
 // The suite_id values of sections 4.1 and 5.1, with the numbers of section 7:

@@ -20,16 +20,16 @@ using HpkePublicKey = std::array<std::uint8_t, kHpkeKeyBytes>;
 // REQUIRES: private_key.size() == kHpkeKeyBytes.
 HpkePublicKey hpke_public_key(const SecretBytes& private_key);
 
-// Both sides need the same context. It is authenticated, but is not part of the sealed bytes.
+// Sender and recipient must use the same context. It is authenticated, but is not transmitted.
 struct HpkeContext {
   std::string_view info;        // The name of the application.
-  std::string_view associated;  // The data that names the message's owner.
+  std::string_view associated;  // The AEAD's associated data, which names the message's owner.
   std::string_view reply = {};  // The exporter_context (section 5.3) for replies.
 };
 
 // Only the two sides of one message have this key. It encrypts any number of replies.
 struct HpkeReplyKey {
-  HpkePublicKey encapsulated{};  // The message's `enc`.
+  HpkePublicKey encapsulated{};  // The sender's ephemeral public key, `enc` in the RFC.
   SecretBytes secret;            // The 32 bytes exported from the message's context.
 };
 

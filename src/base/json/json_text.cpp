@@ -136,7 +136,7 @@ std::string text_of(const json& value) {
   return value.dump(-1, ' ', false, json::error_handler_t::replace);
 }
 
-// The recursion is bounded, because parse_json() limits the depth.
+// Appends the value as JSON. The recursion is bounded, because parse_json() limits the depth.
 void append_value(const json& value, Out& out) {
   if (auto digits = integer_digits(value)) return append(*std::move(digits), out);
   if (!value.is_structured()) return append(text_of(value), out);

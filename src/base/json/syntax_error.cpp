@@ -8,7 +8,7 @@
 namespace zkp::base {
 namespace {
 
-constexpr int kNumberOverflow = 406;
+constexpr int kNumberOverflow = 406;  // The id of nlohmann's exception for a too large number.
 constexpr std::string_view kSpaces = " \t\r\n";
 
 // Describes which strings and containers are still open at the end of a valid prefix of JSON.

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-// Wipes private inputs in types that do not wipe themselves.
+// Overwrites private inputs in memory after use, for types that do not do so themselves.
 namespace zkp::base {
 
 // Overwrites all values. REQUIRES: json is no deeper than parse_json (json_text.h) allows.

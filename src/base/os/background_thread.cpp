@@ -50,7 +50,7 @@ void BackgroundThread::add(Job job) {
 void BackgroundThread::State::run(const std::stop_token& stop) {
   // SCHED_IDLE is not used. On a busy machine, such a thread would delay the exit of a killed
   // process, and the restarted process would find its addresses still in use.
-  constexpr int kLowest = 19;
+  constexpr int kLowest = 19;  // The nice value of the lowest priority.
   constexpr id_t kThisThread = 0;
   ::setpriority(PRIO_PROCESS, kThisThread, kLowest);  // On failure, the priority stays normal.
   std::unique_lock lock(mutex);

@@ -11,7 +11,7 @@ namespace zkp::base {
 // RLIMIT_CORE is not enough, because it does not apply if core dumps are piped to a program.
 inline void forbid_core_dumps() { prctl(PR_SET_DUMPABLE, 0); }
 
-// Does so unless the environment has ZKP_CORE_DUMPS=true. REQUIRES: the process has one thread.
+// Calls forbid_core_dumps() unless ZKP_CORE_DUMPS=true. REQUIRES: the process has one thread.
 inline void forbid_core_dumps_by_default() {
   const char* const allowed = std::getenv("ZKP_CORE_DUMPS");
   if (allowed == nullptr || std::string_view(allowed) != "true") forbid_core_dumps();

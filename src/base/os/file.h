@@ -22,7 +22,7 @@ class File {
   // Fails with invalid_argument if `path` is not a regular file.
   static Result<File> open(const std::filesystem::path& path);
 
-  // These return the values from when the file was opened.
+  // These return the file's size and its permission bits at the time when it was opened.
   [[nodiscard]] std::uint64_t size_bytes() const { return size_bytes_; }
   [[nodiscard]] unsigned mode() const { return mode_; }
 

@@ -10,7 +10,7 @@
 // Declares the low-level functions for code that reads or writes files with system calls.
 namespace zkp::base {
 
-// Holds the system calls that fail if a disk fails.
+// Holds the system calls that can report a disk failure, so that tests can replace them.
 struct FileCalls {
   ssize_t (*pread)(int file, void* bytes, std::size_t size, off_t offset) = ::pread;
   ssize_t (*write)(int file, const void* bytes, std::size_t size) = ::write;

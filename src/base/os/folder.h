@@ -14,7 +14,8 @@ Status make_folder(const std::filesystem::path& folder);
 // The temporary names of NewFile end with this suffix.
 inline constexpr std::string_view kUnfinishedSuffix = ".unfinished";
 
-// Removes the files that killed processes did not finish. REQUIRES: nobody writes into the folder.
+// Removes the files with kUnfinishedSuffix, which killed processes leave behind.
+// REQUIRES: nobody writes into the folder.
 Status remove_unfinished_files(const std::filesystem::path& folder);
 
 // Reserves a folder for one process, by locking the file "lock" in it. The operating system

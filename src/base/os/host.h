@@ -7,8 +7,8 @@
 
 #include "base/bytes.h"
 
-// Declares the JavaScript host, which replaces the operating system in WebAssembly. Each program
-// defines these functions: the prover in bindings/wasm, and the commands in cli/node.
+// Declares the calls to the host: the JavaScript code that replaces the operating system in
+// WebAssembly. The prover (bindings/wasm) and the commands (cli/node) each define these functions.
 namespace zkp::base::host {
 
 inline constexpr const char* kOutOfMemory =

@@ -61,7 +61,7 @@ Status remove_file(const std::filesystem::path& path) {
   return sync_folder(folder_of(path));
 }
 
-// The file is opened first, because the sandbox can check open(), but not utimensat() with a path.
+// This opens the file, because the process's sandbox can check open(), but not utimensat(path).
 void touch(const std::filesystem::path& path) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (file.get() >= 0) ::futimens(file.get(), nullptr);

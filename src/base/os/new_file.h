@@ -42,8 +42,9 @@ class NewFile {
   // Creates the temporary file, which the destructor removes unless it was saved. If the process is
   // killed, a later call of remove_unfinished_files() (folder.h) removes it.
   static Result<NewFile> create(const std::filesystem::path& path, unsigned mode = kPublicFileMode);
-  // Works like create(), for folders that nobody cleans up. The file has no name until it is saved,
-  // so a killed process leaves nothing behind. Without O_TMPFILE or /proc, it calls create().
+  // Works like create(), for folders in which nobody calls remove_unfinished_files(). The file has
+  // no name until it is saved, so a killed process leaves nothing behind. Without O_TMPFILE or
+  // /proc, this falls back to create().
   static Result<NewFile> create_unlisted(const std::filesystem::path& path, unsigned mode);
   // Appends to the file `part`, which may already exist. Unless save_as() is called, the file stays
   // there, so that the next process can continue it.
@@ -61,7 +62,7 @@ class NewFile {
   // Maps the bytes that have been appended so far.
   [[nodiscard]] Result<MappedFile> map() const;
 
-  // Says what happens if a file with the final name already exists.
+  // Says what happens if the final name exists. With `keep`, that file stays, and save() succeeds.
   enum class Existing { replace, keep };
   // Flushes the content to disk, and then gives the file its final name. Call it at most once.
   Status save(Existing existing = Existing::replace) { return save_as(path_, existing); }

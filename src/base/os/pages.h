@@ -16,7 +16,7 @@ class Pages {
   // Fails with resource_exhausted if there is not enough memory. That error names the `purpose`.
   static Result<Pages> reserve(std::uint64_t size_bytes, std::string_view purpose);
 
-  // This overload reserves pages that grow() can extend.
+  // This overload makes at least `first_bytes` usable. grow() can extend that up to `max_bytes`.
   struct Growth {
     std::uint64_t first_bytes, max_bytes;
   };

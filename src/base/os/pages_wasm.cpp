@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::size_t kPageBytes = 4096;
 
-// Skips pages that are already zero, because a page that is never written needs no physical memory.
+// Zeroes pages. It skips those that are zero, because an unwritten page needs no physical memory.
 void clear_pages(std::uint8_t* begin, const std::uint8_t* end) {
   for (std::uint8_t* page = begin; page < end; page += kPageBytes) {
     const std::span words(reinterpret_cast<const std::uint64_t*>(page), kPageBytes / 8);

@@ -23,7 +23,7 @@ class Reloaded {
   // Reads the first value. `read` is called by one thread at a time.
   static Result<std::unique_ptr<Reloaded>> open(std::vector<std::filesystem::path> files,
                                                 Read read) {
-    std::string stamp = stamp_of(files);  // Taken before reading, it misses no later change.
+    std::string stamp = stamp_of(files);  // This comes first, so that no change is missed.
     ZKP_TRY(T first, read());
     return std::unique_ptr<Reloaded>(
         new Reloaded(std::move(files), std::move(read), std::move(stamp), std::move(first)));

@@ -27,7 +27,7 @@ Loaded<zkp_key> load_key(HeldFile file, const zkp_job* job) {
 Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
   ZKP_CHECK(options_of(job));
   auto background = std::make_unique<base::BackgroundThread>();
-  // Unrolling starts with the second witness, because a host that needs only one gains nothing.
+  // Unrolling starts with the second witness, because a caller that needs only one gains nothing.
   ZKP_TRY(auto program,
           prover::engine::read_program(
               file.bytes(), {.limits = job == nullptr ? prover::witness::Limits{} : job->limits,

@@ -34,7 +34,7 @@ zkp_error* call_for_text(zkp_buffer** output, const MakeText& make_text) {
   return call(ZKP_INVALID_ARGUMENT, work, output);
 }
 
-// The witness is freed before the shares are copied.
+// Splits a .wtns into shares. Returning frees the witness before the caller copies the shares.
 base::Result<prover::PrivateProving::Shares> split_files(base::ByteView r1cs, base::ByteView wtns) {
   ZKP_TRY(const auto options, default_options());
   const prover::Curve& curve = engine::curve_of_file(r1cs);

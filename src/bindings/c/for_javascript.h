@@ -14,11 +14,11 @@
 
 extern "C" {
 
-// See ProofSystem::verification_key_json_from_excerpt().
+// Outputs the verification key of a .zkey. The excerpt may omit the sections that are not needed.
 ZKP_FOR_JAVASCRIPT(zkp_js_verification_key)
 zkp_error* zkp_js_verification_key(const void* excerpt, size_t size, zkp_buffer** key_json);
 
-// See ProofSystem::solidity_calldata(). The proof's "protocol" selects the proof system.
+// Outputs the arguments for the Solidity verifier of the proof system that the proof names.
 ZKP_FOR_JAVASCRIPT(zkp_js_calldata)
 zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void* public_json,
                            size_t public_size, zkp_buffer** calldata);
@@ -34,8 +34,8 @@ ZKP_FOR_JAVASCRIPT(zkp_js_judge_key)
 zkp_error* zkp_js_judge_key(const void* key_json, size_t key_size, zkp_buffer** lines);
 
 // Lists the flaws of a .zkey, given its verification key and its contributions (section 10). Only
-// Groth16 keys have contributions. For other keys, the search for weak secrets is more thorough,
-// because their powers of tau are not available here.
+// Groth16 keys have contributions. If `contributions` is empty, the function spends more time on
+// guessing weak secrets, because the key's powers of tau are not available here.
 ZKP_FOR_JAVASCRIPT(zkp_js_judge_zkey)
 zkp_error* zkp_js_judge_zkey(const void* key_json, size_t key_size, const void* contributions,
                              size_t contributions_size, zkp_buffer** lines);
@@ -46,7 +46,7 @@ ZKP_FOR_JAVASCRIPT(zkp_js_split)
 zkp_error* zkp_js_split(const void* r1cs, size_t r1cs_size, const void* wtns, size_t wtns_size,
                         zkp_buffer** shares);
 
-// Combines the decrypted answers of the three operators into a valid proof.
+// Combines into a valid proof the decrypted answers of the three parties that got the shares.
 ZKP_FOR_JAVASCRIPT(zkp_js_combine)
 zkp_error* zkp_js_combine(const void* key_json, size_t key_size, const void* public_json,
                           size_t public_size, const void* answer_1, size_t size_1,

@@ -46,8 +46,8 @@ struct zkp_verifier {
 
 namespace zkp::bindings {
 
-// Converts a status to a zkp_error, or to null if it is OK. The meaning of failed_precondition
-// depends on the function, so the caller passes the code for it.
+// Converts a status to a zkp_error, or to null if it is OK. failed_precondition becomes
+// `precondition_code`, such as ZKP_UNSATISFIED, because its meaning depends on the function.
 zkp_error* to_handle(const base::Status& status, zkp_code precondition_code) noexcept;
 
 // Runs `work` as the body of a function of zkp.h: checks and clears the outputs, catches exceptions
@@ -86,7 +86,8 @@ base::Result<prover::engine::Options> options_of(const zkp_job* job);
 
 zkp_stage stage_of(prover::Stage stage);
 
-// Runs a step of the engine, and reports its progress. Each stage ends with the fraction 1.
+// Calls `step` with the job's options, and passes its progress to the job's callback. Each stage
+// that succeeds ends with the fraction 1.
 template <class Step>
 auto run_job(const zkp_job* job, const Step& step) -> decltype(step(*default_options())) {
   ZKP_TRY(prover::engine::Options options, options_of(job));

@@ -28,7 +28,7 @@ void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* context) {
 }
 
 void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms) {
-  // A limit of 35 years keeps deadlines from overflowing.
+  // Longer times are reduced to these 35 years, so that deadlines do not overflow.
   constexpr std::uint64_t kMaxMs = std::uint64_t{1} << 40;
   if (job == nullptr) return;
   job->limits.time = time_ms == 0 ? zkp::prover::witness::Limits{}.time

@@ -11,6 +11,7 @@
 namespace zkp::bindings {
 namespace {
 
+// Errors show this text in place of a path.
 constexpr const char* kCacheInMemory = "the cache in memory";
 
 base::Result<std::shared_ptr<const KeyCache::InUse>> cache_of(const zkp_key* key) {

@@ -1,5 +1,5 @@
 // Lets background work wait for idle time, in which the process runs no other call of the addon.
-// The functions are thread-safe without locks, which a low-priority thread could hold for long.
+// The functions are thread-safe, and avoid locks because a low-priority thread could block others.
 #pragma once
 
 #include <stop_token>

@@ -202,7 +202,8 @@ napi_value Runner::run(Work work, const CallOptions& options) {
   return promise;
 }
 
-// Node-API calls fail while a worker thread terminates. Nothing awaits the results then.
+// Passes a thread's next line or its outcome to JavaScript. Errors of Node-API are ignored: they
+// occur while a worker thread terminates, when nothing awaits the results.
 void Runner::receive(Thread& thread) {
   if (const auto line = thread.take_line()) {
     napi_value listener = nullptr;

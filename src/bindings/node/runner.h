@@ -1,5 +1,5 @@
-// Runs the blocking calls of libzkp on dedicated threads, because libuv has only four, for files
-// and DNS. Each call starts at once, so the JavaScript code controls the number of threads.
+// Runs the blocking calls of libzkp on dedicated threads, because files and DNS need the four
+// threads of libuv. Calls are not queued: each gets a thread, so JavaScript must limit them.
 #pragma once
 
 #include <functional>
@@ -31,7 +31,7 @@ struct CallOptions {
 // thread-safe. When the environment or the process ends, it cancels and awaits the running calls.
 class Runner {
  public:
-  [[nodiscard]] static bool install(napi_env env);
+  [[nodiscard]] static bool install(napi_env env);  // Returns whether it has created the Runner.
   static Runner& for_env(napi_env env);
 
   explicit Runner(napi_env env);
@@ -52,7 +52,8 @@ class Runner {
   // Threads call this when they have a line or an outcome.
   napi_threadsafe_function signal_ = nullptr;
   std::vector<std::unique_ptr<Thread>> threads_;
-  // The threads without a call. They form stacks, so few are used, and only their heaps grow.
+  // The threads without a call: normal ones, and those for idle time. The last one is reused first,
+  // so that the allocator's memory grows for only a few threads.
   std::vector<Thread*> pools_[2];
   // The number of calls that keep the event loop alive.
   std::size_t awaited_ = 0;

@@ -13,11 +13,11 @@ struct Handle {
   explicit Handle(Resource held) : resource(std::move(held)) {}
 
   Resource resource;
-  // Freeing a program stops its background thread.
+  // The resource is freed before exit(), because that stops a program's background thread.
   BeforeExit before_exit{[this] { resource = {}; }};
 };
 
-// The tag contains an address, to distinguish two versions of the addon in one process.
+// Marks our handles. It contains an address, to distinguish two copies of the addon in one process.
 const napi_type_tag kHandleTag = {0x7a6b'702e'6e6f'6465,
                                   reinterpret_cast<std::uintptr_t>(&kHandleTag)};
 

@@ -44,7 +44,7 @@ class Arguments {
 
   napi_env env() const { return env_; }
   bool ok() const { return ok_; }
-  void refuse(const char* message);
+  void refuse(const char* message);  // Throws a TypeError in JavaScript, and makes ok() false.
 
   bool is_text(std::size_t index) const;
   std::shared_ptr<Bytes> text(std::size_t index);

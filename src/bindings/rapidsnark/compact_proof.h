@@ -5,7 +5,7 @@
 // Makes proofs in rapidsnark's format, for its library interface and for the program `prover`.
 namespace zkp::bindings {
 
-// Returns Groth16 over the curve of this key. Its readers refuse the keys of other proof systems.
+// Returns Groth16 for this key's curve. Its functions then reject a key of another proof system.
 const prover::ProofSystem& groth16_for(base::ByteView zkey);
 
 // Proves a witness (.wtns) with engine::prove(), and returns JSON without white space.

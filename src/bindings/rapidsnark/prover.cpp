@@ -18,7 +18,8 @@ using files::HeldFile;
 using files::Kind;
 using Size = unsigned long long;
 
-// The buffer sizes that rapidsnark advises. Existing callers have them compiled in.
+// The buffer sizes that rapidsnark advises for a proof, for each public signal, and for the list
+// around the signals. Existing callers have them compiled in.
 constexpr Size kProofBytes = 810, kSignalBytes = 82, kListBytes = 4;
 // The longest proof has eight numbers of 77 digits, the rest of the JSON, and a terminating zero.
 constexpr Size kLongestProofBytes = 8 * 77 + 112;
@@ -29,7 +30,7 @@ void copy_text(std::string_view text, char* buffer, Size size) {
   buffer[text.copy(buffer, size - 1)] = '\0';
 }
 
-// Runs `work` as the body of a function of prover.h. `work` may change the code for its error.
+// Runs `work` as the body of a function of prover.h. It may set another code than PROVER_ERROR.
 template <class Work>
 int run_call(char* message, Size message_size, const Work& work) {
   int code = PROVER_ERROR;

@@ -6,11 +6,12 @@
 // The imports and exports of the WebAssembly module in addition to zkp.h, for
 // clients/js/src/provers/wasm. An instance has one thread, so a proof uses several instances in web
 // workers: a dispatcher holds the key, and executors compute MSMs. The dispatcher remembers which
-// tables each executor has, so no instance may be replaced on its own.
+// of the key's points it has sent to each executor, so no instance may be replaced on its own.
 
 extern "C" {
 
-// Copies the request, and has the given executor call zkp_wasm_help() with it.
+// JavaScript (the host) implements the zkp_host_ functions. This one copies the request, and has
+// the given executor call zkp_wasm_help() with it.
 [[clang::import_module("host"), clang::import_name("send")]]
 void zkp_host_send(unsigned executor, const void* request, std::size_t size);
 [[clang::import_module("host"), clang::import_name("progress")]]
@@ -33,7 +34,8 @@ const char* zkp_wasm_kernels();
 // Unrolls a witness program, which makes it faster. Native builds do that in the background.
 void zkp_wasm_translate(const zkp_program* program);
 
-// The dispatcher runs zkp_prove() in steps, with the answers of zero or more executors. The
+// On the dispatcher, these two functions do the work of zkp_prove(): begin a proof, and then pass
+// in each answer of an executor. With zero executors, the first call completes the proof. The
 // outputs stay null until the proof is complete, and the key must live until then. A new proof or
 // an error ends the previous proof, and the caller must drop any further answers for it.
 zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* wtns, std::size_t size,
@@ -42,6 +44,6 @@ zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* wtns, std::size_
 zkp_error* zkp_wasm_take_answer(unsigned executor, const void* answer, std::size_t size,
                                 zkp_buffer** proof_json, zkp_buffer** public_json);
 
-// Answers a request on an executor. Frees the request, which must come from zkp_wasm_allocate().
+// Computes a request's MSM on an executor. Frees the request, which zkp_wasm_allocate() returned.
 zkp_error* zkp_wasm_help(void* request, std::size_t size, zkp_buffer** answer);
 }

@@ -66,7 +66,7 @@ class ProofDriver {
   }
 
  private:
-  // The dispatcher outlives a proof, because it knows which tables the executors have.
+  // The dispatcher outlives a proof, because it knows which of the key's points the executors have.
   std::optional<prover::msm::MsmDispatcher> dispatcher_;
   std::optional<prover::msm::ThreadMsmRunner> this_thread_;
   prover::circuit::Witness witness_;

@@ -8,7 +8,7 @@
 
 extern "C" {
 
-// Returns 0 if the platform has no secure generator.
+// Fills the bytes randomly and returns 1, or returns 0 if the platform has no secure generator.
 [[clang::import_module("host"), clang::import_name("random")]] int host_random(void* bytes,
                                                                                std::size_t size);
 // Returns the value of performance.now().
@@ -20,7 +20,7 @@ __wasi_errno_t __wasi_clock_time_get(__wasi_clockid_t, __wasi_timestamp_t,
   return __WASI_ERRNO_SUCCESS;
 }
 
-// Only a failed assertion prints, and then it traps.
+// Output is discarded. Only a failed assertion tries to print, and it traps afterwards.
 __wasi_errno_t __wasi_fd_write(__wasi_fd_t, const __wasi_ciovec_t*, size_t, __wasi_size_t*) {
   return __WASI_ERRNO_BADF;
 }

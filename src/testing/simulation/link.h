@@ -54,11 +54,12 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
     schedule_.after(schedule_.draw(0us, 5s),
                     [self = shared_from_this()] { self->end_at_coordinator(); });
   }
-  // Blocks one direction for a time. Afterwards, TCP delivers what was sent meanwhile.
+  // Blocks a random direction for a time. Afterwards, TCP delivers what was sent meanwhile.
   void block_one_way(microseconds duration) {
     Schedule::Moment& last = schedule_.chance(0.5) ? to_worker_ : to_coordinator_;
     last = std::max(last, schedule_.now() + duration);
   }
+  // Returns whether an instruction is on its way to the worker.
   [[nodiscard]] bool is_delivering() const { return !broken_ && to_worker_ > schedule_.now(); }
   [[nodiscard]] bool goes_to(const std::shared_ptr<Port>& port) const { return port_ == port; }
 

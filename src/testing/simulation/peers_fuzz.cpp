@@ -12,8 +12,8 @@
 #include "testing/simulation/simulated_store.h"
 #include "testing/simulation/squares.h"
 
-// Fuzzes a coordinator with workers and operators that send any messages in any order, in virtual
-// time. Each request of an operator gets one answer, and tasks complete only with valid proofs.
+// Fuzzes a coordinator with any messages of workers and administrators, in virtual time. It checks
+// that each administrator's request gets one answer, and that only valid proofs complete tasks.
 //
 // The input is a list of steps. Each consists of a letter, the size of a message, and the message:
 //   a b c    this worker sends a WorkerEvent. If it is not connected, it connects first
@@ -27,7 +27,7 @@ namespace {
 namespace rpc = network::rpc;
 namespace task = network::task;
 
-constexpr std::size_t kMaxSeconds = 30;
+constexpr std::size_t kMaxSeconds = 30;  // The longest time that one step `t` lets pass.
 
 struct Connected final : rpc::Session {
   void send(v1::Instruction /*instruction*/) override {}

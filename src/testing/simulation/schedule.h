@@ -76,8 +76,8 @@ struct Faults {
   double answer_lost = 0;        // The store carries out a call, but the caller gets an error.
   double late_claim = 0;         // The store carries out a claim after the caller has given up.
   double notification_lost = 0;  // A notification from the store is lost.
-  double process_failure = 0;    // An attempt ends without a proof.
-  double declined = 0;           // A worker lacks a key, or its disk is full.
+  double process_failure = 0;    // A worker's attempt fails with an internal error.
+  double declined = 0;           // A worker declines an attempt, as if its disk were full.
   double wrong_proof = 0;        // A dishonest worker sends a wrong proof.
 };
 

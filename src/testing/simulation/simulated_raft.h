@@ -29,11 +29,12 @@ class SimulatedRaft {
     hold_elections();
   }
 
-  // Returns the Consensus for a new process of a coordinator. REQUIRES: its last one is destroyed.
+  // Returns the Consensus for a coordinator that starts. REQUIRES: its previous one is destroyed.
   std::unique_ptr<consensus::Consensus> join(const std::string& id) {
     return std::make_unique<Node>(*this, id);
   }
 
+  // Disconnects a coordinator from the others until reconnect().
   void cut_off(const std::string& id) {
     Peer& peer = peers_.at(id);
     peer.cut_off = true;
@@ -55,6 +56,7 @@ class SimulatedRaft {
   }
   [[nodiscard]] const consensus::Agreement& agreement() const { return *agreement_; }
 
+  // Makes `to` the leader. Returns false unless `from` is the leader and both are reachable.
   bool transfer(const std::string& from, const std::string& to) {
     if (leader_.empty() || leader_ != from || !peers_.contains(to)) return false;
     if (!is_reachable(from) || !is_reachable(to)) return false;
@@ -68,7 +70,7 @@ class SimulatedRaft {
     Node* node = nullptr;  // The pointer is set while the process runs.
     bool cut_off = false;
     consensus::State state;  // The state as the process knows it.
-    std::shared_ptr<const consensus::Agreement> agreement = {};  // The view while cut off.
+    std::shared_ptr<const consensus::Agreement> agreement = {};  // The last one before cut_off().
   };
 
   class Node final : public consensus::Consensus {

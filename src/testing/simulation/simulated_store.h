@@ -20,7 +20,7 @@ class StoreTime final : public base::Clock {
     return base::Time(
         std::chrono::floor<base::Duration>(schedule_.now().time_since_epoch() + ahead));
   }
-  microseconds ahead{0};
+  microseconds ahead{0};  // How far this clock is ahead of the simulation's.
 
  private:
   const Schedule& schedule_;

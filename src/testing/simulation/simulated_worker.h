@@ -45,7 +45,7 @@ class SimulatedWorker {
   struct Traits {
     std::uint64_t memory_bytes;
     std::size_t bytes_per_ms;  // The bandwidth of the worker's link.
-    bool honest;
+    bool honest;               // A dishonest worker sometimes sends a wrong proof.
     statement::ProofSystems proof_systems = {statement::kGroth16};
   };
   // REQUIRES: the environment outlives the worker.

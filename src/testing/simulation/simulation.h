@@ -20,15 +20,15 @@ namespace zkp::services::simulation {
 // Simulates a cluster in one thread: three coordinators, a large and two small workers, a store,
 // and the clients of three projects. A phase with all kinds of faults is followed by one without
 // any. These properties are checked from outside of the coordinators:
-//  1. Every task ends exactly once: as cancelled or too late if it was, and otherwise with one
-//     proof. Only a restore removes a task, or undoes its end.
-//  2. No task is assigned or running for long while no worker has the attempt, or is receiving it.
+//  1. Every task ends exactly once: with one proof, unless it was cancelled, missed its deadline or
+//     used up its attempts. Only restoring a backup of the store removes a task, or undoes its end.
+//  2. No task is assigned or running for long unless a worker has the attempt or is receiving it.
 //  3. No worker idles while there is a task that it could run.
 //  4. No honest worker is quarantined.
 //  5. Without faults, each task is proved once, even if leadership is transferred meanwhile.
 //  6. A task gets the next free slot even if another project has a backlog.
 //  7. A task is assigned only to a worker that knows its proof system.
-// Properties 2, 3 and 7 are checked while a leader is able to act and no faults happen.
+// Properties 2, 3, 4 and 7 are checked while a leader is able to act and no faults happen.
 class Simulation {
  public:
   explicit Simulation(std::uint64_t seed);
@@ -52,7 +52,7 @@ class Simulation {
   };
   struct Leader {
     coordinator::ClusterState state;
-    Schedule::Moment since;  // Since then, it has been able to act and no faults have happened.
+    Schedule::Moment since;  // When the checks first saw it able to act in this term.
   };
 
   void start(Machine& machine);
@@ -109,11 +109,11 @@ class Simulation {
   Promises promises_, promises_at_backup_;
   std::unique_ptr<store::Store> backup_;
   bool was_restored_ = false;
-  std::map<task::TaskId, int> starts_;  // The numbers of attempts since the faults ended.
+  std::map<task::TaskId, int> starts_;  // How often each task was started without faults.
   std::uint64_t leaders_term_ = 0;
   Schedule::Moment leader_since_{};
-  std::map<AttemptRef, Schedule::Moment> unattended_;
-  std::map<std::string, Schedule::Moment> idle_since_;  // The key is the worker's name.
+  std::map<AttemptRef, Schedule::Moment> unattended_;   // Since when no worker has the attempt.
+  std::map<std::string, Schedule::Moment> idle_since_;  // By the worker's name, for property 3.
 };
 
 }  // namespace zkp::services::simulation

@@ -53,7 +53,7 @@ class SquareChecker final : public prover::Checker {
   }
   [[nodiscard]] Counts counts() const override { return {}; }
 
-  // Only gateways call these.
+  // Only gateways call the functions below, and the simulation has none.
   base::Result<prover::FamilySize> size_of(const prover::Shape&) const override {
     ZKP_ASSERT(false);
   }

@@ -19,6 +19,7 @@ inline constexpr base::Time kBacklogEnd{std::chrono::seconds(1'800'000'000)};
 struct BacklogSql {
   std::string id, time;
 };
+// Returns SQL that inserts tasks. An age is the number of tasks that arrive until kBacklogEnd.
 inline std::string insert_backlog(const BacklogSql& sql, int from_age, int to_age, bool finished) {
   return fmt::format(
       "WITH RECURSIVE arrivals (ms) AS "

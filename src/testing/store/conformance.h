@@ -1,7 +1,7 @@
 #pragma once
 
-// Tests that every driver must pass. One source file of the driver's test program includes this
-// header, and defines how to open a store:
+// Tests that every driver (implementation) of Store must pass. One source file of the driver's test
+// program includes this header, and defines how to open a store:
 //
 //   INSTANTIATE_TEST_SUITE_P(Memory, StoreConformance, testing::Values(Driver{"memory", ...}));
 //   INSTANTIATE_TEST_SUITE_P(Memory, ActivityConformance, testing::Values(...));

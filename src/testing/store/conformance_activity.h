@@ -2,7 +2,7 @@
 
 #include "testing/store/conformance_fixture.h"
 
-// Tests for the data of statistics.
+// Tests for TaskStore::activity(), from which a project's statistics are computed.
 namespace zkp::network::store {
 
 using namespace std::chrono_literals;
@@ -30,6 +30,7 @@ class ActivityConformance : public StoreConformance {
     EXPECT_EQ(start(claimed.at(0), find(claimed.at(0)).attempt.value), Outcome::applied);
     return claimed.at(0);
   }
+  // Returns the activity in an interval whose bounds are relative to kStart.
   Activity activity(base::Duration from, std::optional<base::Duration> until = std::nullopt,
                     const std::string& project = "default") {
     Interval interval{.from = kStart + from, .until = std::nullopt, .step = kStep};
@@ -39,6 +40,7 @@ class ActivityConformance : public StoreConformance {
 
   static constexpr base::Duration kStep = 10s;
   static constexpr base::Time kStart{1'800'000'000s};
+  // The number of the step that begins at kStart.
   static constexpr std::int64_t kFirst = kStart.time_since_epoch() / kStep;
 };
 

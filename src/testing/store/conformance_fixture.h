@@ -53,6 +53,7 @@ class StoreConformance : public testing::TestWithParam<Driver> {
     return result.ok() ? base::ErrorCode::internal : result.error().code;
   }
 
+  // Returns a new task's request without submitting it, and advances now_ by one millisecond.
   Submission submission(const std::string& circuit = "test/1") {
     now_ += std::chrono::milliseconds(1);
     Submission submission;
@@ -81,6 +82,7 @@ class StoreConformance : public testing::TestWithParam<Driver> {
     circuit.memory_bytes = std::uint64_t{5} << 32;
     return circuit;
   }
+  // Gives a built-in circuit its key, so that its tasks can be claimed.
   void publish(const std::string& id = "test/1") {
     ok(store_->circuits().publish_circuit(kTerm, circuit(id)));
   }
@@ -126,6 +128,7 @@ class StoreConformance : public testing::TestWithParam<Driver> {
     return id;
   }
 
+  // Claims one task for a worker. claim() instead takes the first tasks of the queue.
   Outcome assign(const TaskId& id, std::uint64_t attempt, const std::string& worker = "worker-1") {
     return ok(claim_one(*store_, kTerm, id, {attempt}, {worker}, now_)) ? Outcome::applied
                                                                         : Outcome::superseded;
@@ -142,7 +145,7 @@ class StoreConformance : public testing::TestWithParam<Driver> {
   Outcome fail(const TaskId& id, std::uint64_t attempt) {
     return ok(store_->tasks().fail(kTerm, id, {attempt}, kFailure, now_));
   }
-  // Completes a task of this circuit, which makes the circuit proven.
+  // Submits and completes a task of this circuit, which sets Circuit::proven.
   Outcome prove(const std::string& circuit) {
     const TaskId id = submit(submission(circuit));
     EXPECT_EQ(claim(), std::vector{id});

@@ -28,11 +28,12 @@ class FaultyStore : public Store {
   explicit FaultyStore(Store& store);
 
   void set(Rule rule);
+  // Makes all calls fail as `not_sent`, until heal().
   void cut() {
     set([](std::string_view) { return Fault::not_sent; });
   }
   void heal() { set(nullptr); }
-  // Sets how far the store's clock is ahead.
+  // Sets the time that now() adds to the clock of the real store.
   void set_clock_ahead(base::Duration ahead);
 
   TaskStore& tasks() override { return *tasks_; }

@@ -8,7 +8,7 @@
 // Shorthands with which tests move single tasks through a store, as a leader would.
 namespace zkp::network::store {
 
-// Returns the task's encrypted inputs, or nullopt if the claim was superseded.
+// Claims a task. Returns its encrypted inputs, or nullopt if its state does not allow the claim.
 inline base::Result<std::optional<base::Bytes>> claim_one(Store& store, Term term, const TaskId& id,
                                                           Attempt attempt, const WorkerId& worker,
                                                           base::Time now) {
