@@ -30,7 +30,7 @@ constexpr const char* kCaName = "zkp-network CA";
 std::string usage_of(Role role) {
   return role == Role::coordinator ? "clientAuth,serverAuth" : "clientAuth";
 }
-constexpr const char* kDocumentSigning = "1.3.6.1.5.5.7.3.36";  // See RFC 9336.
+constexpr const char* kDocumentSigning = "1.3.6.1.5.5.7.3.36";  // A key usage from RFC 9336.
 
 PrivateKey make_key() {
   PrivateKey key(EVP_EC_gen("P-256"));

@@ -16,7 +16,7 @@ namespace zkp::network::certificates {
 inline constexpr const char* kCaFile = "ca.crt";
 inline constexpr const char* kCertificateFile = "node.crt";
 inline constexpr const char* kKeyFile = "node.key";
-// Further files of a worker: the key with which it signs receipts (services/receipts/receipt.h).
+// A worker also has a key with which it signs receipts, and a certificate for that key.
 inline constexpr const char* kReceiptCertificateFile = "receipt.crt";
 inline constexpr const char* kReceiptKeyFile = "receipt.key";
 // The key of the CA. It stays with the operator, as its holder can join the cluster in any role.
@@ -29,7 +29,7 @@ inline constexpr const char* kCoordinatorName = "coordinator.zkp.internal";
 inline constexpr std::chrono::days kCaLifetime{3650};
 inline constexpr std::chrono::days kNodeLifetime{365};
 
-// Returns the period from an hour ago, because clocks differ, until `lifetime` from now.
+// Returns a period that ends `lifetime` from now. It begins an hour ago, because clocks differ.
 Validity valid_for(std::chrono::days lifetime);
 
 // The CA of a cluster. It issues the certificates of the nodes. Keys are ECDSA keys on P-256.
@@ -51,7 +51,7 @@ class Authority {
   // Returns `permission_denied` if no CA in ca.crt has signed the old certificate.
   base::Status renew(const std::filesystem::path& folder, const Validity& validity) const;
   // Writes receipt.crt, a new certificate for a worker's receipt key. Makes an Ed25519 key if the
-  // folder has no certificate yet. The certificate is of no use for connections.
+  // folder has no certificate yet. The certificate cannot be used for TLS.
   base::Status certify_receipts(const Identity& worker, const std::filesystem::path& folder,
                                 const Validity& validity) const;
 

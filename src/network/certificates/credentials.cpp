@@ -30,7 +30,7 @@ std::shared_ptr<SSL_CTX> make_tls(const std::vector<Certificate>& trusted) {
   return tls;
 }
 
-// Rejects a certificate that has no identity, even though our CA signed it.
+// Turns a missing or malformed identity into `permission_denied`, even if our CA signed it.
 base::Result<Identity> accept(const base::Result<Identity>& identity) {
   if (identity.ok()) return identity;
   return Error{ErrorCode::permission_denied, identity.error().message};

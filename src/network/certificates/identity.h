@@ -18,7 +18,7 @@ base::Result<Role> parse_role(std::string_view name);
 struct Identity {
   Role role = Role::worker;
   // An id has 1 to 64 letters, digits, '.', '_' and '-', and does not begin with '.' or '-'. A
-  // worker's id may end in '*' to cover all ids with that prefix, because Kubernetes starts workers
+  // worker's id may end in '*' to allow all ids with that prefix, because Kubernetes starts workers
   // with random names.
   std::string id;
 

@@ -36,8 +36,8 @@ base::Result<Certificate> parse_certificate(std::string_view pem);
 base::Result<PrivateKey> parse_key(const base::SecretBytes& pem);
 
 std::string to_pem(const X509& certificate);
-// These use DER, as in the x5c of a JSON Web Signature (RFC 7515, section 4.1.6). Malformed bytes
-// give `invalid_argument`.
+// These convert a certificate to and from DER, as in the x5c of a JSON Web Signature (RFC 7515,
+// section 4.1.6). Malformed bytes give `invalid_argument`.
 base::Bytes to_der(const X509& certificate);
 base::Result<Certificate> parse_der(base::ByteView der);
 base::SecretBytes to_pem(const EVP_PKEY& key);

@@ -23,7 +23,7 @@ const char* name_of(Role role);
 struct State {
   Role role = Role::follower;
   std::string node_id;
-  std::string leader_id, leader_address;  // The address is for workers. Empty means unknown.
+  std::string leader_id, leader_address;  // Workers use the address. Empty means unknown.
   std::uint64_t term = 0;
   std::uint64_t commit_index = 0, applied_index = 0;
   // The node takes part in elections. A standby does not, and neither does a node that is still
@@ -43,7 +43,7 @@ struct State {
 struct WorkerRecord {
   bool draining = false;
   bool quarantined = false;
-  std::string reason;
+  std::string reason;  // The reason for the quarantine.
 
   bool operator==(const WorkerRecord&) const = default;
 };
@@ -52,8 +52,8 @@ struct WorkerRecord {
 struct Member {
   std::string id;
   std::string raft_address;
-  std::string worker_address;  // Workers, gateways and operators use it. It may be empty.
-  std::string http_address;    // The address may be empty.
+  std::string worker_address;  // The gRPC address, which gateways and operators use too, or empty.
+  std::string http_address;    // The address of the coordinator's HTTP server, or empty.
   bool voter = false;  // If false, this is a standby, which replicates the log but has no vote.
 
   bool operator==(const Member&) const = default;
@@ -108,7 +108,7 @@ class Consensus {
   virtual void add_member(Member member, Done done) = 0;
   // Removes a member, if it exists. A leader that removes itself steps down.
   virtual void remove_member(std::string id, Done done) = 0;
-  // Makes this member the leader, or any suitable one if `id` is empty. Succeeds once it leads.
+  // Makes the member `id` the leader, or any suitable one if `id` is empty. Succeeds once it leads.
   virtual void transfer(std::string id, Done done) = 0;
 };
 

@@ -25,7 +25,7 @@ struct Libcurl {
 #undef ZKP_DECLARE
 };
 
-// Returns `not_found` if libcurl is not installed. It is thread-safe.
+// Loads libcurl on the first call. Returns `not_found` if it is not installed. It is thread-safe.
 const base::Result<Libcurl>& libcurl();
 
 }  // namespace zkp::network::curl

@@ -23,9 +23,10 @@ namespace beast = boost::beast;
 namespace wire = boost::beast::http;
 using boost::system::error_code;
 
+// The time limits for shutting down a connection, and for discarding a request's rest in drain().
 constexpr std::chrono::milliseconds kEndTimeout{1'000}, kDrainTimeout{5'000};
 constexpr std::size_t kMaxDrainedBytes = 64 << 20;
-constexpr std::size_t kFirstRead = 4096;
+constexpr std::size_t kFirstRead = 4096;  // The size in bytes of the first read of a request.
 constexpr std::uint64_t kMaxUnusedBytes = 4096;  // The maximum body of a GET or DELETE request.
 
 bool is_sane_id(std::string_view id) {
@@ -244,7 +245,7 @@ Awaitable<bool> Connection::serve_one() {
   co_return false;
 }
 
-// Serves the request whose header the parser has read.
+// Serves the request whose header has been read. Returns whether the connection can be reused.
 Awaitable<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
   const auto& message = parser.get();
   info.version = message.version();
@@ -337,8 +338,8 @@ Awaitable<Response> Connection::respond(Request& request, std::string_view targe
   co_return problem_of({base::ErrorCode::internal, thrown}, request.request_id);
 }
 
-// Reserves one connection in the owner's quota, which is kept while the connection is idle. If the
-// quota is used up, the connection ends after the response.
+// Reserves one connection in the owner's quota, which is kept while the connection is idle. Returns
+// false if the quota is used up. The connection then ends after the response.
 bool Connection::reserve_connection(const std::string& owner) {
   reservation_.release();
   reservation_.set_owner(owner);
@@ -361,6 +362,7 @@ Awaitable<base::Result<Response>> Connection::handle(const Router::Route& route,
   co_return co_await route.handler(request);
 }
 
+// Returns true if the response was sent and the connection can be reused.
 Awaitable<bool> Connection::send(Response response, const ResponseInfo& info) {
   wire::response<wire::empty_body> message{wire::int_to_status(unsigned(response.status)),
                                            info.version};

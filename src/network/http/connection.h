@@ -30,7 +30,7 @@ struct ServerContext {
 // A client's connection. It serves one request at a time, on the socket's strand.
 class Connection {
  public:
-  // `only_probes` marks one of the Server::Options::probe_connections.
+  // With `only_probes`, it serves one request, and answers 503 unless that is a probe like /health.
   Connection(boost::asio::ip::tcp::socket socket, ServerContext& context, bool only_probes);
 
   [[nodiscard]] bool only_probes() const { return only_probes_; }

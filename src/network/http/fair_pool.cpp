@@ -58,7 +58,7 @@ class FairPool::Threads {
  private:
   using Clock = std::chrono::steady_clock;
   using Seconds = std::chrono::duration<double>;
-  // The debt is capped, so that an owner is not throttled for long after its load has ended.
+  // The limit on how long an owner stays throttled after its load has ended.
   static constexpr Seconds kMaxDebt{2};
 
   struct Use {
@@ -67,7 +67,7 @@ class FairPool::Threads {
   };
   struct Owner {
     std::vector<Use> lanes;
-    Clock::time_point paid_at{};  // By this time, the owner's quota will cover its calls.
+    Clock::time_point paid_at{};  // At this time, the quota has earned back the owner's past calls.
   };
   struct Queue {
     // These owners have waiting calls. The one that was served last is at the end.
@@ -114,7 +114,7 @@ class FairPool::Threads {
     owner.paid_at = now + std::chrono::duration_cast<Clock::duration>(std::min(debt, max_debt));
   }
 
-  // Runs the job, and returns its cost.
+  // Runs the job, and returns the time that counts towards its owner's quota.
   Seconds run(Job& job, std::size_t lane, std::exception_ptr& thrown) const {
     const auto began = Clock::now();
     const auto cpu_before = thread_cpu_time();
@@ -165,7 +165,7 @@ class FairPool::Threads {
   std::mutex mutex_;
   std::vector<Queue> queues_;  // Each lane has one queue.
   std::map<std::string, Owner> owners_;
-  Activity latest_, before_latest_;  // The two belong to two different owners.
+  Activity latest_, before_latest_;  // The last activities of the two most recent owners.
   bool is_ending_ = false;
   std::vector<std::jthread> threads_;  // The threads use all other members, so they come last.
 };

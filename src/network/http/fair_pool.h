@@ -16,20 +16,20 @@ namespace zkp::network::http {
 // keep the others waiting.
 //
 // A lane is a group of threads with its own queue, and an owner gets only some of its threads. The
-// last quarter is kept for owners that have none. A free thread serves the owner that uses the
-// fewest. Calls are also charged to their owner: while others are active, an owner that has
-// exceeded its quota of processor time gets only one thread in each lane. It is thread-safe.
+// last quarter of them is kept for owners that have no running call. A free thread serves the owner
+// with the fewest running calls. While other owners are active, an owner whose calls have exceeded
+// its quota of processor time gets only one thread in each lane. It is thread-safe.
 class FairPool {
  public:
   struct Lane {
     std::size_t threads = 1, max_threads_per_owner = 1;
-    // If true, a call is charged elapsed time instead of CPU time, as the database works for it.
+    // If true, a call's elapsed time counts towards the quota. This suits calls of a database.
     bool charges_waiting = false;
   };
   struct Options {
     std::vector<Lane> lanes;
     double cores_per_owner = 0.5;  // An owner's quota of processor time.
-    // An owner may exceed its quota by this much at once.
+    // An owner may use this much processor time beyond its quota before it is limited.
     std::chrono::milliseconds burst{100};
     // An owner counts as active for this long after its last call.
     std::chrono::milliseconds activity{10'000};

@@ -35,7 +35,7 @@ struct Request {
   std::string_view body;
   std::string request_id;
   base::Trace trace;             // The trace comes from the client's `traceparent`, or is new.
-  bool is_cross_origin = false;  // Whether the Origin header is on the CORS list (see Sites).
+  bool is_cross_origin = false;  // Whether it comes from another origin that CORS allows.
   // Server::Options::admit sets `sender` and `owner`.
   std::any sender;    // The identity of the sender, for the handlers.
   std::string owner;  // Memory and the connection count towards this owner's quota (Budget).
@@ -86,7 +86,7 @@ struct Response {
   std::vector<std::pair<std::string, std::string>> headers;
   std::string body;
   std::string log_error;   // A description of what went wrong, for the log only.
-  bool is_logged = false;  // If the handler has logged it, the server does so only for debugging.
+  bool is_logged = false;  // If true, the server logs the request only at the debug level.
   // If set, this writes the body and ends the response by returning. It must not use the request.
   std::function<Awaitable<void>(StreamWriter&)> stream;
 };

@@ -39,7 +39,7 @@ struct FieldValue {
   std::string_view token;
   std::vector<std::pair<std::string_view, std::string>> parameters;
 
-  // Names are case-insensitive.
+  // Returns the value of a parameter, or null. Names are case-insensitive.
   [[nodiscard]] const std::string* find(std::string_view name) const {
     const auto found = std::ranges::find_if(parameters, [&](const auto& parameter) {
       return equal_without_case(parameter.first, name);

@@ -20,7 +20,7 @@ namespace zkp::network::http {
 // too_large above a limit. After an error, the parser cannot be used any more.
 class MultipartParser {
  public:
-  static constexpr std::size_t kMaxHeaderBytes = 8 << 10;  // The limit is per part.
+  static constexpr std::size_t kMaxHeaderBytes = 8 << 10;  // The limit for each part's header.
   static constexpr std::size_t kMaxParts = 32;
 
   struct NeedMore {};  // The piece has been consumed.

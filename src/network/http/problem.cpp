@@ -66,7 +66,7 @@ Response problem_of(const base::Error& error, const std::string& request_id) {
     return problem_with(status, base::name_of(error.code), error, request_id);
   }
   const std::string what = error.for_clients.empty() ? "internal error" : error.for_clients;
-  // Other reasons concern the server's own files, and a client would mistake them for its own.
+  // Other reasons are hidden: they concern the server's files, but a client would think of its own.
   const bool is_service_failure =
       error.reason == base::Reason::storage_failed || error.reason == base::Reason::database_failed;
   const bool has_advice = error.reason == base::Reason::storage_failed;

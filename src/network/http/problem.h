@@ -5,8 +5,8 @@
 // Builds error responses of the type application/problem+json (RFC 9457).
 namespace zkp::network::http {
 
-// Returns the HTTP status for an error. invalid_argument is 422 if the error points to places in a
-// well-formed body, and 400 otherwise.
+// Returns the HTTP status for an error. invalid_argument is 422 if the error's `details` name wrong
+// values in a well-formed body, and 400 otherwise.
 int status_of(const base::Error& error);
 
 // Returns the response for an error. The message goes only to the log if the error is internal

@@ -105,7 +105,7 @@ class RequestBody final : public BodySource {
   bool expects_continue_;  // The client waits for "100 Continue".
   std::uint64_t received_ = 0;
   Budget::Reservation memory_;
-  std::chrono::nanoseconds time_left_;
+  std::chrono::nanoseconds time_left_;  // The next read may wait this long for the client.
   std::optional<base::Error> failure_;
   bool is_client_gone_ = false;
 };

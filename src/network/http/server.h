@@ -36,7 +36,7 @@ class Server {
     std::optional<int> listen_socket;
     std::optional<CertificateFiles> certificate;  // If set, the server uses HTTPS.
     std::size_t threads = 2;
-    Sites sites;
+    Sites sites;                         // The host names and web origins that requests may have.
     std::size_t max_connections = 4800;  // One Request::owner gets at most 7/8 of them.
     // The number of extra connections, which serve one probe (such as /health) each and answer 503
     // to other requests. Clients beyond these wait in the kernel's queue.
@@ -46,7 +46,7 @@ class Server {
     std::uint64_t max_body_bytes = 5 << 20;  // Streamed routes have their own limits.
     // The memory for all request bodies and what handlers keep of them. Above it, requests get 503.
     std::uint64_t max_memory_bytes = 384 << 20;
-    std::chrono::milliseconds header_timeout{30'000};
+    std::chrono::milliseconds header_timeout{30'000};  // The time to receive a request's header.
     // The timeout between two requests. While more than half of max_connections are open,
     // header_timeout applies instead.
     std::chrono::milliseconds idle_timeout{30'000};
@@ -54,7 +54,7 @@ class Server {
     // min_bytes_per_second bytes.
     std::chrono::milliseconds body_timeout{60'000};
     std::uint64_t min_bytes_per_second = 32 << 10;
-    std::chrono::milliseconds write_timeout{30'000};  // The limit per response or piece.
+    std::chrono::milliseconds write_timeout{30'000};  // The time to send a response or piece.
     // stop() keeps idle connections open for idle_grace, because a request may be on its way. Then
     // requests have stop_timeout to finish.
     std::chrono::milliseconds idle_grace{0};

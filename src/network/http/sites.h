@@ -39,12 +39,12 @@ class Sites {
   // and comes from another website (403).
   [[nodiscard]] std::optional<Response> refusal(const Request& request) const;
 
-  // Returns whether the request comes from a page of an origin on the CORS list.
+  // Returns whether the request's Origin is on the CORS list. It is false for all other websites.
   [[nodiscard]] bool is_cross_origin(const Request& request) const;
   // Returns the response to a CORS preflight request, or nullopt for any other request.
   [[nodiscard]] std::optional<Response> preflight(const Request& request) const;
-  // Adds the headers for browsers. They let the page read the response, if is_cross_origin(). With
-  // HTTPS, they forbid HTTP for the hosts of the public URLs.
+  // Adds the CORS headers, which let the page read the response if is_cross_origin(). With HTTPS,
+  // it also adds Strict-Transport-Security for the hosts of the public URLs.
   void add_headers(const Request& request, Response& response) const;
 
  private:

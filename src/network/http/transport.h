@@ -25,7 +25,7 @@ class Transport {
   // When this time is over, the connection is closed and operations end with an error.
   void expires_after(std::chrono::nanoseconds time) { tcp_.expires_after(time); }
 
-  // Encrypts the connection with a session of its own. REQUIRES: this was not called before.
+  // Takes ownership of `session`, and does the TLS handshake. REQUIRES: this was not called before.
   Awaitable<boost::system::error_code> accept_tls(SSL* session);
 
   template <class Buffers, class Token>

@@ -35,7 +35,7 @@ class AdministrationHandler {
 // The facts about this process that the service adds to a ClusterDescription, besides the time.
 struct ProcessDetails {
   std::string version;
-  Certificates certificates;  // The pointer may be null.
+  Certificates certificates;  // The description gives their expiry. Null means no TLS.
   std::shared_ptr<certificates::RejectionLog> rejections =
       std::make_shared<certificates::RejectionLog>();
 };

@@ -21,6 +21,7 @@ class AdministrationClient {
     std::chrono::milliseconds describe_timeout{1'000};
     // The timeout of each command. It is long because a new coordinator has to catch up.
     std::chrono::milliseconds change_timeout{30'000};
+    // add_coordinator() retries for add_retry_timeout, and waits for add_pause between tries.
     std::chrono::milliseconds add_retry_timeout{60'000}, add_pause{1'000};
   };
   // REQUIRES: options.coordinators is not empty.

@@ -13,23 +13,24 @@ namespace {
 using std::chrono::milliseconds;
 
 struct Timing {
-  milliseconds after_silence, timeout;
-  milliseconds first_reconnect{50};
+  milliseconds after_silence, timeout;  // The silence before a ping, and the wait for its answer.
+  milliseconds first_reconnect{50};     // The pause before the first attempt to reconnect.
 };
-constexpr milliseconds kQuickPing{1'000};
+constexpr milliseconds kQuickPing{1'000};  // open_channels() pings after this much silence.
 constexpr Timing kSlowLinkTiming{milliseconds(10'000), milliseconds(60'000)};
 // The bounds of the reconnect backoff. gRPC also uses the upper one as the timeout of a handshake.
 // A caller that needs a failed channel sooner resets its backoff.
 constexpr milliseconds kMinReconnect{2'000}, kMaxReconnect = kMaxHandshakeTime;
-// A name server may not answer for a coordinator that is gone, and gRPC would wait two minutes.
-// This leaves time to ask a second server, which resolvers do after 5 s.
+// The timeout of a DNS query, which may get no answer for a coordinator that is gone. gRPC's
+// default is two minutes. This one leaves time for a second name server, which is asked after 5 s.
 constexpr milliseconds kLookupTimeout{6'000};
-// A restarted coordinator may have a new address, and gRPC would keep the old one for 30 s.
+// A restarted coordinator may have a new address, so its name may be resolved again after this
+// time. gRPC's default is 30 s.
 constexpr milliseconds kMinLookupInterval{1'000};
 
 int count(milliseconds duration) { return static_cast<int>(duration.count()); }
 
-// Debian builds Abseil in debug mode, where every lock of gRPC updates one process-wide graph.
+// Debian builds Abseil with deadlock detection, for which every gRPC lock updates one global graph.
 void skip_deadlock_detection() {
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
 }

@@ -15,13 +15,13 @@ namespace zkp::network::rpc {
 // Returns a channel to the coordinator at HOST:PORT, or an in-process channel.
 using ChannelFactory = std::function<std::shared_ptr<grpc::Channel>(const std::string& address)>;
 
-// With a shorter timeout, clients of a busy coordinator would keep restarting their handshakes, and
-// none would finish.
+// The time limit for connecting to a coordinator, including TLS. With a shorter one, clients of a
+// busy coordinator would keep restarting their handshakes, and none would finish.
 inline constexpr std::chrono::seconds kMaxHandshakeTime{20};
 
 // Creates channels over the network. They connect when they are used. If the peer does not answer a
-// ping in time (a frozen process, a broken cable), the connection is closed.
-// They use no HTTP proxy.
+// ping in time (a frozen process, a broken cable), the connection is closed. The channels use no
+// HTTP proxy.
 ChannelFactory open_channels(const Certificates& certificates,
                              std::chrono::seconds ping_timeout = std::chrono::seconds(2));
 // Works like open_channels(), but with a long ping timeout, because on a slow link pings wait

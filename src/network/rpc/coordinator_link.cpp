@@ -40,7 +40,7 @@ class ClientStream final : public grpc::ClientBidiReactor<v1::WorkerEvent, v1::I
       *queue_.front().mutable_hello() = std::move(hello);
     }
     stub.async()->Work(&context_, this);
-    AddHold();  // send() starts writes outside of gRPC's callbacks.
+    AddHold();  // Keeps the call alive, because send() starts writes outside of gRPC's callbacks.
     StartWrite(first);
     StartRead(&instruction_);
     StartCall();

@@ -41,7 +41,8 @@ class CoordinatorLink {
     ChannelFactory make_file_channel = {};
     // If set, files in object storage are read from there. Otherwise the leader relays them.
     std::shared_ptr<s3::Endpoint> storage = {};
-    // If true, the link checks for protocol 1 (which has no TLS) before each stream.
+    // If true, the link asks before each stream whether the coordinator has the outdated protocol
+    // 1, and refuses it if so. That protocol has no TLS, so a link with TLS need not ask.
     bool asks_for_protocol = false;
     // If set, connections outlive their streams (kept_channels.h). While it has a stream, the link
     // keeps connecting to the other coordinators in advance, at random intervals up to this length.
@@ -53,7 +54,7 @@ class CoordinatorLink {
     // two limits. With exponential backoff, a worker that just missed the new leader would wait
     // again for as long as the election took.
     [[nodiscard]] std::chrono::milliseconds backoff(std::chrono::milliseconds without_leader) const;
-    // The pause after consecutive refusals doubles each time, from min_backoff up to this limit.
+    // If the leader keeps refusing the worker, the pause doubles from min_backoff up to this limit.
     std::chrono::milliseconds max_refused_backoff{30'000};
     [[nodiscard]] std::chrono::milliseconds refused_backoff(int refusals) const;
   };

@@ -15,7 +15,7 @@
 namespace zkp::network::rpc {
 namespace {
 
-constexpr std::size_t kMaxQueued = 1024;
+constexpr std::size_t kMaxQueued = 1024;  // A stream with more unsent instructions is closed.
 
 // Counts the open streams, so that stop() can wait for them.
 class OpenStreams {

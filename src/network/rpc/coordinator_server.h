@@ -24,7 +24,7 @@ class Session {
   virtual void send(v1::Instruction instruction) = 0;
   // Sends the queued instructions, then ends the stream.
   virtual void close() = 0;
-  [[nodiscard]] virtual std::string peer() const = 0;
+  [[nodiscard]] virtual std::string peer() const = 0;  // Returns the worker's network address.
 };
 
 // Receives the events of all sessions. Calls for one session come in order, one at a time. Calls

@@ -19,9 +19,9 @@
 namespace zkp::network::rpc {
 namespace {
 
-// The limit exceeds the size of the largest key that workers make.
+// The maximum size of a file that a worker uploads. The largest key that workers make is smaller.
 constexpr std::uint64_t kMaxPublishedBytes = std::uint64_t{1} << 30;
-constexpr std::size_t kMaxReportBytes = 1000;
+constexpr std::size_t kMaxReportBytes = 1000;  // The limit for a report of a storage error.
 
 // A thread pool for calls of the store, which must not block gRPC's threads.
 class StoreThreads {

@@ -6,7 +6,7 @@ namespace zkp::network::rpc {
 namespace {
 
 constexpr std::chrono::seconds kWaitForHandshake{1};
-// A failed channel does not show that it has failed again, so each attempt costs this whole time.
+// connect() waits this long for a failed channel to recover. Another failure does not end the wait.
 constexpr std::chrono::milliseconds kWaitForRecovery{200};
 
 bool is_connected(grpc::Channel& channel) { return channel.GetState(false) == GRPC_CHANNEL_READY; }

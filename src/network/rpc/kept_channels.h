@@ -39,7 +39,7 @@ class KeptChannels {
   struct Kept {
     std::shared_ptr<grpc::Channel> channel;
     std::optional<Clock::time_point> replace_at;  // A confirmed channel has no such time.
-    Clock::duration grace{};
+    Clock::duration grace{};  // The time after which an unconfirmed channel is replaced.
   };
   std::shared_ptr<grpc::Channel> open_or_reuse(const std::string& address);
 

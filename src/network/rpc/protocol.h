@@ -15,7 +15,7 @@ inline constexpr std::uint32_t kProtocol = 2;
 // These return `failed_precondition`, with both numbers, if the sender speaks another protocol.
 base::Status check_protocol(const v1::Hello& hello);
 base::Status check_protocol(const v1::Welcome& welcome);
-// Recognises protocol 1, which has the same Welcome as protocol 2.
+// Detects a coordinator of protocol 1, whose Welcome is the same as in protocol 2.
 base::Status check_protocol(const v1::ClusterDescription& description);
 
 }  // namespace zkp::network::rpc

@@ -11,10 +11,10 @@ grpc::Status to_grpc(const base::Error& error);
 // REQUIRES: !status.ok().
 base::Error from_grpc(const grpc::Status& status);
 
-// A message may contain a task's inputs: at most 32 MiB, for a witness.
+// The largest message that a client accepts. It has room for a task's inputs of at most 32 MiB.
 inline constexpr int kMaxMessageBytes = 40 << 20;
-// A coordinator receives smaller messages: a piece of a file, or a proof with at most 8192 public
-// signals and its receipt, which contains them again.
+// The largest message that a coordinator accepts. It has room for a piece of a file, or for a proof
+// with at most 8192 public signals and its receipt, which contains them again.
 inline constexpr int kMaxReceivedBytes = 2 << 20;
 // Files are sent in chunks of this size.
 inline constexpr std::size_t kChunkBytes = 1 << 20;

@@ -22,7 +22,7 @@ using certificates::Identity;
 using certificates::RejectionLog;
 using certificates::Role;
 
-constexpr unsigned kReadFilesEverySeconds = 1;
+constexpr unsigned kReadFilesEverySeconds = 1;  // The server reloads its certificate this often.
 
 std::string_view view(grpc::string_ref text) { return {text.data(), text.size()}; }
 

@@ -7,8 +7,8 @@
 
 namespace zkp::network::s3 {
 
-// The URL below which a network's objects are: https://HOST/BUCKET[/PREFIX], or
-// https://BUCKET.HOST[/PREFIX]. Requests for objects are the same in both styles.
+// The URL below which a network's objects are. It has the path style, https://HOST/BUCKET[/PREFIX],
+// or the virtual-host style, https://BUCKET.HOST[/PREFIX]. Both request objects in the same way.
 struct Address {
   bool https = false;
   std::string host;  // The host is in lower case, and an IPv6 address has brackets.

@@ -14,8 +14,8 @@ namespace {
 
 constexpr const char* kMarker = "/.zkp/owner";
 constexpr unsigned kTries = 3;
-constexpr std::chrono::minutes kLinkLifetime{5};
-// The wait is short, because the threads that make links also serve the files in the database.
+constexpr std::chrono::minutes kLinkLifetime{5};  // A presigned URL is valid for this long.
+// signed_query() waits only this long for credentials, as its caller also serves other files.
 constexpr std::chrono::seconds kMaxWaitForLink{1};
 constexpr unsigned kCompletionTimeoutFactor = 30;  // S3 can take minutes to join the parts.
 

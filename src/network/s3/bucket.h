@@ -24,11 +24,11 @@ class Bucket {
  public:
   struct Options {
     std::shared_ptr<Endpoint> endpoint;
-    bool is_virtual_host = false;   // Otherwise the address's path begins with the bucket.
+    bool is_virtual_host = false;   // Whether the bucket is in the URL's host, not in its path.
     bool is_style_guessed = false;  // If true, probe() also tries the other style.
     std::string region;
     std::shared_ptr<CredentialSource> credentials;
-    std::chrono::milliseconds first_backoff{250};
+    std::chrono::milliseconds first_backoff{250};  // The first retry waits 1 to 2 times this long.
   };
   explicit Bucket(Options options);
 
@@ -37,10 +37,10 @@ class Bucket {
   // Cancels running and future calls.
   void stop() { stop_.request_stop(); }
 
-  // Counts retried writes. The earlier try can still take effect, even after a remove().
+  // Returns the number of retried writes. An earlier try may take effect even after a remove().
   [[nodiscard]] std::uint64_t repeated_writes() const { return repeated_writes_; }
 
-  // Returns the bucket and the prefix, whatever the server's name and the URL's style are.
+  // Returns "BUCKET/PREFIX", which depends neither on the server's name nor on the URL's style.
   [[nodiscard]] std::string place() const;
 
   // Returns a signed query with which a reader that uses `address` can get this object for five
@@ -56,7 +56,8 @@ class Bucket {
   // Removes an object. A missing object is not an error.
   base::Status remove(const std::string& key);
 
-  // The marker is a small text object that list() does not show. A missing one reads as empty.
+  // The marker is a text object that names the database which owns these objects. list() does not
+  // show it. A missing marker reads as empty.
   base::Result<std::string> read_marker();
   base::Status write_marker(const std::string& text);
 
@@ -74,7 +75,7 @@ class Bucket {
   // Returns the unfinished multipart uploads whose key begins with `key_start`.
   base::Result<std::vector<Multipart>> unfinished(const std::string& key_start);
 
-  // Calls `use` for each page of keys. Keys with a further '/' belong to other addresses.
+  // Calls `use` for each page of keys. Keys with a further '/' are left out.
   base::Status list(const std::function<base::Status(const std::vector<std::string>&)>& use);
   // Returns the first thousand keys that begin with this text.
   base::Result<std::vector<std::string>> first_keys(const std::string& key_start);
@@ -107,8 +108,8 @@ class Bucket {
   base::Result<Answer> call(const Call& call);
   base::Result<Answer> call_once(const Call& call, bool& is_transient);
   base::Result<Answer> send(const Call& call, const Credentials& credentials, Refusal& refused);
-  // with_credentials() calls such a request, and repeats it with new credentials if it stores a
-  // refusal that they may fix.
+  // with_credentials() calls such a request. If the request sets `refused` to a refusal that new
+  // credentials may fix, it is repeated once with new ones.
   using SignedRequest = std::function<base::Status(const Credentials&, Refusal& refused)>;
   base::Status with_credentials(const SignedRequest& request, bool& is_transient);
   [[nodiscard]] std::string sign_link(const Credentials& credentials, const Address& address,

@@ -28,7 +28,7 @@ class BlockDigests {
 };
 
 struct Download {
-  std::string key, signed_query;
+  std::string key, signed_query;  // The object's name, and the query of its presigned URL.
   // The download runs from `begin` to the end of the last block that has a digest here.
   std::uint64_t begin = 0;
   std::uint64_t size_bytes = 0;  // The size of the whole object.

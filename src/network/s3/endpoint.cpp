@@ -12,7 +12,7 @@ namespace zkp::network::s3 {
 namespace {
 
 constexpr std::size_t kMaxIdleHandles = 8;
-constexpr curl_off_t kBytesPerTimeout = 1 << 20;
+constexpr curl_off_t kBytesPerTimeout = 1 << 20;  // Moving this many bytes restarts the timeout.
 constexpr long kBufferBytes = 256 << 10;
 
 }  // namespace
@@ -115,7 +115,7 @@ class Endpoint::Exchange {
     if (request_.sink && info<long>(CURLINFO_RESPONSE_CODE) / 100 == 2) {
       const auto start = Clock::now();
       ZKP_CHECK(request_.sink(base::as_bytes(piece)));
-      marked_at_ += Clock::now() - start;  // A slow disk is not the server's fault.
+      marked_at_ += Clock::now() - start;  // The sink's time does not count for the timeout.
       return {};
     }
     response_.body += piece;
@@ -160,7 +160,7 @@ class Endpoint::Exchange {
   const curl::Libcurl& curl_ = *curl::libcurl();
   CURL* const easy_;
   curl_slist* headers_ = nullptr;
-  curl_off_t marked_bytes_ = 0;
+  curl_off_t marked_bytes_ = 0;  // The bytes moved when the timeout was restarted, at marked_at_.
   Clock::time_point marked_at_ = Clock::now();
   base::Status ended_;  // The reason why a callback has ended the transfer.
   Response response_;

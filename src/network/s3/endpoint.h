@@ -29,7 +29,7 @@ class Endpoint {
     std::chrono::milliseconds timeout{10'000};
     // The limit for a body that goes to no sink. A page of 1,000 of the longest keys is shorter.
     std::size_t max_answer_bytes = 8 << 20;
-    std::string error_start = {};  // Errors begin with this if the server is not the storage.
+    std::string error_start = {};  // A prefix for error messages, to name a server other than S3.
   };
   // Loads libcurl and reads the CAs, so that both are done before the process enters a sandbox.
   static base::Result<std::shared_ptr<Endpoint>> open(Options options);

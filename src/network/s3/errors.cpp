@@ -18,7 +18,7 @@ bool is_one_of(std::string_view code, std::initializer_list<std::string_view> co
   return std::ranges::find(codes, code) != codes.end();
 }
 
-// Only short names from a server are put into messages, because other text can quote the request.
+// Returns the server's text if it is a short name, and else "". Other text can quote the request.
 std::string safe_name(const std::string& text) {
   return text.size() <= 64 && is_plain_name(text) ? text : "";
 }

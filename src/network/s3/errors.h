@@ -9,7 +9,7 @@
 
 // Turns the failures of object storage into errors. They are all `unavailable`, because an operator
 // can fix them, and neither a task nor a worker is to blame. Messages name the cause, and contain
-// no credentials and no link.
+// no credentials and no presigned URL.
 namespace zkp::network::s3 {
 
 base::Error storage_error(std::string_view cause);
@@ -28,7 +28,7 @@ struct Response {
 struct Refusal {
   std::string code;  // S3's code, such as "NoSuchKey", or empty.
   bool is_transient = false;
-  bool may_be_expiry = false;  // Some servers answer like this when a session has expired.
+  bool may_be_expiry = false;  // Whether expired temporary credentials may be the cause.
   std::string cause;           // An explanation for people.
 };
 std::optional<Refusal> find_refusal(const Response& response, base::Time now);

@@ -20,8 +20,8 @@ class ObjectWriter {
   ObjectWriter(Bucket& bucket, std::string key) : bucket_(bucket), key_(std::move(key)) {}
 
   base::Status append(base::ByteView piece);  // One possible error is `too_large`.
-  // Appends the last piece, and returns the digests of the blocks when the object exists. An object
-  // that comes as this piece alone is not copied.
+  // Appends the last piece, completes the object, and returns the digests of its blocks for
+  // download(). If `last` is the whole object, it is sent without being copied.
   base::Result<base::Bytes> finish(base::ByteView last = {});
 
  private:

@@ -112,7 +112,8 @@ std::string canonical_host(const std::string& host) {
   return fmt::format("[{}]", inet_ntop(AF_INET6, &number, text.data(), text.size()));
 }
 
-// No name except localhost is accepted, because a name server could send the token elsewhere.
+// Returns whether the host is loopback or an agent of ECS or EKS, which may get the token without
+// TLS. No name except localhost is accepted, because a name server could send the token elsewhere.
 bool is_local_agent(const Address& address) {
   const std::string host = canonical_host(address.host);
   in_addr number{};

@@ -20,12 +20,12 @@ using Variables = std::function<std::string(const char* name)>;
 struct Provider {
   enum class Kind { web_identity, container };
 
-  // Reads the variables of AWS's SDKs, in their order, and sends no request. Returns nothing if
-  // they name no provider. Errors are invalid_argument, and repeat no value.
+  // Finds the provider in the environment variables of AWS's SDKs, without sending a request.
+  // Returns nothing if they name none. Errors are invalid_argument, and quote no variable's value.
   static base::Result<std::optional<Provider>> find(const Variables& variable,
                                                     const std::string& bucket_region);
 
-  // Errors name the provider without its address, because clients can see them.
+  // Returns the provider's name for error messages. It omits the address, as clients can see them.
   [[nodiscard]] const char* name() const {
     return kind == Kind::container ? "the container provider" : "the STS";
   }

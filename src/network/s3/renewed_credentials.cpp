@@ -8,12 +8,12 @@
 namespace zkp::network::s3 {
 namespace {
 
-constexpr base::Duration kMinPause{250}, kMaxPause{6000};
+constexpr base::Duration kMinPause{250}, kMaxPause{6000};  // The bounds of the backoff in ms.
 // Callers wait for this many tries of a renewal, unless one of them is slow.
 constexpr unsigned kAwaitedTries = 3;
 constexpr std::chrono::seconds kSlowTry{1};
-constexpr int kRefusalBurst = 5;
-constexpr std::chrono::seconds kRefusalInterval{2};
+constexpr int kRefusalBurst = 5;  // Refusals may cause this many renewals in a row.
+constexpr std::chrono::seconds kRefusalInterval{2};  // After those, they may cause one this often.
 
 // Returns an exponential backoff with jitter, which is kMinPause or more.
 base::Duration backoff(unsigned failures) {

@@ -45,9 +45,9 @@ class RenewedCredentials final : public CredentialSource {
   SharedCredentials credentials_;
   Clock::time_point valid_until_;
   Clock::time_point renew_at_;  // The time is in the past while a renewal runs.
-  // A rate limiter: each renewal after a refusal advances this time, which must stay close to now.
+  // A rate limiter: each renewal after a refusal adds 2 s to this time, up to 10 s from now.
   Clock::time_point refusals_paid_at_;
-  unsigned failures_ = 0, expired_sessions_ = 0;  // Both count consecutive events.
+  unsigned failures_ = 0, expired_sessions_ = 0;  // Consecutive failed and expired renewals.
   std::optional<base::Error> failure_;            // If this is set, callers do not wait.
   std::jthread thread_;
 };

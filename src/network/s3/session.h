@@ -15,8 +15,8 @@ struct Session {
   base::Duration lifetime;
 };
 
-// `now` is this machine's time. An error's message gives the cause, and quotes nothing from the
-// answer except the status and the error code.
+// These read the answer of a Security Token Service (STS) and of a container's agent. `now` is this
+// machine's time. An error's message quotes only the answer's status and error code.
 base::Result<Session> read_sts_answer(const Response& response, base::Time now);
 base::Result<Session> read_container_answer(const Response& response, base::Time now);
 

@@ -16,7 +16,7 @@ namespace zkp::network::scheduler {
 
 struct ReadQueues {  // Reads the first `limit` tasks of each queue. QueuesRead answers.
   std::size_t limit = 0;
-  task::Abilities abilities = {};
+  task::Abilities abilities = {};  // The store may skip queues that these workers cannot run.
 };
 struct ListInFlight {};  // Lists the tasks in flight. InFlightListed or ListFailed answers.
 struct Claim {           // Begins an attempt by giving the task to a worker. Claimed answers.
@@ -24,7 +24,7 @@ struct Claim {           // Begins an attempt by giving the task to a worker. Cl
   WorkerId worker;
   statement::ProjectId project;
   statement::Statement statement;
-  base::Time due_since{};
+  base::Time due_since{};  // The time since which the task has waited, for metrics.
   std::uint64_t input_bytes = 0;
 };
 struct RecordStart {  // Marks the attempt as running. There is no answer.
@@ -41,16 +41,16 @@ struct Verify {  // Completes the task if the proof is valid. ProofVerified then
 struct Release {  // Makes the task pending again. AttemptEnded answers.
   AttemptRef ref;
   base::Time not_before{};
-  std::optional<task::Failure> failure;  // task::Release describes the fields.
-  std::uint64_t memory_floor_bytes = 0;
-  bool is_loss = false;
+  std::optional<task::Failure> failure;  // The attempt's failure, if it had one.
+  std::uint64_t memory_floor_bytes = 0;  // The task's next worker must have more memory than this.
+  bool is_loss = false;                  // The worker was lost while it ran the attempt.
 };
 struct Fail {  // Fails the task for good. AttemptEnded answers.
   AttemptRef ref;
   task::Failure failure;
 };
-struct Survey {  // Finds the next due time and the circuits that need a key. Surveyed answers.
-  base::Time due_after{};  // Tasks that were due earlier have already been read.
+struct Survey {  // Finds the next timer and the circuits that need a key. Surveyed answers.
+  base::Time due_after{};  // Only a later not_before needs a timer. Other tasks have been read.
   bool count_pending = false;
 };
 struct FailOverdue {  // Fails tasks that are past their deadline. OverdueFailed answers.
@@ -78,13 +78,13 @@ struct Welcome {
 struct SendAssign {
   WorkerId worker;
   AttemptRef ref;
-  std::shared_ptr<v1::Instruction> instruction;  // The instruction that Claimed has brought.
+  std::shared_ptr<v1::Instruction> instruction;  // The message from Claimed::instruction.
 };
 struct SendCancel {
   WorkerId worker;
   AttemptRef ref;
 };
-struct SendAck {
+struct SendAck {  // Tells the worker that its result was handled, so that it may delete it.
   WorkerId worker;
   AttemptRef ref;
 };
@@ -99,7 +99,7 @@ struct SendCancelSetup {
 struct SendDrain {
   WorkerId worker;
 };
-struct Disconnect {  // No WorkerLeft follows.
+struct Disconnect {  // Closes the worker's connection. No WorkerLeft follows.
   WorkerId worker;
   std::string reason;
 };

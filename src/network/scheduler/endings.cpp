@@ -8,9 +8,10 @@
 namespace zkp::network::scheduler {
 namespace {
 
-// A task that workers keep declining is offered less often, because each attempt is stored.
+// From this attempt on, a declined task waits for the long pause, because each attempt is stored.
 constexpr std::uint64_t kManyAttempts = 20;
 constexpr base::Duration kPauseAfterManyAttempts = std::chrono::minutes(5);
+// A worker's first timed quarantine lasts this long. Each further one doubles, up to the maximum.
 constexpr base::Duration kFirstSuspension = std::chrono::minutes(1);
 constexpr base::Duration kMaxSuspension = std::chrono::hours(1);
 
@@ -149,8 +150,8 @@ void Scheduler::end_declined(Flight& flight, task::Failure failure) {
   release(flight, now_ + pause, std::move(failure));
 }
 
-// Ends an attempt that has vanished, which does not count as a failure of the task. If its worker
-// is gone too, the task may have crashed it, so the task fails after a few lost workers.
+// Ends an attempt that its worker no longer reports, which does not count as a failure of the task.
+// If the worker is gone too, the task may have crashed it, so it fails after a few lost workers.
 void Scheduler::lose(Flight& flight, bool has_lost_worker) {
   const auto earlier = static_cast<int>(std::min<std::uint64_t>(flight.ref.attempt.value, 64)) - 1;
   const base::Time not_before = now_ + task::back_off(earlier, random_.next_u64());

@@ -35,8 +35,8 @@ struct WorkerRecord {
 };
 using WorkerRecords = std::map<WorkerId, WorkerRecord>;
 
-// A task that is assigned or running, with what its proof needs. The needs are unknown if the
-// circuit could not be read.
+// A task that is assigned or running, with the key and memory that its proof needs. These keep
+// their defaults if the circuit could not be read.
 struct TaskInFlight {
   task::Task task;
   std::string key_digest;
@@ -47,12 +47,12 @@ struct TaskInFlight {
 // The first event, with the state of the store and the workers' records when this leader took over.
 struct TookOver {
   std::vector<TaskInFlight> in_flight;
-  std::vector<CircuitId> wanted;
+  std::vector<CircuitId> wanted;  // The circuits that need a key for a pending task.
   WorkerRecords workers;
 };
 
 struct QueuesRead {
-  std::optional<std::vector<task::QueuedTask>> heads;  // Without an answer, `heads` is nullopt.
+  std::optional<std::vector<task::QueuedTask>> heads;  // It is nullopt if the store did not answer.
 };
 struct InFlightListed {
   std::vector<task::Task> in_flight;
@@ -87,10 +87,10 @@ struct ProofVerified {
 };
 struct Surveyed {
   bool ok = true;  // If false, the store did not answer, and the other fields mean nothing.
-  std::optional<base::Time> next_due;
-  std::vector<CircuitId> wanted;
-  std::optional<std::size_t> pending_count;  // Survey::count_pending asks for this number.
-  std::optional<base::Time> oldest_pending;  // The time is set if at least one task was counted.
+  std::optional<base::Time> next_due;        // The next deadline or not_before of any task.
+  std::vector<CircuitId> wanted;             // The circuits that need a key for a pending task.
+  std::optional<std::size_t> pending_count;  // It is set if Survey::count_pending was true.
+  std::optional<base::Time> oldest_pending;  // The submission time of the oldest counted task.
 };
 struct OverdueFailed {
   std::vector<TaskId> tasks;
@@ -119,12 +119,12 @@ struct CircuitChanged {};
 
 struct WorkerJoined {
   WorkerId worker;
-  std::string version, kernels;
+  std::string version, kernels;  // `kernels` names the worker's arithmetic backend.
   std::size_t slots = 0;
   std::uint64_t memory_bytes = 0;
   statement::ProofSystems proof_systems = {statement::kGroth16};
-  std::vector<std::string> loaded_keys;
-  std::vector<AttemptRef> running, finished;
+  std::vector<std::string> loaded_keys;       // The digests of the keys in the worker's memory.
+  std::vector<AttemptRef> running, finished;  // `finished` have an unacknowledged result.
   std::vector<CircuitId> setups_running;
   bool draining = false;
 };
@@ -140,8 +140,8 @@ struct Progress {
 };
 struct Heartbeat {
   WorkerId worker;
-  std::vector<Progress> progress;  // One entry for every attempt that the worker has.
-  std::vector<CircuitId> setups;
+  std::vector<Progress> progress;  // One entry for each attempt whose result has not been sent.
+  std::vector<CircuitId> setups;   // The circuits whose keys the worker is making.
 };
 struct AttemptStarted {
   WorkerId worker;

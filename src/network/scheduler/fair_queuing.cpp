@@ -7,7 +7,7 @@
 namespace zkp::network::scheduler {
 namespace {
 
-// order() looks at least this far ahead, even if all attempts are shorter.
+// order() predicts the usage for at least this time, even if all attempts are shorter.
 constexpr double kMinAttemptMs = 100;
 constexpr double kInfinity = std::numeric_limits<double>::infinity();
 
@@ -27,7 +27,7 @@ void FairQueuing::free_slot(const ProjectId& project, base::Duration held) {
   account.attempt_ms += (static_cast<double>(held.count()) - account.attempt_ms) / 4;
 }
 
-// A project that begins to wait is raised to the lowest usage among the busy projects.
+// The usage of a project that begins to wait is raised to the lowest one among the busy projects.
 void FairQueuing::set_waiting(const std::map<ProjectId, task::Allowance>& waiting) {
   double level = kInfinity;
   for (auto& [project, account] : accounts_) {
@@ -45,8 +45,8 @@ void FairQueuing::set_waiting(const std::map<ProjectId, task::Allowance>& waitin
   }
 }
 
-// Looks one long attempt ahead. Otherwise a project that is slightly behind would get all free
-// slots, and keep them for a long time.
+// Sorts by the usage that the projects will have after one more long attempt in their present
+// slots. Otherwise a project that is slightly behind would get all free slots, and keep them long.
 std::vector<ProjectId> FairQueuing::order() const {
   double ahead_ms = kMinAttemptMs;
   std::vector<ProjectId> projects;

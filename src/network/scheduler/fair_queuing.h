@@ -19,7 +19,7 @@ using statement::ProjectId;
 // the other projects later.
 class FairQueuing {
  public:
-  // Charges the projects for the slots that they hold.
+  // Adds the time that has passed to the usage of each project, once for each slot that it holds.
   void charge(base::Duration time);
   void take_slot(const ProjectId& project);
   void free_slot(const ProjectId& project, base::Duration held);
@@ -28,6 +28,7 @@ class FairQueuing {
   void set_waiting(const std::map<ProjectId, task::Allowance>& waiting);
   // Returns the waiting projects, the one with the lowest usage first.
   [[nodiscard]] std::vector<ProjectId> order() const;
+  // Returns whether the project holds as many slots as its Allowance permits.
   [[nodiscard]] bool is_at_limit(const ProjectId& project) const;
   // Records that order[place] gets a slot, because the projects before it cannot use one.
   void serve(const std::vector<ProjectId>& order, std::size_t place);

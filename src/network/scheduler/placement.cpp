@@ -9,13 +9,14 @@ namespace {
 
 // The bounds on the number of new tasks that are read from each queue.
 constexpr std::size_t kMinRead = 4, kMaxRead = 32;
-// A few queues may exceed kMaxRead, up to this many tasks in total.
+// If there are few queues, more than kMaxRead tasks are read from each, up to this total.
 constexpr std::size_t kMaxReadOfFewQueues = 256;
 // While more claims than this are open, the next read waits: it would mostly find their tasks.
 constexpr std::size_t kFewClaims = 32;
 // While this many proofs await verification, workers outrun the leader and get no tasks.
 constexpr std::size_t kMaxOpenProofs = 1024;
 constexpr base::Duration kReadRetryDelay = std::chrono::milliseconds(500);
+// The minimum time between two Survey effects.
 constexpr base::Duration kSurveyInterval = std::chrono::milliseconds(100);
 
 }  // namespace
@@ -37,7 +38,7 @@ void Scheduler::read_queues() {
       std::max(kMaxRead, kMaxReadOfFewQueues / std::max<std::size_t>(queues_.count(), 1));
   const std::size_t free = workers_.free_slots(max, lease_now_);
   if (free == 0) return;
-  // These tasks may still be pending in the store, where they would hide the tasks behind them.
+  // Reads extra tasks, because those being claimed or released may be pending in the store too.
   const auto unsettled = std::ranges::count_if(flights_, [](const auto& entry) {
     return is_being_claimed(entry.second.phase) || entry.second.phase == Phase::ending;
   });

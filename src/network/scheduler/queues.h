@@ -15,7 +15,7 @@ class Queues {
   struct Queue {
     std::deque<task::QueuedTask> head;
     bool has_more = false;    // The store may hold more tasks of this queue.
-    bool is_partial = false;  // See task::QueuedTask.
+    bool is_partial = false;  // The project has so many queues that some may not have been read.
   };
 
   // Replaces the contents with a result of TaskStore::queue_heads(). Leaves out the tasks for which
@@ -27,7 +27,7 @@ class Queues {
   [[nodiscard]] std::size_t count() const { return count_; }
   // Returns the projects that have tasks.
   [[nodiscard]] std::map<task::ProjectId, task::Allowance> projects() const;
-  // Returns the project's non-empty queues by their first tasks. They are valid until replace().
+  // Returns the project's non-empty queues, sorted by their first tasks, valid until replace().
   std::vector<Queue*> sorted_queues(const task::ProjectId& project);
 
  private:

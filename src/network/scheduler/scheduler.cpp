@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::size_t kMaxOverdue = 256, kMaxRemoved = 512;  // The limits of one store call.
 constexpr base::Duration kRemoveInterval = std::chrono::minutes(10);
-// The pause leaves time for other calls of the store. Up to 5,000 tasks per second are removed.
+// The pause between two batches of removals, for other store calls. It allows 5,000 tasks a second.
 constexpr base::Duration kRemoveBatchPause = std::chrono::milliseconds(100);
 // Checking the invariants visits every attempt and worker. While there are few, it is done after
 // each event, and otherwise less often, so that the cost per event does not grow with the cluster.

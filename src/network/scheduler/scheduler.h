@@ -20,8 +20,8 @@ namespace zkp::network::scheduler {
 
 struct Options {
   base::Duration heartbeat = std::chrono::seconds(2);
-  int heartbeats_missed = 3;  // A lease ends after this many missed heartbeats.
-  base::Duration poll = std::chrono::seconds(2);
+  int heartbeats_missed = 3;                      // A lease ends after this many missed heartbeats.
+  base::Duration poll = std::chrono::seconds(2);  // The store is read at least this often.
   // The interval at which the leader compares its attempts with those in the store.
   base::Duration compare = std::chrono::seconds(10);
   base::Duration retention = std::chrono::days(30);  // Finished tasks are kept this long.
@@ -55,9 +55,9 @@ struct Counters {
 struct WorkerView {
   WorkerId id;
   Health health = Health::active;
-  bool draining = false;  // The flag stays set after the worker has left for good.
+  bool draining = false;  // Unlike `health`, this still shows a drain after the worker has left.
   std::string version, kernels;
-  std::size_t slots = 0, used = 0;
+  std::size_t slots = 0, used = 0;  // `used` counts the occupied slots.
   std::uint64_t memory_bytes = 0;
   statement::ProofSystems proof_systems;
   std::size_t loaded_keys = 0;
@@ -115,11 +115,11 @@ class Scheduler {
     statement::ProjectId project;
     std::string key_digest, proof_system;
     std::uint64_t key_memory_bytes = 0, memory_floor_bytes = 0;
-    std::uint64_t extra_memory_bytes = 0;  // See Need.
+    std::uint64_t extra_memory_bytes = 0;  // For the inputs, or kAllMemory to run alone.
     int failures = 0, max_attempts = 0, losses = 0;
     WorkerId worker;
     LeaseTime slot_since{}, lease_until{};
-    double fraction = 0;
+    double fraction = 0;  // The progress that was last reported, from 0 to 1.
 
     [[nodiscard]] std::uint64_t memory_bytes() const {
       return key_memory_bytes + extra_memory_bytes;
@@ -227,14 +227,14 @@ class Scheduler {
   Queues queues_;
   FairQueuing fair_queuing_;
   std::map<TaskId, Flight> flights_;
-  std::uint64_t input_bytes_ = 0;                  // See invariant 7.
+  std::uint64_t input_bytes_ = 0;                  // The inputs being read or sent (invariant 7).
   std::size_t open_claims_ = 0, open_proofs_ = 0;  // The flights being claimed and verified.
   // The workers that get an acknowledgement once the store has recorded the end of the attempt.
   std::map<AttemptRef, WorkerId> acks_owed_;
   std::map<WorkerId, std::set<AttemptRef>> verifying_;  // The proofs that are being verified.
 
-  bool queues_outdated_ = false, reading_ = false;
-  std::size_t read_limit_ = 0;  // The limit of the last ReadQueues.
+  bool queues_outdated_ = false, reading_ = false;  // A ReadQueues is needed, or is outstanding.
+  std::size_t read_limit_ = 0;                      // The limit of the last ReadQueues.
   base::Time read_at_{}, read_not_before_{};
 
   base::Time compare_at_{};
@@ -246,7 +246,7 @@ class Scheduler {
   bool survey_outdated_ = false;  // A circuit got its key or failed after the survey began.
   bool failing_overdue_ = false, removing_ = false;
   base::Time survey_not_before_{}, poll_at_{}, lease_check_at_{}, remove_at_{};
-  std::optional<base::Time> due_at_;
+  std::optional<base::Time> due_at_;  // The next deadline or not_before, from the last Survey.
 };
 
 }  // namespace zkp::network::scheduler

@@ -16,7 +16,7 @@ namespace zkp::network::scheduler {
 class Setups {
  public:
   struct Options {
-    base::Duration lease, delivery;
+    base::Duration lease, delivery;  // `delivery` is a setup's first lease, which is longer.
     std::size_t max_at_a_time;
     int max_failures;
   };
@@ -39,11 +39,11 @@ class Setups {
   void on_lost(const WorkerId& worker, Effects& effects);
   // Requeues the worker's setup without counting a failure or a loss.
   void take_from(const WorkerId& worker);
-  // These ignore the event unless it comes from the worker that has the job.
+  // These ignore the event unless it comes from the worker that runs the setup.
   void on_succeeded(const SetupSucceeded& event, Effects& effects);
   void on_failed(const SetupFailed& event, Effects& effects);
 
-  // Returns true if the circuit has its key. A survey that began earlier may still say otherwise.
+  // Handles the check of a new key's files. Returns true if the circuit now has a key.
   bool on_checked(const SetupChecked& event, Effects& effects);
   void on_circuit_failed(const CircuitFailed& event) { jobs_.erase(event.circuit); }
 
@@ -54,7 +54,7 @@ class Setups {
     LeaseTime lease_until{};
     LeaseTime not_before{};
     int failures = 0, losses = 0;
-    std::set<WorkerId> failed_on;
+    std::set<WorkerId> failed_on;  // The setup has failed on these workers.
   };
   // Returns the waiting job of the project that has waited longest for a turn, or jobs_.end().
   std::map<CircuitId, Job>::iterator take_turn(LeaseTime lease_now);
@@ -66,8 +66,8 @@ class Setups {
 
   const Options options_;
   std::map<CircuitId, Job> jobs_;
-  std::multimap<CircuitId, task::ProjectId> wanted_by_;
-  std::map<task::ProjectId, std::uint64_t> last_turns_;
+  std::multimap<CircuitId, task::ProjectId> wanted_by_;  // The projects that wait for each key.
+  std::map<task::ProjectId, std::uint64_t> last_turns_;  // turns_ at each project's last setup.
   std::uint64_t turns_ = 0;
 };
 

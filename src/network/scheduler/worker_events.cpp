@@ -6,7 +6,7 @@
 namespace zkp::network::scheduler {
 namespace {
 
-// While this many proofs of one worker are being verified, only expected proofs are accepted.
+// With this many of a worker's proofs being verified, one more for an old attempt disconnects it.
 constexpr std::size_t kMaxVerifying = 256;
 
 bool contains(const std::vector<AttemptRef>& refs, const AttemptRef& ref) {

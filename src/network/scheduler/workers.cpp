@@ -6,7 +6,9 @@
 namespace zkp::network::scheduler {
 namespace {
 
+// A dead worker is removed this long after its last message, unless it is quarantined.
 constexpr base::Duration kDeadRetention = std::chrono::minutes(10);
+// A worker that has declined a task gets no tasks with the same key for this long.
 constexpr base::Duration kAvoidDuration = std::chrono::seconds(10);
 constexpr std::size_t kMaxKeys = 64;  // The number of keys that are remembered for each worker.
 
@@ -63,7 +65,7 @@ void Workers::check_invariants() const {
   ZKP_ASSERT(std::ranges::is_sorted(with_free_slot_, MostFreeFirst{}));
 }
 
-// Evicts a dead worker if the table is full. Quarantined workers are evicted last.
+// Evicts a dead worker if the table is full, quarantined ones last. Returns whether there is room.
 bool Workers::make_room() {
   if (workers_.size() < options_.max_workers) return true;
   const auto oldest = std::ranges::min_element(workers_, {}, [](const auto& entry) {

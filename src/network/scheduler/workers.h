@@ -19,22 +19,22 @@ enum class Health {
   active,       // The worker gets tasks.
   suspect,      // The worker is disconnected or silent, but its lease has not ended.
   draining,     // The worker finishes its attempts, and gets no more.
-  quarantined,  // The worker sent a wrong proof or key. It gets no tasks until time or release.
+  quarantined,  // The worker sent a wrong proof or key, and gets no tasks.
   dead,         // The worker's lease has ended. It is removed after a while.
 };
 const char* name_of(Health health);
 
 struct Worker {
   std::string version, kernels;
-  std::size_t slots = 0, used = 0;                 // Only Workers changes slots, used and alive.
-  std::uint64_t memory_bytes = 0, used_bytes = 0;  // The use is predicted, for all proofs together.
+  std::size_t slots = 0, used = 0;                 // Only Workers may change these and `alive`.
+  std::uint64_t memory_bytes = 0, used_bytes = 0;  // `used_bytes` is predicted for its attempts.
   statement::ProofSystems proof_systems;
   std::vector<std::string> loaded_keys;  // The most recently used key comes last.
   // By key digest, the time until which the worker gets no tasks with that key.
   std::map<std::string, LeaseTime, std::less<>> avoided_until;
-  LeaseTime heard{};
-  base::Time last_heard{};
-  bool alive = false;  // The worker's lease has not ended.
+  LeaseTime heard{};        // The time of the worker's last message, on the clock for leases.
+  base::Time last_heard{};  // The same moment on the wall clock, for display.
+  bool alive = false;       // The worker's lease has not ended.
   bool connected = false, draining = false;
   WorkerRecord record;
   // A suspension is a timed quarantine, which is used when may_quarantine() allows no lasting one.
@@ -74,7 +74,9 @@ class Workers {
   bool join(const WorkerJoined& event, LeaseTime lease_now, base::Time now);
   // Returns null if the worker is unknown.
   Worker* find(const WorkerId& id);
+  // Renews the lease of a connected worker, because a message has come from it.
   void heard(const WorkerId& id, LeaseTime lease_now, base::Time now);
+  // Records that the worker has this key in memory.
   void note_key(const WorkerId& id, const std::string& key_digest);
   // REQUIRES: the worker is known.
   void take_slot(const WorkerId& id, std::uint64_t memory_bytes);
@@ -98,13 +100,13 @@ class Workers {
   // it becomes free.
   void reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
                const Reserved& spared = {}) const;
-  // Records that `need.previous_worker` has declined a task. If another worker can run such tasks,
-  // the declining worker gets none for a while. It is always free, and would get them all.
+  // Records that `need.previous_worker` has declined a task. If another worker can run the task,
+  // this one gets no tasks with its key for a while. Being always free, it would get them all.
   void avoid(const Need& need, LeaseTime lease_now);
   // Returns the best worker for a key setup that is not in `busy`, or null if there is none.
   [[nodiscard]] const WorkerId* choose_for_setup(const std::vector<WorkerId>& busy,
                                                  LeaseTime lease_now) const;
-  // Returns what the active workers can run. It notices a quarantine or a drain within a heartbeat.
+  // Returns what the active and suspect workers can run. The result may be a heartbeat old.
   [[nodiscard]] task::Abilities abilities(LeaseTime lease_now) const;
   // Counts the free slots of the active workers, up to `max`.
   [[nodiscard]] std::size_t free_slots(std::size_t max, LeaseTime lease_now) const;

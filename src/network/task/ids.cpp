@@ -9,7 +9,7 @@
 namespace zkp::network::task {
 namespace {
 
-constexpr std::array<std::size_t, 4> kDashes = {8, 13, 18, 23};
+constexpr std::array<std::size_t, 4> kDashes = {8, 13, 18, 23};  // The positions of '-' in a UUID.
 
 bool is_dash_place(std::size_t place) { return std::ranges::count(kDashes, place) != 0; }
 
@@ -29,7 +29,7 @@ TaskId TaskId::make(base::Time now, base::Random& random) {
   random.fill(id.bytes_);
   std::copy_n(first_at(now).bytes_.begin(), 6, id.bytes_.begin());
   id.bytes_[6] = static_cast<std::uint8_t>((id.bytes_[6] & 0x0f) | 0x70);  // The version is 7.
-  id.bytes_[8] = static_cast<std::uint8_t>((id.bytes_[8] & 0x3f) | 0x80);  // The variant is 10.
+  id.bytes_[8] = static_cast<std::uint8_t>((id.bytes_[8] & 0x3f) | 0x80);  // The variant is 0b10.
   return id;
 }
 

@@ -40,7 +40,7 @@ struct Count {
   friend auto operator<=>(const Count&, const Count&) = default;
   [[nodiscard]] Count next() const { return {value + 1}; }
 };
-using Term = Count<struct TermTag>;        // Raft numbers its terms from 1.
+using Term = Count<struct TermTag>;        // Raft's terms count from 1.
 using Attempt = Count<struct AttemptTag>;  // Attempts count from 1, and 0 means none yet.
 
 // A name with its own type.

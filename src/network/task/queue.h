@@ -14,7 +14,7 @@
 // therefore reads only the heads of the queues, however long the queues are.
 namespace zkp::network::task {
 
-// The project, the circuit and the memory floor that the tasks of a queue have in common.
+// The project, the circuit and the memory_floor_bytes that the tasks of a queue have in common.
 using QueueId = std::tuple<ProjectId, CircuitId, std::uint64_t>;
 inline QueueId queue_of(const Task& task) {
   return {task.project, task.statement.circuit, task.memory_floor_bytes};
@@ -25,8 +25,8 @@ inline std::pair<std::int64_t, TaskId> place_of(const Task& task) {
   return {queue_rank(task.created_at, task.priority), task.id};
 }
 
-// Returns the minimum memory of a worker that can run a task. The arguments are
-// QueuedTask::memory_bytes and Task::memory_floor_bytes.
+// Returns the minimum memory of a worker that can run a task. It needs the proof's predicted peak,
+// and more than `floor_bytes`, the memory of a worker on which the task has run out of memory.
 inline std::uint64_t min_memory_bytes(std::uint64_t predicted_bytes, std::uint64_t floor_bytes) {
   return std::max(predicted_bytes, floor_bytes == 0 ? 0 : floor_bytes + 1);
 }
@@ -61,7 +61,7 @@ struct Allowance {
 // A task at the head of its queue, with what the leader must know of its circuit and project.
 struct QueuedTask {
   Task task;
-  bool has_key = true;  // Without a key, the task cannot be proved yet.
+  bool has_key = true;  // Whether the circuit has a proving key. If not, the task must wait.
   std::string key_digest;
   // The predicted peak memory of one proof.
   std::uint64_t memory_bytes = 0;

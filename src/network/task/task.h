@@ -28,9 +28,9 @@ bool is_terminal(Status status);
 
 // Why a task or an attempt failed.
 enum class FailureCode : std::uint8_t {
-  invalid_input,
-  unsatisfied,
-  witness_error,
+  invalid_input,  // The inputs do not have the form that the circuit expects.
+  unsatisfied,    // The inputs violate a constraint or an assertion of the circuit.
+  witness_error,  // The witness program failed or exceeded a limit.
   deadline_exceeded,
   attempts_exhausted,
   out_of_memory,

@@ -71,15 +71,15 @@ Outcome claim(TaskRecord& record, Attempt attempt, const WorkerId& worker, Term 
               base::Time now);
 // Records that the worker has begun the latest attempt.
 Outcome start(TaskRecord& record, Attempt attempt, base::Time now);
-// Stores clamp_progress(fraction).
+// Sets the task's progress to clamp_progress(fraction), if this attempt is in flight.
 Outcome report_progress(TaskRecord& record, Attempt attempt, double fraction);
-// Accepts a proof from any attempt, unless the task is terminal.
+// Completes the task with a proof from any attempt, even an old one, unless the task is terminal.
 Outcome complete(TaskRecord& record, Attempt attempt, const Proof& proof, const CircuitFiles& files,
                  base::Time now);
 // Ends the attempt without a result. The task is pending again.
 Outcome release(TaskRecord& record, Attempt attempt, const Release& release, Term term,
                 base::Time now);
-// Fails a task that has not ended, unless it has another latest attempt.
+// Fails the task, unless it is terminal or `attempt` is not its latest attempt.
 Outcome fail(TaskRecord& record, Attempt attempt, const Failure& failure, base::Time now);
 Outcome cancel(TaskRecord& record, base::Time now);
 

@@ -79,7 +79,8 @@ void StateMachine::handle(Assigned& event) {
     queue_.push_back(event.ref);
     fill_slots();
   } else if (attempt.phase == Phase::stopping) {
-    // A restored store has reused the attempt's number. The leader must not wait for its delivery.
+    // A store that was restored from a backup has reused the attempt's number. Reporting a start
+    // makes the leader use a normal lease instead of the long one for delivering inputs.
     send(scheduler::AttemptStarted{options_.id, event.ref});
   } else if (attempt.result) {
     effects_.emplace_back(DiscardAttempt{event.ref});

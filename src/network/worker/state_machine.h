@@ -50,7 +50,7 @@ struct Welcomed {
   task::Term term;
   base::Duration heartbeat{};
 };
-struct Disconnected {};  // Attempts and setups go on.
+struct Disconnected {};  // The connection to the leader has ended. Attempts and setups go on.
 struct Assigned {
   AttemptRef ref;
 };
@@ -98,10 +98,10 @@ using Message =
 struct Send {  // Messages follow the Hello in order, and are dropped if there is no stream.
   Message message;
 };
-struct StartAttempt {  // AttemptEnded answers it. A slot is free for the attempt.
+struct StartAttempt {  // Runs the attempt in a free slot. AttemptEnded answers.
   AttemptRef ref;
 };
-struct StopAttempt {  // AttemptEnded still follows, as soon as possible.
+struct StopAttempt {  // Interrupts the attempt. AttemptEnded still follows, as soon as possible.
   AttemptRef ref;
 };
 struct DiscardAttempt {  // The attempt will not start, so the shell may erase its inputs.
@@ -117,7 +117,7 @@ struct RemoveResult {  // The effect deletes the result from the disk.
 struct StartSetup {  // SetupEnded answers it. One setup runs at a time, and uses no slot.
   CircuitId circuit;
 };
-struct StopSetup {  // SetupEnded still follows, as soon as possible.
+struct StopSetup {  // Interrupts the setup. SetupEnded still follows, as soon as possible.
   CircuitId circuit;
 };
 
@@ -129,8 +129,8 @@ using Effects = std::vector<Effect>;
 
 struct Options {
   WorkerId id;
-  std::string version, kernels;
-  std::size_t slots = 1;  // The number of attempts that run at a time.
+  std::string version, kernels;  // `kernels` names the arithmetic backend.
+  std::size_t slots = 1;         // The number of attempts that run at a time.
   std::uint64_t memory_bytes = 0;
   statement::ProofSystems proof_systems = {statement::kGroth16};
 };
@@ -140,7 +140,7 @@ struct Summary {
   task::Term term;        // The term of the last leader that welcomed this worker.
   bool draining = false;
   std::size_t slots_used = 0;
-  std::size_t unacknowledged = 0;  // The number of results, even if not yet on disk.
+  std::size_t unacknowledged = 0;  // The results that the leader has not acknowledged yet.
   std::size_t succeeded = 0, failed = 0, cancelled = 0;  // The counts of this process's attempts.
 };
 

@@ -6,10 +6,10 @@
 
 namespace zkp::network::consensus::raft {
 
-// Tells from the leader's messages whether a follower has caught up with it. The goal is the end of
-// the first message that reaches into the leader's own term, or the commit index in that message if
-// it is higher. A log that is stored up to the goal has everything that was committed before. The
-// goal does not move, so a follower under load stays caught up.
+// Tells from the leader's messages whether a follower has caught up with it. The goal is a log
+// index, taken from the first AppendEntries that ends in the leader's own term: its last index, or
+// its commit index if that is higher. A log that is stored up to the goal has everything that was
+// committed before. The goal does not move, so a follower under load stays caught up.
 //
 // Replies and votes leave by another connection than the one by which the leader's messages arrive,
 // so this also notes whether the last reply was sent. It uses no timer, so a slow disk is harmless.
@@ -26,17 +26,17 @@ class CatchUp {
   // the current term, and within the longest election timeout. C-Raft's own answer is not enough:
   // it keeps naming a leader of an earlier term, and so does a node that cannot start an election.
   [[nodiscard]] bool knows_leader() const { return term_ != 0; }
-  [[nodiscard]] bool has_log() const { return has_log_; }
+  [[nodiscard]] bool has_log() const { return has_log_; }  // The log has reached the goal.
   [[nodiscard]] bool is_done() const { return has_log_ && is_reply_sent_.value_or(false); }
   [[nodiscard]] bool cannot_reach_leader() const { return !is_reply_sent_.value_or(true); }
 
  private:
   raft_id leader_ = 0;
-  raft_term term_ = 0;  // The leader has sent a message in this term.
+  raft_term term_ = 0;  // The term of the leader's last message, or 0 if no leader is known.
   raft_time heard_at_ = 0;
   raft_index goal_ = 0;  // The goal is 0 until it is known.
   bool has_log_ = false;
-  std::optional<bool> is_reply_sent_;  // The value is empty until the first reply has ended.
+  std::optional<bool> is_reply_sent_;  // Whether the last reply was sent. Empty before the first.
 };
 
 }  // namespace zkp::network::consensus::raft

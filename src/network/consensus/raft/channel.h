@@ -71,7 +71,7 @@ class Channel {
   const std::unique_ptr<TlsSession> tls_;
   Owner* owner_;
   std::array<std::uint8_t, 16UL * 1024> buffer_{};
-  base::Bytes unsent_;  // The buffer is used only without TLS.
+  base::Bytes unsent_;  // The bytes that wait to be written. With TLS, tls_ holds them instead.
   bool writing_ = false;
 };
 

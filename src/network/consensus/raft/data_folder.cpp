@@ -18,7 +18,7 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::string_view kOwner = "owner", kBootstrapping = "bootstrapping", kJoining = "joining";
-constexpr std::size_t kMetadataBytes = 32;
+constexpr std::size_t kMetadataBytes = 32;  // The size of a file with C-Raft's term and vote.
 constexpr std::uint64_t kFolderFormat = 2;
 
 bool is_metadata(std::string_view name) { return name == "metadata1" || name == "metadata2"; }

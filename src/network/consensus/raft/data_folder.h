@@ -10,10 +10,10 @@ namespace zkp::network::consensus::raft {
 
 // The folder with a coordinator's Raft files. Besides C-Raft's own files, it contains these:
 //   lock           is locked while a process uses the folder.
-//   owner          names the cluster and the node. With another's folder, a node loses its votes.
+//   owner          names the cluster and the node. With a wrong folder, a node could vote twice.
 //   bootstrapping  exists while the first files are written. The node has not voted before that is
 //                  complete, so the files of an interrupted bootstrap can be deleted.
-//   joining        exists from a start without a log until the node has caught up (see Node).
+//   joining        exists from a start without a log until the node has caught up with a leader.
 class DataFolder {
  public:
   struct Owner {
@@ -31,7 +31,7 @@ class DataFolder {
   base::Status begin_bootstrap();
   base::Status end_bootstrap();
   [[nodiscard]] bool is_joining() const { return joining_; }
-  // Does nothing if the flag already has this value.
+  // Creates or removes the file `joining`. Does nothing if is_joining() already has this value.
   base::Status set_joining(bool joining);
 
  private:

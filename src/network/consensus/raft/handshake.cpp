@@ -17,7 +17,7 @@ using base::ErrorCode;
 // Disconnects a peer that acknowledges nothing for this long. After an outage of the network, a new
 // connection works at once, while TCP may wait long before it retransmits.
 constexpr unsigned kUnansweredMs = 3000;
-constexpr unsigned kKeepAliveSeconds = 5;
+constexpr unsigned kKeepAliveSeconds = 5;  // TCP probes a connection that is idle for this long.
 
 void set_socket_options(uv_tcp_t* socket) {
   uv_tcp_nodelay(socket, 1);
@@ -47,7 +47,7 @@ Handshake::Handshake(const HandshakeContext& context, Side side, Done done, Gone
     : context_(context), side_(side), done_(std::move(done)), gone_(std::move(gone)) {
   uv_timer_init(context_.loop, &timer_);
   uv_timer_init(context_.loop, &connect_timer_);
-  pending_callbacks_ += 2;  // Closing each timer releases one.
+  pending_callbacks_ += 2;  // Each of the two timers calls back when it is closed.
   timer_.data = connect_timer_.data = resolve_.data = connect_.data = this;
   uv_timer_start(
       &timer_,
@@ -151,8 +151,8 @@ void Handshake::connect_next() {
       [](uv_connect_t* request, int status) { self_of(request).on_connected(status); });
   if (failure != 0) return connect_next();
   ++pending_callbacks_;
-  // A load balancer sends all packets of one attempt to the same host, even if that is gone.
-  // Closing the socket ends the attempt in on_connected().
+  // An attempt to connect has a time limit, because a load balancer sends all its packets to the
+  // same host, even if that is gone. Closing the socket ends the attempt in on_connected().
   uv_timer_start(
       &connect_timer_, [](uv_timer_t* timer) { self_of(timer).socket_.reset(); },
       static_cast<std::uint64_t>(context_.connect_timeout.count()), 0);

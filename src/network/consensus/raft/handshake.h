@@ -32,7 +32,7 @@ struct HandshakeContext {
 class Handshake final : public Channel::Owner {
  public:
   struct Outcome {
-    std::unique_ptr<Channel> channel;  // The channel, whose owner `done` must set, or null.
+    std::unique_ptr<Channel> channel;  // Null after a failure. Otherwise `done` must set its owner.
     Member peer;
   };
   using Done = std::function<void(Outcome)>;
@@ -78,7 +78,7 @@ class Handshake final : public Channel::Owner {
   int pending_callbacks_ = 0;  // The number of libuv's pending callbacks.
   bool finished_ = false;
   Member peer_;
-  std::string client_ip_;  // Only the accepting side sets the address.
+  std::string client_ip_;  // The peer's IP address for messages. Only the accepting side sets it.
   std::vector<sockaddr_storage> addresses_;
   std::size_t next_address_ = 0;
   Stream socket_;

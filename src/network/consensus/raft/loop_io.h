@@ -63,10 +63,10 @@ class LoopIo final : public raft_io {
   uv_check_t check_{};
   raft_io original_{};        // The functions of C-Raft's implementation.
   std::list<Write> writes_;   // The writes in progress.
-  std::list<Write> refused_;  // C-Raft may still call back for these when it closes.
+  std::list<Write> refused_;  // Writes that C-Raft refused. It may still call back when it closes.
   bool log_failed_ = false;
   raft_io_close_cb closed_ = nullptr;  // The callback is set while the log waits to be closed.
-  std::uint64_t closing_since_ = 0;    // A time on the loop's clock.
+  std::uint64_t closing_since_ = 0;    // The loop's time in ms when C-Raft asked to close.
 };
 
 }  // namespace zkp::network::consensus::raft

@@ -26,7 +26,7 @@ class MemberChanges {
   [[nodiscard]] bool are_settled(const ::raft& raft) const;
 
  private:
-  raft_index next_ = 1;
+  raft_index next_ = 1;                        // The index of the next entry that is appended.
   std::map<raft_index, base::Bytes> changes_;  // The configurations that are not applied yet.
 };
 

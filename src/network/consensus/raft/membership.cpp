@@ -72,8 +72,8 @@ bool Membership::check_log(raft_id member, const raft_append_entries_result& rep
   return !is_lost;
 }
 
-// A member's addresses in the log cannot change. The member has to be removed and added again. A
-// request may also give the member's addresses from Peers.
+// Checks that the member can be added. Its addresses in the log cannot change without removing it
+// first, so an existing member must be given with those addresses or with the ones from Peers.
 base::Status Membership::check_newcomer(const Member& member) const {
   ZKP_TRY(const std::string address, encode_address(member));
   const char* const peer_address = peers_.address_of(number_of(member.id));

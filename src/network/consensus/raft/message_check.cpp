@@ -25,7 +25,7 @@ using base::ErrorCode;
 //                  others: a fixed size
 //   payload        append: the data of the entries. snapshot: its data. others: none
 constexpr std::size_t kPreambleBytes = 16;
-constexpr std::size_t kEntriesAt = 40, kEntryBytes = 16;
+constexpr std::size_t kEntriesAt = 40, kEntryBytes = 16;  // A name ending in At is an offset.
 constexpr std::size_t kMembersAt = 40;
 
 constexpr std::size_t kMaxHeaderBytes = 64UL * 1024;

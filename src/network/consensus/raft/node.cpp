@@ -196,8 +196,8 @@ int Node::send(raft_io_send* request, raft_message message, raft_io_send_cb done
   return original_.send(&io_, request, &message, done);
 }
 
-// Without a connection, the io keeps the latest few messages, and fails the others after each
-// attempt to connect.
+// Sends a reply to AppendEntries, and tells catch_up_ whether it was sent. Without a connection,
+// the io keeps the latest few messages, and fails the others after each attempt to connect.
 int Node::send_reply(raft_io_send* request, const raft_message& message, raft_io_send_cb done) {
   auto reply = std::make_unique<Reply>(
       Reply{.node = this, .receiver = message.server_id, .request = request, .done = done});
@@ -219,7 +219,7 @@ void Node::receive(raft_message& message) {
 }
 
 // Returns whether C-Raft gets this message. A joining node does not know which terms it has seen,
-// so the store's last term tells it which leaders are outdated.
+// so it ignores leaders whose term is below the last one that the store has seen.
 bool Node::admit(const raft_message& message) {
   const auto is_outdated = [this](raft_term term) { return joining_ && term < options_.min_term; };
   switch (message.type) {

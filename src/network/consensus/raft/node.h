@@ -143,10 +143,10 @@ class Node {
   bool workers_changed_ = true;
   raft_index published_configuration_ = 0;
   std::string failure_;
-  Observed seen_;
-  std::optional<State> announced_;
-  raft_time following_since_ = 0;
-  bool has_had_space_ = false;  // io_.capacity was sufficient at least once.
+  Observed seen_;                   // The values that the last update() observed.
+  std::optional<State> announced_;  // The state that on_change_ got last.
+  raft_time following_since_ = 0;   // The time when the known leader last changed.
+  bool has_had_space_ = false;      // Enough disk space was preallocated for the log at least once.
 };
 
 }  // namespace zkp::network::consensus::raft

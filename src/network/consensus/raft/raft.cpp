@@ -24,7 +24,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-constexpr std::size_t kMaxRequests = 4096;
+constexpr std::size_t kMaxRequests = 4096;  // At most this many requests may be unanswered.
 constexpr std::size_t kMaxClusterIdBytes = 64;
 
 Error invalid_option(std::string message) {

@@ -36,7 +36,7 @@ class Raft final : public Consensus {
     // Followers start an election after one to two times this period without a heartbeat.
     std::chrono::milliseconds election{500};
     std::chrono::milliseconds heartbeat{100};
-    std::chrono::milliseconds connect_retry{250};
+    std::chrono::milliseconds connect_retry{250};  // The pause between attempts to connect.
     // Connecting to one address may take this long. The next attempt may find another host there.
     std::chrono::milliseconds connect{1000};
     std::chrono::milliseconds handshake{5000};  // A connection must be ready within this time.

@@ -10,8 +10,7 @@ namespace zkp::network::consensus::raft {
 
 // Connects C-Raft with another coordinator. C-Raft only reads from and writes to libuv streams, so
 // it gets one end of a pair, and the relay moves the bytes between the other end and the peer. It
-// stops reading from one side while the other is congested. Only the loop's thread may use
-// it.
+// stops reading from one side while the other is congested. Only the loop's thread may use it.
 class Relay final : public Channel::Owner {
  public:
   // The callback for when a side hangs up or the peer sends bad data. It must destroy the relay.

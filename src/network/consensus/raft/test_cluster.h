@@ -66,7 +66,7 @@ class TestCluster {
   void stop(int node);
   void stop_all();
 
-  // Waits until all running nodes know the same leader.
+  // Waits until all running nodes know the same leader, and returns its number.
   int leader();
   int a_follower();
   // Repeats the proposal until it is committed.

@@ -67,7 +67,7 @@ class Simulation {
   // Proposes the command to each node that believes that it leads, without waiting.
   void propose_to_leaders(const Command& command);
 
-  // Runs until all running nodes know the same leader.
+  // Runs until all running nodes know the same leader, and returns its number.
   int leader();
   int a_follower();
   bool all_agree(const std::function<bool(const Agreement&)>& holds);

@@ -9,7 +9,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-// Without a limit, a peer that never reads could pile up replies by sending KeyUpdate messages.
+// The limit on unsent output. A peer that never reads could pile up replies to KeyUpdate messages.
 constexpr std::size_t kMaxOutputBytes = 256UL * 1024;
 
 Error denied(std::string why) { return {ErrorCode::permission_denied, std::move(why)}; }
@@ -32,7 +32,6 @@ TlsSession::TlsSession(std::shared_ptr<const certificates::Credentials> own, Sid
   ZKP_ASSERT(begun.ok());
 }
 
-// Returns whether the handshake is complete.
 base::Result<bool> TlsSession::continue_handshake() {
   ERR_clear_error();
   const int outcome = SSL_do_handshake(session_.get());
@@ -61,7 +60,7 @@ Error TlsSession::failure() const {
 }
 
 base::Result<base::Bytes> TlsSession::receive(base::ByteView bytes) {
-  // A record begins with its type (RFC 8446, section 5.1).
+  // A TLS peer's first byte is the type of a handshake or an alert (RFC 8446, section 5.1).
   if (!std::exchange(has_received_, true) && bytes.front() != SSL3_RT_HANDSHAKE &&
       bytes.front() != SSL3_RT_ALERT) {
     return denied("the peer does not use TLS");

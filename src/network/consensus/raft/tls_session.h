@@ -28,7 +28,7 @@ class TlsSession {
 
   // Returns whether bytes from send() have yet to appear in output().
   [[nodiscard]] bool has_unsent() const { return !unsent_.empty(); }
-  // Returns an empty string until the handshake is complete.
+  // Returns the id in the peer's certificate, or an empty string until the handshake is complete.
   [[nodiscard]] const std::string& peer_id() const { return peer_id_; }
 
  private:

@@ -11,8 +11,8 @@
 namespace zkp::network::consensus::raft {
 
 // Creates connections for C-Raft. Each begins with a Handshake, and then a Relay connects it with
-// C-Raft, which uses it in one direction. Only the loop's thread may use it. It must outlive the
-// loop's last run.
+// C-Raft, which either only sends or only receives on it. Only the loop's thread may use the
+// transport. It must outlive the loop's last run.
 class Transport {
  public:
   explicit Transport(HandshakeContext context);
