@@ -77,7 +77,7 @@ base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(
   using namespace network::certificates;
   std::error_code unknown;
   if (!std::filesystem::exists(folder / kCaFile, unknown)) {
-    // An interrupted start may have left it.
+    // An interrupted start may have left a CA key without its certificate.
     std::filesystem::remove(folder / kCaKeyFile, unknown);
     ZKP_CHECK(Authority::create(folder));
   }
@@ -208,7 +208,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   serve_until(environment.stop);
 
   gateway->stop();
-  (void)worker->drain(std::chrono::seconds(0));  // Otherwise, its tasks would count it as lost.
+  (void)worker->drain(std::chrono::seconds(0));  // Otherwise, the worker would count as lost.
   worker.reset();
   server->stop();
   coordinator->stop();

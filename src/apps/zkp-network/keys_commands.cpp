@@ -16,7 +16,7 @@ using network::store::ApiKey;
 struct KeysOptions : StoreOptions {
   std::string project = statement::kDefaultProject.value, role = "submit", label;
   std::uint64_t max_requests_per_second = 0;
-  std::uint64_t max_pending_tasks = 1'000;  // A gateway's default is ten times as much.
+  std::uint64_t max_pending_tasks = 1'000;  // A tenth of a gateway's default --max-pending.
   bool all_metrics = false;
   std::string id;    // The id of the key to revoke.
   PageOptions page;  // The page of the audit log to show.

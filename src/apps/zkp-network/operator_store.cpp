@@ -33,7 +33,7 @@ base::Result<std::unique_ptr<network::store::Store>> open_store(const StoreOptio
   auto store = network::store::open_sqlite_store(options.data_dir);
   if (store.ok() || store.error().code != base::ErrorCode::unavailable) return store;
   return network::store::open_sqlite_store_without_lock(
-      options.data_dir);  // A running `zkp dev` has it.
+      options.data_dir);  // A running `zkp dev` holds the lock.
 }
 
 network::store::Author author() {

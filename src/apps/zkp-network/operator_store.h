@@ -19,7 +19,7 @@ void declare_store(CLI::App& command, StoreOptions& options);
 base::Result<std::unique_ptr<network::store::Store>> open_store(const StoreOptions& options,
                                                                 const Environment& environment);
 
-// Returns the user of this process, for the audit log.
+// Returns the user of this process, whom the audit log records as the author of a change.
 network::store::Author author();
 
 }  // namespace zkp::apps

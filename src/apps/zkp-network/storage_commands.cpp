@@ -37,7 +37,7 @@ base::Result<std::unique_ptr<StorageWork>> open_work(const StorageOptions& optio
     return base::Error{base::ErrorCode::invalid_argument, "want --s3-url or ZKP_S3_URL"};
   }
   const network::store::PostgresOptions database{.connection = options.database};
-  ZKP_CHECK(network::store::check_is_used(database));  // A mistyped name must not make it wait.
+  ZKP_CHECK(network::store::check_is_used(database));  // A wrong name fails here without waiting.
   ZKP_CHECK(open_database(options.database, environment.stop));  // Opening migrates the database.
   return std::make_unique<StorageWork>(database, bucket, environment.stop, adopts);
 }

@@ -106,7 +106,8 @@ base::Status prepare(const Settings& settings, Storage& storage) {
   return enter_sandbox(needs_of(settings));
 }
 
-// Warns about addresses that the sandbox forbids. The leader need not be in --coordinators.
+// Returns a channel factory that warns if the sandbox forbids an address. This can happen, because
+// the leader need not be in --coordinators.
 network::rpc::ChannelFactory open_channels(const Settings& settings,
                                            const network::rpc::Certificates& certificates) {
   return [&settings, open = network::rpc::open_channels(certificates)](const std::string& address) {

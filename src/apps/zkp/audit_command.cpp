@@ -91,7 +91,7 @@ void print_text(const audit::Report& report) {
   }
 }
 
-// Returns the curve of the first key. Its readers refuse the files of other curves.
+// Returns the curve of the first key. Files of another curve then fail when they are read.
 const prover::Curve& curve_to_audit(const audit::Files& files) {
   namespace engine = prover::engine;
   if (!files.zkeys.empty()) return engine::curve_of_file(files.zkeys.front().bytes);

@@ -46,7 +46,7 @@ std::string describe_report(const Json& report, std::size_t width) {
   return table.text(width);
 }
 
-// Measures, and prints the result after the facts of the machine.
+// printing() makes a command that runs a Measure, and prints its result with facts of the machine.
 using Measure = std::function<base::Result<Json>(const BenchOptions&, const prover::Job&)>;
 auto printing(const char* what, Measure measure) {
   return [what, measure = std::move(measure)](const BenchOptions& options,
@@ -117,7 +117,7 @@ base::Result<base::MappedFile> make_example(const BenchOptions& options, prover:
 
 base::Result<Json> bench_groth16(const BenchOptions& options, const prover::Job& job) {
   namespace engine = prover::engine;
-  return_freed_memory();  // Workers do this too, and the predicted memory is theirs.
+  return_freed_memory();  // The memory prediction is for workers, which call this too.
   // The proofs get as many threads as the user asks for, even if there are fewer cores.
   const auto measure = [&](base::ByteView zkey, const prover::circuit::Witness& witness,
                            std::optional<base::ArrayReader> cache) {

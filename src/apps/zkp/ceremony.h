@@ -32,10 +32,10 @@ struct ContributionArguments {
   [[nodiscard]] base::Result<prover::ceremony::ContributionInfo> parameters() const;
 };
 
-// Formats a hash like snarkjs, as four lines of four words, so that people can compare both.
+// Formats a hash like snarkjs, as four lines of four words, so that people can compare outputs.
 std::string hash_text(std::string_view title, base::ByteView hash);
 
-// Returns the lines that snarkjs prints when it makes the first key of Groth16.
+// Returns the lines that `snarkjs groth16 setup` prints.
 Entries setup_entries(base::ByteView circuit_hash);
 
 // Returns the lines that describe the contribution's beacon, if it has one.

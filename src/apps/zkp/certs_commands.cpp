@@ -26,7 +26,7 @@ using certificates::Role;
 using std::filesystem::path;
 
 constexpr std::size_t kFingerprintBytes = 32;
-constexpr int kDays = static_cast<int>(certificates::kNodeLifetime.count());
+constexpr int kDays = static_cast<int>(certificates::kNodeLifetime.count());  // Default validity.
 
 // Each node has a folder inside the CA's folder: "worker-1", or "worker-any" for "worker-*".
 path folder_of(const path& cluster, std::string id) {

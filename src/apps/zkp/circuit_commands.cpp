@@ -97,7 +97,7 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
   }
   for (const auto& [name, file] : uploads) {
     request.parts.push_back({name, "application/octet-stream", file.text()});
-    // This allows ten times the time that an idle network needs to check the file.
+    // Allow 1 s per 2 MiB, which is ten times what an idle network needs to check the file.
     const auto check_s = static_cast<int>(file.text().size() >> 21);
     request.timeout_s += std::min(check_s, INT_MAX - std::max(request.timeout_s, 0));
   }

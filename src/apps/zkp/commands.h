@@ -19,7 +19,7 @@ void add_r1cs_commands(CLI::App& app, Chosen& chosen);
 void add_file_commands(CLI::App& app, Chosen& chosen);
 void add_audit_command(CLI::App& app, Chosen& chosen);
 
-// Adds all commands that the program for WebAssembly has too.
+// Adds the commands that work on local files. The WebAssembly build has only these.
 inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
   add_proof_system_commands(app, chosen);
   add_zkey_commands(app, chosen);

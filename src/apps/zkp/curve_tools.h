@@ -4,8 +4,8 @@
 #include "prover/engine/systems.h"
 #include "prover/tools/curve_tools.h"
 
-// Finds the tools for a file. As in engine/systems.h, a file that fits no tool goes to the first
-// one, whose reader says what is wrong with it.
+// Finds the setup and ceremony code for a file's curve and proof system. A file that matches none
+// gets the first implementation, whose reader then says what is wrong with the file.
 namespace zkp::apps {
 
 const prover::CurveTools& tools_of(const prover::Curve& curve);
@@ -16,8 +16,8 @@ base::Result<const prover::CurveTools*> tools_of_curve_named(const std::string& 
 
 const prover::ceremony::PowersOfTau& powers_of(base::ByteView ptau);
 const prover::KeySetup& setup_of_key(base::ByteView zkey);
-// Returns phase 2 of the key's proof system. If that has none, this returns Groth16's,
-// whose error names both systems.
+// Returns the phase 2 operations of the key's proof system. If that system has no phase 2, this
+// returns Groth16's, which reject the key with an error that names both systems.
 const prover::KeyCeremony& ceremony_of(const prover::CurveTools& tools, base::ByteView zkey = {});
 inline const prover::KeyCeremony& ceremony_of(base::ByteView zkey) {
   return ceremony_of(tools_of_file(zkey), zkey);

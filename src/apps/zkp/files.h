@@ -13,7 +13,7 @@
 #include "files/user_file.h"
 #include "prover/job/job.h"
 
-// What every command needs that reads and writes files.
+// Helpers for commands that read and write files.
 namespace zkp::apps {
 
 using files::about_file;

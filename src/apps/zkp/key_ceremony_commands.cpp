@@ -86,7 +86,7 @@ void report_contributions(const prover::KeyHistory& history) {
   say(stdout, {kRule});
 }
 
-// Returns `result`. If it refuses the key, this prints snarkjs' message, which scripts expect.
+// Returns `result`. If that is a refusal of the key, prints snarkjs' message, which scripts expect.
 template <class Value>
 base::Result<Value> announce_refusal(base::Result<Value> result) {
   if (!result.ok() && result.error().code == base::ErrorCode::failed_precondition) {

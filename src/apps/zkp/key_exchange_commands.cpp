@@ -52,7 +52,7 @@ struct BellmanFile {
   std::unique_ptr<const prover::BellmanParameters> parameters;
 };
 
-// The format has no magic bytes and may begin like any other, so its own reader is tried first.
+// bellman's format has no magic bytes and may begin like any other, so its reader is tried first.
 base::Result<BellmanFile> open_bellman_file(const prover::KeyCeremony& phase_2,
                                             const std::string& path) {
   std::error_code missing;

@@ -8,7 +8,7 @@
 // Warnings about the flaws of a key. The commands still succeed, because tests need such keys.
 namespace zkp::apps {
 
-// Returns the flaws of the file `path`. If the evidence cannot be read, it warns and returns none.
+// Returns the flaws in `evidence`. If that cannot be read, warns about `path` and returns none.
 prover::safety::Flaws flaws_of(const std::string& path, const prover::safety::Evidence& evidence);
 
 void warn_of(const std::string& path, std::span<const prover::safety::Flaw> flaws);

@@ -93,7 +93,7 @@ void add_commands(CLI::App& app, Chosen& chosen) {
 
 int main(int argc, char** argv) {
   if (zkp::apps::is_network_command(argc, argv)) return zkp::apps::become_network_program(argv);
-  // Commands hold inputs, witnesses and a ceremony's secrets.
+  // Forbid core dumps, because commands hold inputs, witnesses and a ceremony's secrets.
   zkp::base::forbid_core_dumps_by_default();
   constexpr int kKeptBytes = 32 << 20;
   zkp::apps::return_freed_memory(kKeptBytes);

@@ -24,7 +24,7 @@ std::optional<ApiOptions> api_options_in(std::vector<std::string> words) {
   return options;
 }
 
-// Shells insert names without quotes, so a hostile network could otherwise inject a command.
+// Returns whether a shell can insert the name unquoted. A hostile network could inject a command.
 bool is_harmless(const Candidate& candidate) {
   return std::ranges::all_of(candidate.text, [](char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 ||

@@ -61,8 +61,8 @@ base::Result<T> about_content(const std::string& path, base::Result<T> result) {
   return is_about_content ? about_file(path, result.error()) : result.error();
 }
 
-// A .ptau that is read again while it is written. If it goes to a pipe or a device, it is made in
-// the folder for temporary files first.
+// A .ptau output, which must be read back while it is written. If it goes to a pipe or a device, it
+// is made in the folder for temporary files first.
 class PtauOutput {
  public:
   // Checks the path, and fails like OutputFiles::open().

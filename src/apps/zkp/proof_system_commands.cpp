@@ -37,7 +37,7 @@ class OptionalCache {
   void use_for(const prover::WitnessProgram& program) const {
     if (cache_) cache_->use_for(program);
   }
-  // REQUIRES: The key has made a proof.
+  // Warns if the key dropped the cache after an invalid proof. REQUIRES: The key has made a proof.
   void warn_if_refuted(const prover::LoadedKey& key) const {
     if (key.cache_state() != prover::CacheState::refuted) return;
     warn_of_unused("it gave an invalid proof, perhaps because it was made with another .r1cs");
@@ -73,7 +73,7 @@ base::Status save_proof(
     const ProofArguments& arguments, const std::string& origin, OutputFiles& out,
     const Environment& environment,
     const std::function<base::Result<statement::Proof>(const engine::Options&)>& prove) {
-  // The line appears only after the witness, because the circuit's log() would overwrite it.
+  // The progress line appears only after the witness, as the circuit's log() would overwrite it.
   std::optional<ProgressLine> progress;
   engine::Options options = engine_options(environment);
   options.threads = arguments.threads;
@@ -213,7 +213,7 @@ base::Status verify_files(const VerifyArguments& arguments, const Environment& e
   ZKP_TRY(const auto proof_file, UserFile::open_json(arguments.proof, base::Subject::proof));
   const auto [verdict, result] =
       verifier->check({std::string(proof_file.text()), std::string(signals_file.text())});
-  // The signals come first on the command line, so their error counts if both files are wrong.
+  // If both files are wrong, report the signals, because they come first on the command line.
   if (!result.ok()) {
     if (const auto signals = curve.normalize_public_signals(signals_file.text()); !signals.ok()) {
       say_verdict(arguments.system, ProofVerdict::bad_signals);

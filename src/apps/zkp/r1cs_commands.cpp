@@ -11,7 +11,7 @@ namespace formats = prover::formats;
 
 struct R1csArguments {
   std::string r1cs = "circuit.r1cs";
-  std::string other;  // An empty path is derived from `r1cs`.
+  std::string other;  // The .sym to read or the JSON to write. If empty, it is named after `r1cs`.
 };
 
 struct CheckedR1cs : R1csFile {

@@ -35,7 +35,7 @@ void print(const Receipt& receipt) {
 // A function that returns the same text for all notations of a value.
 using Normalize = std::function<base::Result<std::string>(std::string_view text)>;
 
-// A proof's calldata has all its numbers.
+// Normalizes a proof to its Solidity calldata, which has all its numbers in one notation.
 Normalize proof_normalizer(const Receipt& receipt) {
   const auto& system = prover::engine::system_of_json(receipt.result.value("proof", json()).dump());
   return [&system](std::string_view text) {

@@ -34,7 +34,7 @@ base::Result<std::string> request_body(const SubmitOptions& options, const ApiCl
   request.is_registered = [&]() -> base::Result<bool> {
     const auto circuit = api.call({.target = circuit_path(options.circuit), .stop = stop});
     if (circuit.ok()) return circuit->contains("program_digest");
-    // The network does not know a size of a built-in circuit before the first task with that size.
+    // A built-in circuit is not found until the network has had a task with that shape.
     if (circuit.error().code == base::ErrorCode::not_found) return false;
     return circuit.error();
   };

@@ -59,7 +59,7 @@ base::Status take_result(const ApiClient& api, const std::string& task_id,
                          const ResultOptions& options, const Environment& environment) {
   ZKP_TRY(const Json task, wait_with_progress(api, task_id, options.timeout_s, environment.stop));
   const bool completed = text_at(task, "status") == "completed";
-  // A task with a share has no proof, but an answer for its client.
+  // A task of private proving has no proof, only an encrypted answer for its client.
   const Json& result = member_at(task, "result");
   if (!options.folder.empty() && !member_at(result, "proof").is_null()) {
     ZKP_TRY(const Json key,

@@ -30,7 +30,7 @@ base::Error why_failed(const Json& task);
 base::Status take_result(const ApiClient& api, const std::string& task_id,
                          const ResultOptions& options, const Environment& environment);
 
-// Finds out early whether save_proof() would refuse a folder that exists.
+// Fails early if save_proof() could not write into an existing `folder`, or would replace an input.
 base::Status check_proof_folder(const std::string& folder, const std::vector<std::string>& inputs);
 
 struct ReceiptFile {

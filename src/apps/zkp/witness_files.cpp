@@ -10,8 +10,8 @@
 namespace zkp::apps {
 namespace {
 
-// A program has only the hashes of its inputs' names. If inputs are missing, this looks for their
-// names in the symbols.
+// Fails if inputs are missing and the symbols have their names, since a program has only the hashes
+// of names. Other errors in the inputs are left to the calculation.
 base::Status refuse_missing_inputs(const prover::WitnessProgram& program,
                                    const prover::witness::Inputs& inputs, const WitnessFiles& files,
                                    const UserFile* sym) {
@@ -70,7 +70,7 @@ base::Result<prover::witness::Inputs> read_input_file(const prover::Curve& curve
 
 base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files, const UserFile* sym) {
   ZKP_TRY(const auto input, UserFile::open_json(files.input, base::Subject::inputs));
-  // The program tells the curve of the inputs. Their errors are reported first all the same.
+  // The inputs are read for the program's curve, but their errors come before the program's.
   auto program = open_program(files.wasm);
   const prover::Curve& curve = program.ok() ? (*program)->curve() : prover::engine::default_curve();
   ZKP_TRY(auto inputs, read_input_file(curve, input, files.input));

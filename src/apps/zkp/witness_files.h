@@ -11,7 +11,7 @@ struct WitnessFiles {
   std::string input = "input.json";
 };
 
-// Reads a .wtns, and warns if it has values that are not below r.
+// Reads a .wtns, and warns if it has values that are not below the modulus of the scalar field.
 base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& curve, UserFile file,
                                                          const std::string& path);
 

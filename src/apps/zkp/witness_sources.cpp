@@ -32,7 +32,7 @@ SourcePaths folders_around(const std::vector<std::string>& files) {
   return folders;
 }
 
-// The program for WebAssembly does not look at the times of files.
+// Returns whether `source` was changed after one of circom's outputs. Always false in WebAssembly.
 bool is_newer_than_any([[maybe_unused]] const std::filesystem::path& source,
                        [[maybe_unused]] const std::vector<std::string>& outputs) {
 #if defined(__wasm__)
@@ -84,7 +84,7 @@ class SourceFinder {
     for (const std::filesystem::path& folder : folders_) {
       for (const std::string& output : outputs) {
         const std::string name = std::filesystem::path(output).filename().string();
-        // The second position is for names such as NAME.sym.gz.
+        // Cutting at the first dot handles names such as NAME.sym.gz.
         for (const std::size_t end : {name.rfind('.'), name.find('.')}) {
           if (add(folder / (name.substr(0, end) + ".circom"))) return;
         }
@@ -104,7 +104,7 @@ class SourceFinder {
     }
   }
 
-  // The program for WebAssembly cannot list folders.
+  // Does nothing in WebAssembly, where folders cannot be listed.
   void add_all_in_folders() {
 #if !defined(__wasm__)
     for (const std::filesystem::path& folder : folders_) {

@@ -6,8 +6,8 @@
 // Finds a circuit's symbols and source files, with which a wrong witness is explained.
 namespace zkp::apps {
 
-// Returns the path of the .sym file of a witness program. It is beside the program, or beside the
-// folder NAME_js where circom writes it. If there is none, the result is the first of these.
+// Returns the path of a witness program's .sym file, which is beside the program or beside circom's
+// folder NAME_js that contains the program. If neither exists, returns the path beside the program.
 std::string find_sym_file(const std::string& wasm);
 
 // The user's optional hints about where the .circom files are.

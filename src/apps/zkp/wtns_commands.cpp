@@ -60,7 +60,7 @@ class Debugger {
         tools_(tools_of(read.program->curve()).witnesses()),
         sym_(sym) {}
 
-  // Does nothing without --r1cs. Symbols that do not fit are then accepted until they are needed.
+  // Reads and checks the .sym and the .r1cs. Without --r1cs, the .sym is checked only when needed.
   base::Status read_constraints() {
     if (arguments_.r1cs.empty()) return {};
     ZKP_CHECK(read_symbols());
@@ -111,8 +111,8 @@ class Debugger {
   std::unique_ptr<const prover::Constraints> system_;
 };
 
-// Unlike in snarkjs, this needs no further checks, because calculate() makes them all. Programs of
-// circom 2 cannot report their steps, so --get, --set and --trigger have no effect.
+// Implements `wtns debug`. Every calculation makes the checks that snarkjs makes only here.
+// Programs of circom 2 cannot be traced, so --get, --set and --trigger have no effect.
 base::Status debug_witness(DebugArguments arguments, const Environment& environment) {
   if (arguments.sym.empty()) arguments.sym = find_sym_file(arguments.files.wasm);
   std::vector<Output> outputs;

@@ -54,7 +54,7 @@ struct CalldataArguments {
   std::string first = "public.json", proof = "proof.json";
 };
 
-// snarkjs has separate files for the signals and the proof. An answer of the network has both.
+// The first file is either snarkjs' public signals, or a network's answer that has the proof too.
 base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
   ZKP_TRY(const auto first, UserFile::open_json(arguments.first, base::Subject::public_signals));
   const Json answer = Json::parse(first.text(), nullptr, false);

@@ -55,7 +55,7 @@ base::Reason reason_of(const Json& problem) {
   for (const char* words :
        {"there is no upload ", "another request has used this upload", "the upload lacks ",
         "the parts of the upload do not have its sha256"}) {
-    // By text: gateways of release 3 send no reason.
+    // By text: gateways of release 3 send no reason, so only the message identifies this error.
     if (detail.find(words) != std::string::npos) return base::Reason::upload_lost;
   }
   return base::Reason::none;
@@ -160,7 +160,8 @@ base::Result<Json> ApiClient::call(const Request& request) const {
   steady_clock::time_point end;
   for (bool first = true;; first = false) {
     auto answer = call_once(request);
-    if (first) end = steady_clock::now() + kRetryTime;  // The call may have been a long poll.
+    // The retry time counts from the end of the first call, which may have been a long poll.
+    if (first) end = steady_clock::now() + kRetryTime;
     const bool again = !answer.ok() && answer.error().code == ErrorCode::unavailable &&
                        steady_clock::now() < end && !request.stop.stop_requested();
     if (!again) return answer;

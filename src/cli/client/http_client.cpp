@@ -28,7 +28,7 @@ using network::curl::libcurl;
 using std::chrono::steady_clock;
 
 constexpr std::size_t kMaxAnswerBytes = 256 << 20;
-constexpr long kPieceBytes = 256 << 10;
+constexpr long kPieceBytes = 256 << 10;  // The size of libcurl's upload buffer.
 constexpr std::chrono::seconds kTimeoutAfterStop{5};
 
 // Returns what the user can do if there is no response.

@@ -32,8 +32,8 @@ struct Part {
 
 // Holds what a response reveals about the server, apart from the answer.
 struct ServerFacts {
-  std::optional<base::Time> clock;            // The server's time has a resolution of 1 s.
-  std::optional<base::Time> certificate_end;  // Only HTTPS sets this time.
+  std::optional<base::Time> clock;            // The server's current time, to within 1 s.
+  std::optional<base::Time> certificate_end;  // When the HTTPS certificate expires.
 };
 
 struct HttpRequest {

@@ -16,7 +16,8 @@ struct TaskRequest {
   // A JSON object with named inputs, or with the members public_inputs and private_inputs.
   std::optional<std::string> inputs_json = {};
   std::optional<int> priority = {}, deadline_s = {}, max_attempts = {};
-  // Runs only if the inputs have those members. In a registered circuit, they are signals.
+  // Returns whether a user has registered the circuit. It is called only if the inputs have one of
+  // those two members, which for a registered circuit are ordinary names of signals.
   std::function<base::Result<bool>()> is_registered = [] { return false; };
 };
 

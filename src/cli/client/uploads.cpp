@@ -20,7 +20,8 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr unsigned kPartsAtATime = 3;
-// Clients with the same witness get the same upload, and in each round only one of them can use it.
+// A round uploads the files and sends the request. Clients with the same witness share one upload,
+// which only one request can use, so the others need another round.
 constexpr int kMaxRoundsForInputs = 64, kMaxRoundsForCircuits = 3;
 
 bool is_input(const Part& file) { return file.name == "witness" || file.name == "share"; }
@@ -210,7 +211,7 @@ base::Result<Json> send_with_uploads(const ApiClient& api, const HttpRequest& re
     auto changed = uploader.run();
     if (uploader.is_unsupported()) return send(request);
     auto answer = changed.ok() ? send(*std::move(changed)) : changed.error();
-    // Another client with the same file may have consumed the upload.
+    // Start another round if the upload is lost, as when another client has used the same file.
     if (answer.ok() || round == max_rounds || answer.error().reason != base::Reason::upload_lost)
       return answer;
   }

@@ -51,14 +51,14 @@ void add_command(CLI::App& parent, Chosen& chosen, const std::string& name,
   });
 }
 
-// Gives a command and all commands below it the option --json: see cli/output/report.h.
+// Gives a command and those below it the option --json, which prints a report (output/report.h).
 void add_report_option(CLI::App& command);
 
 // Adds an argument that may be missing or empty. `path` then keeps its value.
 void add_file_argument(CLI::App& command, const std::string& name, std::string& path,
                        const std::string& description);
 
-// This validator is for CLI::Option::check(). An empty segment would change the route of a URL.
+// Rejects an empty argument, for CLI::Option::check(). In a URL's path, it would change the route.
 std::string refuse_empty(const std::string& argument);
 
 // Writes "warning: POINTER: DETAIL" to standard error, or an entry of snarkjs' log: see voice.h.

@@ -25,7 +25,8 @@ struct SnarkjsCommand {
   std::string_view lists = {};    // The repeatable options that take a value.
 };
 
-// snarkjs accepts a key without contributions. Scripts rely on `zkp zkey verify` to refuse it.
+// Used under the name `snarkjs`, whose `zkey verify` accepts a key without contributions. Scripts
+// rely on `zkp zkey verify` to refuse such a key.
 constexpr SnarkjsCommand kVerifyAnyKey{
     .names = "zkey verify --allow-first-key|zkey verify r1cs|zkv|zkvr"};
 
@@ -137,7 +138,7 @@ Match find_match(const Words& words) {
   return best;
 }
 
-// `proof` is both an alias in snarkjs and a group of zkp's commands. A file name tells them apart.
+// Returns whether `proof` is zkp's command group. Before a file name, it is snarkjs' alias.
 bool is_own_proof_command(const Words& words) {
   const auto first = std::ranges::find_if_not(words, is_option);
   if (first == words.end() || *first != "proof") return false;

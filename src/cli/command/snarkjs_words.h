@@ -9,7 +9,7 @@ namespace zkp::apps {
 
 struct Translation {
   std::vector<std::string> words;
-  std::vector<std::string> ignored = {};  // The options without effect, minus their values.
+  std::vector<std::string> ignored = {};  // The names of the options that have no effect.
   bool is_snarkjs_command = false;
 };
 

@@ -16,7 +16,7 @@ using Json = nlohmann::ordered_json;
 
 struct AnswerFormat {
   bool json = false;
-  bool as_release_1 = false;
+  bool as_release_1 = false;  // Whether to print the output of release 1, for old scripts.
 };
 // Declares --json.
 void add_answer_format(CLI::App& command, AnswerFormat& format);

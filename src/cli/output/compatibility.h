@@ -7,8 +7,8 @@
 
 namespace zkp::apps {
 
-// Declares --compatibility and ZKP_COMPATIBILITY, which choose between releases 1 and 2 where they
-// conflict (docs/guides/upgrade.md). Calls `as_release_1` for 1. The help shows `effect`.
+// Declares --compatibility and ZKP_COMPATIBILITY, which select the behaviour of release 1 or 2
+// (docs/guides/upgrade.md). The value 1 calls `as_release_1`, which `effect` describes in the help.
 void add_compatibility_setting(CLI::App& app, const std::string& effect,
                                std::function<void()> as_release_1);
 

@@ -22,7 +22,7 @@ class LiveScreen {
   [[nodiscard]] bool wait(std::chrono::milliseconds time, const std::stop_token& stop) const;
 
  private:
-  termios before_{};
+  termios before_{};  // The terminal's settings, which the destructor restores.
 };
 
 }  // namespace zkp::apps

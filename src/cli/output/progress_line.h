@@ -27,7 +27,7 @@ std::string progress_text(std::string_view what, double fraction,
                           std::optional<std::chrono::seconds> left, std::string_view stage);
 
 // Shows the progress of a long operation on standard error. A terminal has one line, which is
-// overwritten. A log gets a line after each `period`, even if the operation has reported nothing.
+// overwritten. A file or pipe gets a line after each `period`, even if there is no new progress.
 class ProgressLine {
  public:
   explicit ProgressLine(std::string what,
@@ -37,7 +37,7 @@ class ProgressLine {
   ProgressLine& operator=(const ProgressLine&) = delete;
 
   static bool has_terminal();
-  // This method is thread-safe.
+  // Shows the finished fraction, from 0 to 1, and the current stage. This method is thread-safe.
   void show(double fraction, std::string_view stage);
   // Clears the line, so that something else can be printed.
   void end();

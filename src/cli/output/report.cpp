@@ -12,7 +12,7 @@ namespace {
 
 using nlohmann::ordered_json;
 
-// This flag is separate, because other threads read it while the report changes.
+// Whether begin_report() was called. Other threads read this flag while the report changes.
 std::atomic<bool> is_begun = false;
 
 ordered_json& current_report() {

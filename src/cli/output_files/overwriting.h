@@ -14,13 +14,13 @@ struct Output {
   std::string path;  // "-" means standard output.
   files::Kind kind = files::Kind::unknown;
   unsigned mode = base::kPublicFileMode;
-  bool is_verification_key = false;
+  bool is_verification_key = false;  // If false, the output may not replace a verification key.
 };
 
 // Returns the kind that a file's name suggests, such as ptau for "pot.ptau.gz", or else unknown.
 files::Kind kind_by_name(const std::filesystem::path& path);
 
-// Fails with conflict if the existing regular file is hard to recreate, and is of another kind.
+// Fails with conflict if the output would replace a file of another kind that is hard to recreate.
 base::Status check_replaceable(const Output& output);
 
 }  // namespace zkp::apps

@@ -25,8 +25,8 @@ struct OperatorAnswer {
 std::string receipt_file_of(const std::string& operator_name);
 
 // Encrypts the share for the operator, sends it, and waits for the answer. Only the circuit and the
-// time link it to the other operators' shares. The task does not outlive the call, unless the call
-// is interrupted before the network has answered. Errors come from the network or the task.
+// time of sending link it to the other operators' shares. If the wait fails, the task is cancelled,
+// unless the network has not yet returned its id. Errors come from the network or the task.
 base::Result<OperatorAnswer> ask_operator(const Operator& op, const base::Sha256Digest& zkey,
                                           base::ByteView share, std::size_t answer_bytes,
                                           const AskOptions& options);

@@ -25,8 +25,8 @@ inline constexpr std::size_t kOperators = prover::PrivateProving::kOperators;
 struct Operator {
   std::string name;
   ApiClient api;
-  services::InputSeal seal;
-  std::string receipts_ca;  // The workers' CA as PEM. Without it, receipts are ignored.
+  services::InputSeal seal;  // The public key that encrypts this operator's shares.
+  std::string receipts_ca;   // The workers' CA as PEM. Without it, receipts are ignored.
 };
 
 // Holds the paths of a circuit's files, and the digest of the .zkey that all operators use.
@@ -44,7 +44,7 @@ struct Operators {
 // something is missing or wrong, and with not_found if the file has no such circuit.
 base::Result<Operators> read_operators(const std::string& path, const std::string& circuit);
 
-// Returns the system's side of private proving. Fails with invalid_argument if it has none.
+// Returns the proof system's functions for private proving, or invalid_argument if it has none.
 base::Result<const prover::PrivateProving*> private_proving_of(const prover::ProofSystem& system,
                                                                const std::string& key_path);
 

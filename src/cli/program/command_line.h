@@ -12,7 +12,7 @@ namespace zkp::apps {
 
 inline constexpr int kWrongCommandLine = 2;  // The exit status for wrong usage.
 
-// "-1" and "-" are values, not options.
+// Returns whether the word is an option. "-1" and "-" are values, not options.
 bool is_option(const std::string& word);
 
 // Says where a sequence of words leads in the tree of commands.

@@ -21,7 +21,7 @@
 namespace zkp::apps {
 namespace {
 
-constexpr int kUsage = 2;
+constexpr int kUsage = 2;  // The exit status for invalid settings.
 
 }  // namespace
 
@@ -33,7 +33,7 @@ void serve_until(const std::stop_token& stop, ReadyNotification ready) {
   changed.wait(lock, stop, [] { return false; });
 }
 
-// Fixes the threshold, which the C library would raise to the size of freed blocks, up to 32 MiB.
+// Pins the size from which malloc uses mmap(). glibc would otherwise raise it, up to 32 MiB.
 void return_freed_memory(int kept_bytes) {
   constexpr int kLargeBlock = 512 << 10;
   mallopt(M_MMAP_THRESHOLD, kLargeBlock);

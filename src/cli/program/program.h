@@ -53,9 +53,10 @@ void add_core_dumps_switch(CLI::App& app, bool& core_dumps);
 // Writes the error to standard error, or as JSON to standard output, and returns the exit status.
 int report_error(const std::string& program, const base::Error& error);
 
-// Declares a setting. Its value comes from the first of these that has one: the flag --NAME, a line
-// `NAME = value` in the file of --config, or the variable ZKP_NAME (upper case, with '_' for '-').
+// Returns a setting's environment variable, ZKP_NAME (upper case, with '_' for '-').
 std::string environment_name(const std::string& name);
+// Declares a setting. Its value comes from the first of these that has one: the flag --NAME, a line
+// `NAME = value` in the file of --config, or the environment variable.
 template <class T>
 CLI::Option* add_setting(CLI::App& app, const std::string& name, T& value,
                          const std::string& description) {
@@ -81,7 +82,7 @@ void add_insecure_switch(CLI::App& app, bool& insecure);
 struct ApiSettings {
   bool as_release_1 = false;
   bool allows_http = false, no_api_keys = false;
-  bool insecure = false;  // The flag implies both flags above, and turns off other protections.
+  bool insecure = false;  // Implies allows_http and no_api_keys, and turns off other protections.
   std::vector<std::string> public_urls, cors_origins;
 
   [[nodiscard]] bool is_without_keys() const { return no_api_keys || insecure; }
@@ -90,6 +91,7 @@ void add_api_settings(CLI::App& app, ApiSettings& api);
 // Fails with invalid_argument if other machines could reach `listen`, unless HTTP is allowed.
 base::Status check_api_exposure(const std::string& listen, const ApiSettings& api);
 void add_retention_setting(CLI::App& app, unsigned& days);
+// Declares --prepare-after, the number of proofs with a key after which that key gets a cache.
 void add_prepare_setting(CLI::App& app, unsigned& proofs);
 
 // Implements main() for a service: parses the settings, calls `prepare` while there is only one

@@ -12,6 +12,7 @@
 namespace zkp::apps {
 namespace {
 
+// The current names of the settings whose old names begin with "most".
 constexpr std::array<std::string_view, 8> kRenamed = {
     "max-body-kib",    "max-circuit-mib", "max-memory-mib",  "max-pending",
     "max-project-mib", "max-slots",       "max-witness-mib", "max-workers"};

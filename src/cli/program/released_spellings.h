@@ -8,7 +8,7 @@ namespace zkp::apps {
 
 // Calls program.parse(), and accepts the old names too. The help does not show them. Whatever the
 // spellings, a flag overrides the settings file, and the file overrides a variable. Like CLI11, it
-// throws CLI::ParseError, also if the deciding source has different values for the two spellings.
+// throws CLI::ParseError, also if the source that wins gives the two spellings different values.
 // REQUIRES: it is called only once for `program`.
 void parse_with_released_spellings(CLI::App& program, int argc, const char* const* argv);
 

@@ -18,7 +18,7 @@ int report_error(const std::string& program, const base::Error& error) {
   }
   print_error_as_answer(error);
   std::vector<std::string> lines = base::lines_of(error);
-  for (std::string& line : lines) line = printable(line);  // A server may have written it.
+  for (std::string& line : lines) line = printable(line);  // The text may be from a server.
   const std::string text = fmt::format("{}", fmt::join(lines, "\n"));
   if (const SnarkjsStreams* streams = snarkjs_voice()) {
     std::fflush(stdout);

@@ -6,7 +6,7 @@ namespace zkp::apps {
 namespace {
 
 std::stop_source& stop_of_process() {
-  static auto& stop = *new std::stop_source;  // The source leaks, as signals can come late.
+  static auto& stop = *new std::stop_source;  // Never freed: a signal may come during exit.
   return stop;
 }
 

@@ -29,7 +29,7 @@ constexpr std::uint64_t kWrite = kRead | LANDLOCK_ACCESS_FS_WRITE_FILE |
                                  LANDLOCK_ACCESS_FS_REMOVE_FILE | LANDLOCK_ACCESS_FS_REMOVE_DIR |
                                  kTruncate;
 
-// Returns all rights that this Landlock version can revoke. system_calls.h covers the newer ones.
+// Returns the rights that this Landlock version can revoke. seccomp blocks what later versions add.
 Ruleset all_rights(long version) {
   Ruleset all{.files = LANDLOCK_ACCESS_FS_REFER - 1, .ports = 0};
   if (version >= 2) all.files |= LANDLOCK_ACCESS_FS_REFER;

@@ -28,8 +28,8 @@ struct Needs {
 // thread confines only itself and the threads that it starts.
 base::Status enter_sandbox(const Needs& needs);
 
-// Landlock grants access to a file, not to its name, so the process loses access to a file such as
-// /etc/resolv.conf if that is replaced. The returned thread then calls `on_lost` once.
+// Starts a thread that calls `on_lost` once if a resolver file such as /etc/resolv.conf becomes
+// unreadable. This happens if it is replaced, as Landlock grants access to a file, not to its name.
 std::jthread watch_resolver(std::function<void(const std::filesystem::path& file)> on_lost);
 
 // Returns whether the sandbox allows connections to HOST:PORT. The kernel checks only ports, so any

@@ -96,7 +96,7 @@ bool restrict_system_calls(const SystemCalls& allowed) {
   // No memory may become executable, so only the program's own code can run.
   filter.allow(SCMP_SYS(mmap), arg_bits(2, PROT_EXEC, 0));
   filter.allow(SCMP_SYS(mprotect), arg_bits(2, PROT_EXEC, 0));
-  // Threads are allowed, but not processes. A filter cannot see clone3's flags, so it is forbidden.
+  // Allow threads, but not processes. clone3 stays forbidden, as a filter cannot see its flags.
   filter.allow(SCMP_SYS(clone), arg_bits(0, CLONE_THREAD, CLONE_THREAD));
   filter.allow(SCMP_SYS(tgkill), arg_equals(0, getpid()));
   filter.allow(SCMP_SYS(setpriority), arg_equals(0, PRIO_PROCESS),

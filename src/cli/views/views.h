@@ -17,7 +17,7 @@ std::string describe_circuits(const Json& list, std::size_t width);
 std::string describe_deletion(const Json& deletion, std::size_t width);
 std::string describe_usage(const Json& page, std::size_t width);
 
-// Shows terms and the members' addresses only if the answer is from a coordinator, not a gateway.
+// Shows Raft terms and members' addresses only if the answer is from a coordinator, not a gateway.
 std::string describe_cluster(const Json& cluster, std::size_t width);
 std::string describe_workers(const Json& cluster, std::size_t width);
 std::string describe_problems(const Json& cluster, std::size_t width);

@@ -104,7 +104,7 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
         "Whether {} has a contribution with a secret, and not only a beacon: give the .zkey.",
         key.file.name));
   }
-  // The provers refuse to read a key that leaks.
+  // Skip the other checks if the key leaks private values, because the provers refuse to read it.
   if (std::ranges::count(flaws, Flaw::Kind::leak, &Flaw::kind) > 0) {
     report.not_checked.push_back(
         fmt::format("Anything else about {}, because it leaks.", key.file.name));

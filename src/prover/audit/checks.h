@@ -7,10 +7,10 @@
 namespace zkp::prover::audit::inline ZKP_CURVE {
 
 // Checks each number and point of a .zkey, and compares it with the .r1cs and the .wasm. Returns
-// whether the key is intact.
+// whether the key itself is well-formed, even if it does not match those files.
 base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job, Report& report);
 
-// Makes the key again, or verifies its ceremony.
+// Checks that the key was made from the .r1cs and `ptau`, by a new setup or from its ceremony.
 // REQUIRES: `ptau` is null, or the key is derived from it.
 base::Status audit_origin(const Key& key, const Files& files, const File* ptau, const Job& job,
                           Report& report);

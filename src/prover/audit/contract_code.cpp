@@ -17,6 +17,7 @@ using solidity::Tokens;
 
 constexpr const char* kExportAgain = "Export it again with `zkp zkey export solidityverifier`";
 
+// Returns whether the code visibly fails to check that public signals are below the modulus r.
 bool omits_range_check(const Key& key, const Tokens& code) {
   // zkp has used this loop since release 3.
   if (code.has("mstore(add(input, 64), signal)")) {
@@ -40,8 +41,8 @@ bool omits_range_check(const Key& key, const Tokens& code) {
   return false;
 }
 
-// The verifier calculates modulo r, so x + r passes for x. A contract that stores x as a nullifier
-// then takes it for a new one.
+// Without a range check, the verifier accepts x + r in place of the signal x. A contract that
+// stores x as a nullifier then takes x + r for a new one.
 void audit_range_of_groth16_signals(const Key& key, const Tokens& code, Report& report) {
   const std::string order = formats::decimal_modulus<field::Fr>();
   const std::string order_in_hex = fmt::format(

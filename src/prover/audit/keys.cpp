@@ -13,7 +13,7 @@
 namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
 
-// As in `verify`, only the points of a key decide, and not its member `protocol`.
+// Returns the proof system that the key's points imply. Like `verify`, it ignores `protocol`.
 const ProofSystem& system_by_points(std::string_view text) {
   const auto document = base::parse_json(text);
   const auto has = [&](const char* name) { return document.ok() && document->contains(name); };

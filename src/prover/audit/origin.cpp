@@ -82,7 +82,7 @@ base::Status check_made_from(const Key& key, const SetupFiles& files, const Job&
                      "it was not made from this circuit: a setup gives other values of " + members};
 }
 
-// Makes the checks that need no setup.
+// Makes the checks that need no setup. `has_chain` says that the key is a .zkey with contributions.
 base::Status audit_without_setup(const Key& key, const Files& files, bool has_chain, const Job& job,
                                  Report& report) {
   if (has_chain) {

@@ -6,8 +6,8 @@
 
 namespace zkp::prover::ceremony {
 
-// The hashes are in a table, because the initial powers have 384 * 2^power bytes. That is 103 GB
-// even for the smallest file cut from a ceremony of power 28. first_challenge_test.cpp has the
+// The hashes are in a table, because computing one means hashing 384 * 2^power bytes. That is 103
+// GB even for the smallest file cut from a ceremony of power 28. first_challenge_test.cpp has the
 // formula.
 TranscriptHash first_challenge(std::uint32_t power) {
   static constexpr std::string_view kHashes[kMaxPower] = {

@@ -6,7 +6,7 @@ namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
 
 constexpr std::uint32_t kRandomContribution = 0, kBeaconContribution = 1;
-constexpr std::uint8_t kName = 1, kIterationsLog2 = 2, kBeaconValue = 3;
+constexpr std::uint8_t kName = 1, kIterationsLog2 = 2, kBeaconValue = 3;  // The ids of parameters.
 
 // Reads the parameters, which are sorted by id.
 class ParameterReader {

@@ -18,7 +18,7 @@ base::Result<ContributionInfo> take_parameters(const formats::Container& file,
 // Appends the same encoding. REQUIRES: check_parameters(parameters) succeeds.
 void append_parameters(base::Bytes& out, const ContributionInfo& parameters);
 
-// These return the generator for the result of seed_of().
+// These return the generator of a contribution's secrets, seeded from a beacon or at random.
 inline base::Result<ChaCha> generator_of(const Beacon& beacon, const std::stop_token& stop,
                                          const Progress& progress = {}) {
   ZKP_TRY(const Seed seed, seed_of(beacon, stop, progress));

@@ -32,7 +32,7 @@ base::Status PieceReader::read_bytes(
                     [&](base::ByteView piece, std::size_t) { return visit(piece); });
 }
 
-// Releases the whole file, because the system also maps the neighbours of a page.
+// Releases the whole file, not only the last piece, as the system also maps neighbouring pages.
 void PieceReader::release() const {
   if (pieces_.inputs_are_mapped) base::MappedFile::evict(file_);
 }

@@ -55,6 +55,7 @@ class PieceReader {
   }
 
  private:
+  // Drops the file's pages from memory, if it is memory-mapped.
   void release() const;
 
   base::ByteView file_;

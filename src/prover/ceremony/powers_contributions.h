@@ -19,8 +19,8 @@ using curve::G2Affine;
 using curve::Multiplication;
 using curve::same_ratio;
 
-// A proof that a contributor knew the secret x. It has the points s and x s of G1, and x times a
-// point of G2 that is derived from them and the challenge.
+// A proof that a contributor knew the secret x. `g1` has a random point s and x times s. `g2` is x
+// times a point of G2 that is derived from these two and the challenge.
 struct KnowledgeProof {
   Multiplication<G1Affine> g1;
   G2Affine g2;
@@ -32,7 +32,7 @@ using KnowledgeProofs = std::array<KnowledgeProof, 3>;
 inline constexpr std::size_t kProofsBytes = 6 * sizeof(G1Affine) + 3 * sizeof(G2Affine);
 
 struct PowersContribution : PowersRecord {
-  // The first powers in the file after this contribution.
+  // The products of all secrets so far, times the generators: the file's first non-trivial points.
   G1Affine tau_g1, alpha_g1, beta_g1;
   G2Affine tau_g2, beta_g2;
   KnowledgeProofs proofs;

@@ -8,7 +8,7 @@
 #include "prover/curve/point.h"
 #include "prover/poly/domain.h"
 
-// The lists of points of a powers-of-tau ceremony. formats/ptau_layout.h describes them.
+// The sections of a .ptau that hold the powers of tau. formats/ptau_layout.h gives their contents.
 namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 namespace ptau_section {
@@ -54,7 +54,7 @@ base::Status for_each_section(std::uint32_t power, const Visit& visit) {
   return visit(InG2{ptau_section::kBetaG2, "betaG2", 1});
 }
 
-// Returns the size of all these sections.
+// Returns the total size in bytes of sections 2 to 6.
 inline std::uint64_t powers_bytes(std::uint32_t power) {
   return (std::uint64_t{384} << power) + 64;
 }

@@ -13,7 +13,7 @@ namespace zkp::prover::ceremony::inline ZKP_CURVE {
 inline constexpr std::size_t kSavedHashBytes = 128 + 64 + 8 + 8;
 using SavedHash = std::array<std::uint8_t, kSavedHashBytes>;
 
-// Checks the two byte counts.
+// Returns whether the two byte counts in `saved` are possible.
 bool is_saved_hash(std::span<const std::uint8_t, kSavedHashBytes> saved);
 
 // Returns the unfinished hash of no bytes.

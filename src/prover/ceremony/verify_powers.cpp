@@ -175,8 +175,8 @@ class Verifier {
     return {last_.beta_g2};
   }
 
-  // Each point is tau times the previous one if `sum` without its first term is rho * tau times
-  // `sum` without its last term.
+  // Checks that each point is tau times the previous one. This holds if `sum` without its first
+  // term is rho * tau times `sum` without its last term.
   template <class Params>
   base::Status check_ratio(const PowersSection<Params>& section,
                            const JacobianPoint<Params>& sum) const {

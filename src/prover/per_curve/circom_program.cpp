@@ -12,7 +12,7 @@ namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
 witness::UnrollLimits limits_for(std::uint64_t memory_bytes, const std::stop_token& stop) {
-  // A node takes this much in the graph, and while it is turned into steps.
+  // The bytes that one node of the unrolled program's graph needs, including its conversion.
   constexpr std::uint64_t kNodeBytes = 100;
   witness::UnrollLimits limits{.stop = stop};
   limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
@@ -98,7 +98,7 @@ bool CircomProgram::import_steps(base::ByteView steps) const {
   base::ArrayReader arrays(steps);
   auto read = witness::read_steps(arrays);
   if (!read || !arrays.is_complete() || read->witness_size != wire_count()) return false;
-  // Each place holds an input, a constant or a result. More places would only waste memory.
+  // A place stores an input, a constant or a result of the steps. Refuse more than they can fill.
   const std::uint64_t max_places = read->memory_bytes() + code().input_count();
   if (std::max(read->small_places, read->wide_places) > max_places) return false;
   code().use(std::move(read), witness::Program::Trust::foreign);

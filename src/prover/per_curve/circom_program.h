@@ -7,16 +7,16 @@
 
 namespace zkp::prover::inline ZKP_CURVE {
 
-// Runs a witness::Program, and unrolls it in the background once it is used. It is a curve's only
-// implementation of WitnessProgram. Copies share all state.
+// Runs circom's witness program. Once it is used, it is unrolled in the background, which turns it
+// into steps without loops. It is a curve's only WitnessProgram. Copies share all state.
 class CircomProgram final : public WitnessProgram {
  public:
   // Reads a .wasm. Fails like witness::Program::read().
   static base::Result<CircomProgram> read(base::ByteView wasm, const Options& options);
 
   [[nodiscard]] const witness::Program& code() const;
-  // Unrolls the program on this thread, unless that was done before. Returns null if it does not
-  // fit into this memory, or if the steps have been refuted.
+  // Unrolls the program on this thread, unless that was done before. Returns null if unrolling
+  // fails or needs more than `memory_bytes`, or if the steps have ever given a wrong witness.
   std::shared_ptr<const witness::Steps> unroll(std::uint64_t memory_bytes,
                                                const std::stop_token& stop) const;
 

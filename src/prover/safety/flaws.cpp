@@ -29,7 +29,7 @@ const char* name_of(Kind kind) {
 }
 
 bool mentions_flaw(std::string_view text) {
-  // By text: users have exported contracts with these words, so they never change.
+  // By text: these phrases must never change, because contracts that users exported contain them.
   return text.find(" can forge proofs") != std::string_view::npos ||
          text.find(" so proofs do not hide ") != std::string_view::npos;
 }

@@ -14,6 +14,7 @@
 // necessarily safe, because no file shows whether a contributor has kept a secret.
 namespace zkp::prover::safety {
 
+// The two phases of a ceremony: phase 1 makes the powers of tau, and phase 2 one circuit's key.
 enum class Phase : std::uint8_t { powers_of_tau, key };
 
 struct Flaw {
@@ -43,7 +44,7 @@ struct Evidence {
   // The verification key and a Groth16 key's contributions (section 10) can replace the .zkey.
   std::string_view verification_key_json = {};
   base::ByteView contributions = {};
-  // The proof system that the caller uses the verification key with, whichever the key names.
+  // The proof system that the caller will verify with. It overrides the one that the key names.
   std::string_view system = {};
   // The powers that the key was made from. Without a key, they are checked for all proof systems.
   base::ByteView ptau = {};
@@ -51,8 +52,8 @@ struct Evidence {
   bool is_thorough = false;
 };
 
-// Returns whether a text has the words that all flaws have. Only these words mark a flaw in the
-// comments of a contract, and in the warnings that the JavaScript client reads from the program.
+// Returns whether a text has one of the two phrases by which flaws are recognized in the comments
+// of a contract, and in the warnings that the JavaScript client reads from the program.
 bool mentions_flaw(std::string_view text);
 
 // Returns the flaw that the secrets of a phase are known. `cause` is a sentence without its period.
@@ -64,8 +65,8 @@ Flaw development_flaw();
 // Returns the flaws that remain after a contribution to `phase`. A beacon repairs nothing.
 Flaws after_contribution(Flaws before, Phase phase, bool is_beacon);
 
-// Leaves out the flaw of a development key. Such a key is made for proving, so provers do not warn
-// about it.
+// Returns the flaws that anybody can exploit, which are all but Kind::development. A development
+// key is made for proving, so provers do not warn about it.
 Flaws public_flaws(Flaws flaws);
 
 std::vector<std::string> texts_of(std::span<const Flaw> flaws);

@@ -9,7 +9,7 @@
 // Extracts the verification key from the source of a Solidity verifier.
 namespace zkp::prover::solidity {
 
-// Ethereum's contracts are a hundred times smaller, but a file may contain many of them.
+// The largest source that is read. One contract is far smaller, but a file may contain many.
 inline constexpr std::size_t kMaxContractBytes = 16 << 20;
 
 // Returns, as JSON, the verification key in a contract from any version of zkp or snarkjs. It looks

@@ -30,8 +30,8 @@ struct Files {
 };
 
 struct Options {
-  bool trusts_powers = false;  // The ceremony of the .ptau is not verified.
-  bool is_strict = false;      // A missing file and a contract with unknown code get warnings.
+  bool trusts_powers = false;  // If true, the ceremony of the .ptau is not verified.
+  bool is_strict = false;      // If true, missing files and unknown contract code get warnings.
 };
 
 // Files with an error must not go into production. A warning needs the user's decision.
@@ -46,7 +46,7 @@ struct Finding {
 // The result of an audit. Each text is one line.
 struct Report {
   std::vector<Finding> findings;
-  std::vector<std::string> checked, not_checked;
+  std::vector<std::string> checked, not_checked;  // What has passed, and what was left out.
   bool lacks_a_file = false;
 
   void error(std::string kind, const File& file, std::string text) {

@@ -22,7 +22,8 @@ class Benchmarks {
     int log_size = 16;
     std::string group = "g1";
     bool windows = false;
-    // The options for proofs. `scaling` also estimates the speed-up on more cores.
+    // The options for proofs. `at_once` proofs run concurrently. `scaling` also estimates the
+    // speed-up on more cores.
     int at_once = 1;
     bool scaling = false;
   };

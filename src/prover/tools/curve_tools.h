@@ -12,6 +12,7 @@
 namespace zkp::prover {
 
 struct R1csInfo : formats::R1csHeader {
+  // The state of section 3, which maps wires to signals. circom 2.0.0 wrote 4-byte labels.
   enum class Labels : std::uint8_t { usual, missing, four_bytes_each };
   Labels labels;
 };

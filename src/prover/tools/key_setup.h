@@ -21,14 +21,14 @@ struct SetupFiles {
   std::function<void(base::ByteView)> evict = {};
 };
 
-// What a setup has made. A system with a ceremony sets only the hash, and others all but the hash.
+// What a setup has made. A system with a phase 2 sets only the hash, and others all but the hash.
 struct SetupResult {
   std::size_t gate_count = 0, row_count = 0;
   std::string verification_key_json = {};
   ceremony::TranscriptHash circuit_hash{};
 };
 
-// The size of a circuit in a proof system's own terms.
+// The number of gates that a circuit has in a proof system, and the powers of tau that it needs.
 struct PowersDemand {
   std::size_t gate_count;
   std::uint32_t min_power;  // A ceremony with a smaller power is too small for the circuit.

@@ -7,7 +7,7 @@
 
 namespace zkp::prover::ceremony {
 
-// The numbers are measured: test/interop/powers.mjs checks them.
+// The constants are measured memory use. test/interop/powers.mjs checks that the limit holds.
 MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
   constexpr std::uint64_t kProgramBytes = 20 << 20, kThreadBytes = 4 << 20;
   // An operation has this many arrays of a piece's size, counting those that malloc keeps.

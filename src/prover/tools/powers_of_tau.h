@@ -21,14 +21,16 @@ struct PowersHeader {
   bool lists_no_contribution = false;
 };
 
-// The part of a contribution that people compare and publish.
+// The part of a contribution that people compare and publish. A contributor receives the powers as
+// a "challenge", and returns the new powers as a "response". Files record the hashes of both.
 struct PowersRecord {
-  TranscriptHash response{};  // The hash covers the last challenge, the powers and the proofs.
-  TranscriptHash next_challenge{};  // The hash covers the response and the new powers.
+  TranscriptHash response{};  // The hash of the last challenge, the new powers and the proofs.
+  TranscriptHash next_challenge{};  // The hash of `response` and the new powers.
   ContributionInfo parameters;
 };
 
-// What the verification of a file has found. No hash covers the points of a truncated file.
+// What the verification of a file has found. The points of a truncated file cannot be compared with
+// a contribution's hash.
 struct PowersReport {
   std::uint32_t power = 0, ceremony_power = 0;
   bool has_bases = false;
@@ -49,8 +51,8 @@ struct ResponseHashes {
 struct Import {
   base::ByteView ptau;  // The file may lack its points.
   base::ByteView response;
-  std::string name = {};  // REQUIRES: check_parameters() accepts the name.
-  bool with_points = true;
+  std::string name = {};    // REQUIRES: check_parameters() accepts the name.
+  bool with_points = true;  // If false, the result has only the header and the contributions.
   // Whether to check the proofs of knowledge and the first powers. verify() checks all powers.
   bool with_checks = true;
 };

@@ -38,7 +38,8 @@ class Constraints {
       const circuit::Witness& witness) const = 0;
   // Returns the error for a witness that breaks this constraint.
   [[nodiscard]] virtual base::Error unsatisfied(std::size_t constraint) const = 0;
-  // Checks that the program or the symbols come from the same run of circom. See explain/fit.h.
+  // These fail unless the program or the symbols come from the same run of circom as the .r1cs.
+  // fit_symbols() also clears the wire numbers of signals that circom has removed.
   virtual base::Status check_fit(const WitnessProgram& program) const = 0;
   virtual base::Status fit_symbols(std::span<formats::Symbol> symbols) const = 0;
   // Explains a broken constraint. REQUIRES: The symbols fit, and find_unsatisfied() finds one.
@@ -64,7 +65,7 @@ class WitnessTools {
   [[nodiscard]] virtual std::vector<std::string_view> name_missing_inputs(
       const WitnessProgram& program, const witness::Inputs& inputs,
       std::span<const formats::Symbol> symbols) const = 0;
-  // Checks that both come from the same run of circom. See explain/fit.h.
+  // Works like Constraints::fit_symbols(), but compares the symbols with a program.
   virtual base::Status fit_symbols(std::span<formats::Symbol> symbols,
                                    const WitnessProgram& program) const = 0;
   // Explains why the program fails with these inputs, or else why its witness does not satisfy

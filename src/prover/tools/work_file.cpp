@@ -17,7 +17,7 @@ base::Result<WorkFile> WorkFile::open(const std::filesystem::path& path) {
   base::Descriptor file(
       ::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, base::kPublicFileMode));
   if (file.get() < 0) return base::file_error(path, "create", errno);
-  // Some file systems have no locks.
+  // Only another process's lock counts. Other errors are ignored, as some file systems lack locks.
   const bool is_locked = ::flock(file.get(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
   // The previous process may have renamed the file to its final name in the meantime.
   struct stat opened{}, named{};

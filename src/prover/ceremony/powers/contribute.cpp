@@ -83,7 +83,7 @@ base::Result<TranscriptHash> hash_challenge(const PieceReader& reader, base::Byt
   return hash.finish();
 }
 
-// Checks that a response answers the last challenge, or learns that challenge from it.
+// Checks that a response answers the last challenge. If that is unknown, takes the response's.
 base::Status connect_response(History& history, const Response& response) {
   const TranscriptHash want = history.last().next_challenge;
   if (want == kUnknownChallenge) {

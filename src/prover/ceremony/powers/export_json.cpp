@@ -57,7 +57,7 @@ void add_contribution(JsonStream& json, const PowersContribution& contribution, 
   }
   if (beacon) {
     json.key("numIterationsExp").number(beacon->iterations_log2);
-    // snarkjs fills a short value with what it has converted before.
+    // snarkjs reuses a buffer, so a short value is padded with the rest of the response hash.
     TranscriptHash filled = contribution.response;
     std::copy_n(beacon->value.begin(), std::min(beacon->value.size(), Fr::kBytes), filled.begin());
     add_bytes(json.key("beaconHash"), filled.data());

@@ -34,7 +34,7 @@ struct Matrix {
   std::uint64_t offset;
   std::size_t lines, length;
   bool lines_are_columns;                 // Otherwise, one line follows the other in the file too.
-  std::uint64_t stored = lines * length;  // Later points are read as infinity.
+  std::uint64_t stored = lines * length;  // Points from this index on are read as infinity.
 
   base::Result<std::vector<Point>> read(Lines some) const {
     std::vector<Point> points(some.count * length);
@@ -79,7 +79,7 @@ struct Shape {
   std::size_t height, width;
 };
 
-// Returns the cost of one line's transform for each of its points.
+// Returns the butterflies per point in a transform of `length` points, as a measure of its cost.
 double butterflies_per_point(std::size_t length) { return std::countr_zero(length) / 2.0; }
 
 }  // namespace
@@ -235,9 +235,9 @@ class BasisMaker::Transform {
             basis_.powers_count - first};
   }
 
-  // Columns of x. With one coset, these are the powers. With two, a Lagrange polynomial of the
-  // coset with the shift s is l(X / s) (X^n - t^n) / (s^n - t^n), where l is one of the unshifted
-  // coset, and t the shift of the other. So x[k] = (power[n + k] - t^n power[k]) / s^k / (s^n -
+  // Reads columns of x. With one coset, x holds the powers. With two, let s be this coset's shift,
+  // t the other's, and l a Lagrange polynomial of the unshifted coset. This coset's polynomial is
+  // l(X / s) (X^n - t^n) / (s^n - t^n), so x[k] = (power[n + k] - t^n power[k]) / s^k / (s^n -
   // t^n).
   base::Result<std::vector<Point>> read_coefficients(Lines some) const {
     ZKP_TRY(std::vector<Point> points, powers_from(0).read(some));

@@ -18,23 +18,23 @@
 // torn, damaged or from another input are computed again.
 namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
-// The basis for one domain. Offsets are in the file of points.
+// The basis for one domain. Offsets are in BasisFiles::points.
 struct Basis {
-  std::uint64_t powers_offset;
-  std::uint64_t powers_count;  // All later powers count as infinity.
-  std::vector<Coset> cosets;   // The result of cosets_of_domain().
-  std::uint64_t offset;
+  std::uint64_t powers_offset;  // Where the input, the powers, begins.
+  std::uint64_t powers_count;   // All later powers count as infinity.
+  std::vector<Coset> cosets;    // The result of cosets_of_domain().
+  std::uint64_t offset;         // Where the basis is written.
   const char* name;
 
   // Returns the cost of the basis, in the unit of the ProgressMeter.
   [[nodiscard]] double work(std::size_t point_bytes) const;
-  // These return the bytes of notes that only this basis uses, and those that all bases reuse.
+  // These return sizes in BasisFiles::notes: this basis' seals, and the scratch that bases share.
   [[nodiscard]] std::uint64_t seals_bytes() const;
   [[nodiscard]] std::uint64_t scratch_bytes(std::size_t point_bytes) const;
 };
 
 struct BasisFiles {
-  WorkFile& points;
+  WorkFile& points;              // The file holds the powers, and gets the bases.
   WorkFile& notes;               // The file holds the seals, and the points between the two passes.
   std::uint64_t scratch_offset;  // An offset in the notes, behind all seals.
   TranscriptHash input;          // The hash that identifies the powers.
@@ -65,7 +65,7 @@ class BasisMaker {
   ProgressMeter meter_;
   std::uint64_t seals_offset_ = 0;  // The next transform's seals begin here.
   double found_work_ = 0;
-  double unreported_work_ = 0;  // Work reported with the next work, for a good time estimate.
+  double unreported_work_ = 0;  // Found work, reported late to keep the time estimate right.
 };
 
 }  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

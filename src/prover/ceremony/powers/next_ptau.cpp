@@ -58,7 +58,7 @@ void NextPtau::keep_leftover(std::size_t first, base::ByteView compressed) {
   leftover_.assign(point.begin(), point.end());
 }
 
-// This hash begins with the hash of the response, so the points must be read again.
+// Computes the next challenge. It hashes the response hash first, so the points must be read again.
 base::Result<TranscriptHash> NextPtau::hash_points(const Job& job, const Pieces& pieces) const {
   ZKP_TRY(const base::MappedFile written, out_.map());
   const PieceReader reader(written.bytes(), {pieces.max_bytes, true}, job);

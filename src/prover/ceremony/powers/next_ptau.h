@@ -9,7 +9,7 @@
 
 namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
-// The next challenge of a contribution whose points were not imported.
+// The placeholder for `next_challenge` if a response was imported without its points.
 inline constexpr TranscriptHash kUnknownChallenge = [] {
   TranscriptHash hash{};
   hash.fill(0xff);
@@ -28,8 +28,8 @@ class NextPtau {
 
   base::Status begin();
 
-  // Adds points of a section from the index `first` on, which `compressed` holds too. For a file
-  // without points, `points` needs only the first two of each section.
+  // Adds a section's points from the index `first` on. `compressed` has the same points, encoded.
+  // If the file gets no points, `points` needs only the first two of each section.
   template <class Params>
   base::Status add(const PowersSection<Params>& section, std::size_t first,
                    std::span<const curve::AffinePoint<Params>> points, base::ByteView compressed);
@@ -50,7 +50,7 @@ class NextPtau {
   Source source_;
   base::NewFile& out_;
   PowersContribution contribution_;
-  base::Bytes leftover_;
+  base::Bytes leftover_;  // Unused bytes of snarkjs' saved hash, kept so that the files match.
 };
 
 }  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

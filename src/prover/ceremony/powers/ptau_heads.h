@@ -7,6 +7,7 @@
 // The bytes of a .ptau around the contents of its sections, for files that are written in pieces.
 namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
 
+// The number of sections in a file without points, with the powers, and with Lagrange bases too.
 inline constexpr std::uint32_t kSectionsWithoutPoints = 2, kSectionsOfPowers = 7,
                                kSectionsWithBases = 11;
 

@@ -88,7 +88,7 @@ base::Result<Report> measure_msm(const Affine& generator, const Options& options
   report["share_of_product_peak"] = plan.additions * multiplications_per_addition(generator) *
                                     peak / options.threads / timing.seconds;
   if (options.windows) {
-    // Converts the model's costs to seconds, with the time of the chosen width.
+    // The seconds per unit of the planner's cost, calibrated with the chosen window width.
     const double second = timing.seconds / plan.cost;
     for (std::size_t bits = plan.window_bits - std::min<std::size_t>(plan.window_bits - 2, 4);
          bits <= plan.window_bits + 4 && status.ok(); ++bits) {

@@ -7,7 +7,7 @@
 // Measures the time and the memory of a computation.
 namespace zkp::prover::inline ZKP_CURVE {
 
-// Returns the peak memory since reset_peak_memory(); see proc_pid_status(5).
+// Returns the peak resident memory in MiB since reset_peak_memory().
 double peak_memory_mb();
 void reset_peak_memory();
 

@@ -13,7 +13,7 @@
 namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
-// The setup of PLONK or FFLONK. It is not in their folder, because libzkp links that.
+// The setup of PLONK or FFLONK. It is outside their folder, so that libzkp does not link it.
 class PlonkishSetup final : public KeySetup {
  public:
   explicit PlonkishSetup(const plonkish::System& system) : system_(system) {}

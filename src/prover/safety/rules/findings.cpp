@@ -72,7 +72,7 @@ void Findings::guess_ratio(Phase phase, std::string_view names, const G2Affine& 
                                : fmt::format("{} differ by the small factor {}", names, *ratio));
 }
 
-// The provers use domains whose size is a power of two, or three times that.
+// Tests only the orders that the provers' domains have: a power of two, or three times that.
 void Findings::check_powers(base::UnalignedSpan<G1Affine> powers) {
   for (const std::size_t first : {2U, 3U}) {
     for (std::size_t i = first; i < powers.size(); i *= 2) {

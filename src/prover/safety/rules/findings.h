@@ -15,16 +15,17 @@ class Findings {
  public:
   explicit Findings(bool is_thorough) : is_thorough_(is_thorough) {}
 
-  // Tries to guess the secret `name`, by which `point` differs from the generator.
+  // Tries to guess the secret `name`, where `point` is that secret times the generator.
   void guess_secret(Phase phase, std::string_view name, const curve::G1Affine& point);
   void guess_secret(Phase phase, std::string_view name, const curve::G2Affine& point);
   // Tries to guess the ratio of two secrets. `names` is a text such as "beta and delta".
   void guess_ratio(Phase phase, std::string_view names, const curve::G2Affine& first,
                    const curve::G2Affine& second);
-  // Looks for a root of unity among the powers tau^i G1.
+  // Adds a flaw if the powers tau^i G1 show that tau is a root of unity.
   void check_powers(base::UnalignedSpan<curve::G1Affine> powers);
   // Applies all rules to a .ptau, unless `ptau` is empty. Only Groth16 uses its alpha and beta.
   base::Status check_ptau(base::ByteView ptau, bool needs_alpha_and_beta);
+  // Adds a flaw if the record has no contribution with a secret.
   void check_record(Phase phase, const CeremonyRecord& record);
 
   void add_root_of_unity();
@@ -32,6 +33,7 @@ class Findings {
   void add(Flaw flaw) { flaws_.push_back(std::move(flaw)); }
 
   [[nodiscard]] bool is_thorough() const { return is_thorough_; }
+  // Returns whether a flaw already shows that anybody can know the secrets of this phase.
   [[nodiscard]] bool is_known(Phase phase) const { return is_known_[static_cast<int>(phase)]; }
   [[nodiscard]] Flaws take() && { return std::move(flaws_); }
 

@@ -115,7 +115,8 @@ bool is_twelfth_root_of_unity(const curve::G1Affine& point) {
   return false;
 }
 
-// A beacon's first secret is tau or delta, and its third one beta. Each was hashed 2^10 times.
+// Each line has the fingerprints of a beacon's first secret (tau or delta) and its third (beta),
+// for a value that was hashed 2^10 times.
 bool comes_from_known_beacon(const G2Affine& tau_beta_or_delta) {
   constexpr std::array<std::uint64_t, 6> kFingerprints = {
       0xe6678922eff2fc43, 0xdfaf6ed8db6a2840,  // 0102...1f, in snarkjs' tutorial

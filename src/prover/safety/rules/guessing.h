@@ -5,7 +5,7 @@
 
 #include "prover/curve/point.h"
 
-// The guesses with which anybody would try to find the secret of a point.
+// Guesses the secret of a point, which is its discrete logarithm, as any attacker would try to.
 namespace zkp::prover::safety::inline ZKP_CURVE {
 
 // Returns the k for which `point` is k or -k times `base`, if there is one below 2^bits or slightly
