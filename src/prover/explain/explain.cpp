@@ -348,7 +348,7 @@ std::optional<BrokenConstraint> find_failed_constraint(const ConstraintSystem& s
   const bool may_be_merged =
       count_among(wanted, originals_of(values.wired_labels(), trace)) < wanted.size();
   std::optional<std::size_t> best;
-  // A distance says whether the sides' difference is wrong, and counts extra and missing signals.
+  // A distance is (the sides differ by another amount, extra signals, missing signals).
   std::tuple<bool, std::size_t, std::size_t> min;
   for (const std::size_t index : values.find_broken(system)) {
     const auto found = originals_of(values.labels_of(wires_of(system, index)), trace);

@@ -14,7 +14,8 @@
 namespace zkp::prover::explain::inline ZKP_CURVE {
 
 struct ExplainLimits {
-  witness::Limits program = {};
+  witness::Limits program = {};  // The time and memory limits of the witness program.
+  // The size limit of the graph that records the data flow. Beyond it, results are incomplete.
   Origins::Id max_origins = Origins::kDefaultMaxSize;
 };
 

@@ -53,7 +53,7 @@ struct BrokenConstraint {
 
 // A running instance of a template, or a call of a function in it.
 struct Location {
-  std::string instance;
+  std::string instance;  // The full name of the instance, such as "main.step[2]".
   bool is_function = false;
   std::string name;        // The name of the template or function, or empty if it is unknown.
   std::uint32_t line = 0;  // The line number, or 0 if it is unknown.
@@ -89,15 +89,15 @@ struct Explanation {
   // trace, or because there is no program to tell where a hint (the result of a `<--`) comes from.
   bool may_lack_signals = false, may_lack_inputs = false;
 
-  bool has_program = false, has_r1cs = false;
+  bool has_program = false, has_r1cs = false;  // Whether a .wasm and a .r1cs were given.
   std::optional<BrokenConstraint> constraint;
   // The number of broken constraints and, if there are several, the signals that occur in all of
   // them. Both are set only for Failure::constraint.
   std::size_t broken_count = 0;
   Listed<SignalValue> common_signals;
 
-  Listed<SignalValue> instance_signals;
-  Listed<SignalValue> inputs;  // The inputs that the failure depends on.
+  Listed<SignalValue> instance_signals;  // The signals of the failing instance, stack[0].
+  Listed<SignalValue> inputs;            // The inputs that the failure depends on.
   // The names of `inputs`, joined into ranges such as "main.siblings[0..19]".
   Listed<std::string> input_names;
   // The inputs that are not in the witness. It is unknown whether the failure depends on them.
@@ -106,7 +106,7 @@ struct Explanation {
 
 // Formats the explanation for people, without a final line feed. Long lists are shortened.
 std::string to_text(const Explanation& explanation);
-// The type Explanation of clients/js/src/snarkjs/explain.ts describes the result.
+// Returns the explanation as JSON of the type Explanation in clients/js/src/snarkjs/explain.ts.
 nlohmann::ordered_json to_json(const Explanation& explanation);
 
 }  // namespace zkp::prover::explain::inline ZKP_CURVE

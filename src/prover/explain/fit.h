@@ -11,7 +11,7 @@
 // file of the first parameter.
 namespace zkp::prover::explain::inline ZKP_CURVE {
 
-// fit_symbols() also clears removed signals' wires, which circom 0.5 numbers beyond the last wire.
+// fit_symbols() also unsets the wires of removed signals, to which circom 0.5 gives unused numbers.
 base::Status fit_symbols(std::span<formats::Symbol> symbols, const witness::Image& program);
 base::Status fit_symbols(std::span<formats::Symbol> symbols,
                          const circuit::ConstraintSystem& system);
@@ -19,8 +19,8 @@ base::Status fit_symbols(std::span<formats::Symbol> symbols,
 base::Status check_fit(const circuit::ConstraintSystem& system, const witness::Image& program);
 
 // Returns the names of the inputs that have no value, such as "path[1].x" or "key", without
-// "main.". An array is named once. The symbols need not be checked: the result is empty unless the
-// program has the hash of each name.
+// "main.". An array is named once. The symbols need not pass fit_symbols() first: the result is
+// empty if one of the names is not an input of the program.
 std::vector<std::string_view> name_missing_inputs(Symbols symbols, const witness::Image& program,
                                                   const witness::Inputs& inputs);
 

@@ -27,7 +27,7 @@ bool is_below(std::string_view name, std::string_view instance);
 // Returns the signals and bus fields of an instance, without its components' signals.
 std::vector<Label> signals_of_instance(Symbols symbols, std::string_view instance);
 
-// Finds the instance that declares a signal. Its name is ambiguous because of buses.
+// Finds the instance that declares a signal. In "main.a.x", `a` can be an instance or a bus.
 class Owners {
  public:
   explicit Owners(Symbols symbols);

@@ -24,12 +24,12 @@ class Origins {
     bool is_complete = true;  // The flag is false if the graph was too full to record all sources.
   };
 
-  // Once the graph has `max_size` origins, it adds only signals, and new unions are unknown.
+  // Once the graph has `max_size` origins, join() adds no more, and Sources can be incomplete.
   explicit Origins(Id max_size = kDefaultMaxSize) : max_size_(max_size) {}
 
-  // Returns the origin of a signal that gets a value from `source`.
+  // Adds and returns the origin of a signal that gets its value from `source`.
   Id add_signal(Label label, Id source);
-  Id join(Id a, Id b);
+  Id join(Id a, Id b);  // Returns the union: the origin of a value that depends on both.
 
   [[nodiscard]] Id size() const { return static_cast<Id>(nodes_.size()); }
   [[nodiscard]] std::optional<Label> signal_of(Id id) const;
@@ -40,7 +40,7 @@ class Origins {
   [[nodiscard]] Sources all_signals(std::span<const Id> ids) const;
 
  private:
-  static constexpr Id kUnknown = 1;
+  static constexpr Id kUnknown = 1;  // The origin of a union for which the graph had no room.
   static constexpr std::uint32_t kSignalBit = 0x80000000;
   struct Node {
     Id first = kNone;

@@ -30,7 +30,7 @@ class PossibleWrites {
   // Returns the writes of the instructions in the range [start, end).
   [[nodiscard]] std::span<const Write> between(const witness::Instruction* start,
                                                const witness::Instruction* end) const;
-  // Returns the write for whose address this instruction calculates an index, or null.
+  // Returns the write whose array index this Kind::field_to_integer instruction yields, or null.
   [[nodiscard]] const Write* indexed_by(const witness::Instruction& to_integer) const;
 
  private:

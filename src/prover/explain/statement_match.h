@@ -16,8 +16,8 @@ enum class Match : std::uint8_t {
 };
 
 // Returns whether a statement in an instance's template is the same equation as the constraint.
-// `own_signals` has the names of the template's signals. A signal that only the statement has may
-// stand for a signal outside the instance, because circom replaces copies.
+// `own_signals` has the names of the template's signals. If the constraint lacks a signal of the
+// statement, one from outside the instance may take its place, because circom merges equal signals.
 Match match_statement(std::span<const std::string_view> tokens,
                       const std::set<std::string_view>& own_signals, std::string_view instance,
                       const BrokenConstraint& constraint);

@@ -22,11 +22,12 @@ using witness::Kind;
 // step is an operation or a copied element, and this many steps take several seconds.
 constexpr std::uint64_t kMaxStepsAfterStop = 100'000'000;
 // A skipped branch is assumed to change all variables if it has more than kMaxSkippedWrites writes,
-// or once all skipped branches together have covered more than kMaxSkippedElements elements.
+// or once the writes of all skipped branches add up to more than kMaxSkippedElements elements.
 constexpr std::size_t kMaxSkippedWrites = 1024;
 constexpr std::uint64_t kMaxSkippedElements = 1 << 24;
 // A possible write of more elements than this is treated like a write to an unknown element.
 constexpr std::uint32_t kMaxElementsOfWrite = 64;
+// step() returns this instruction to end the run: the interpreter traps on it.
 constexpr Instruction kEndOfTrace{.kind = Kind::unreachable};
 
 bool is_import(const Instruction& instruction, Import import) {
@@ -211,8 +212,8 @@ class Tracer final : public witness::Observer {
   };
   // What is known about an element in the program's memory.
   struct Shadow {
-    Id marked = Origins::kNone;
-    std::uint32_t epoch = 0;  // The epoch in which the element was written.
+    Id marked = Origins::kNone;  // The element's origin, with the flag kCalculated.
+    std::uint32_t epoch = 0;     // The value of epoch_ when the element was written.
   };
   // Instructions of a template that run only under a condition.
   struct Branch {

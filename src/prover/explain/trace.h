@@ -33,7 +33,7 @@ struct Stop {
 };
 
 struct Trace {
-  std::optional<Stop> stop;
+  std::optional<Stop> stop;  // The stop is unset if the program has run to its end.
   Origins origins;
   // The following vectors are indexed by label. The first two hold the state at the stop, if there
   // is one. An unassigned signal has the origin kNone, unless the program has read its initial 0.
@@ -51,9 +51,9 @@ struct TraceOptions {
   // Whether to continue after a failed assertion, to learn which later signals are copies of
   // assigned ones. circom often gives the wire to such a copy instead of the original.
   bool finds_later_copies = false;
-  std::stop_token stop = {};
+  std::stop_token stop = {};  // The token cancels the trace. It is unrelated to Stop.
   witness::Limits limits = {};
-  Origins::Id max_origins = Origins::kDefaultMaxSize;
+  Origins::Id max_origins = Origins::kDefaultMaxSize;  // The size limit of Trace::origins.
 };
 
 // Traces one calculation. Fails with failed_precondition if the layout of the program's memory is

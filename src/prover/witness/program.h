@@ -33,8 +33,10 @@ class Program {
   static base::Result<Program> read(base::ByteView wasm, const Limits& limits = {});
 
   [[nodiscard]] std::uint32_t witness_size() const { return image().witness_size; }
+  // Returns the number of values of all input signals together.
   [[nodiscard]] std::uint32_t input_count() const { return image().input_count; }
   [[nodiscard]] const Image& image() const;
+  // Estimates the memory that the loaded program and its steps take, without any calculation.
   [[nodiscard]] std::uint64_t memory_bytes() const;
 
   // Compiles the program into steps. `inputs` lists all input signals. This blocks for 0.1 s
@@ -57,10 +59,10 @@ class Program {
     Trust trust = Trust::untested;
   };
   [[nodiscard]] Unrolled unrolled() const;
-  // Installs steps that were loaded from disk.
-  // REQUIRES: the steps are valid. If they are foreign, image().inputs_are_wires is true.
+  // Installs steps that were loaded from disk. REQUIRES: steps->is_valid() is true. If `trust` is
+  // foreign, image().inputs_are_wires is true.
   void use(std::shared_ptr<const Steps> steps, Trust trust = Trust::untested) const;
-  // Discards the steps. Call this if a witness turns out to be wrong.
+  // Discards the steps, so that the program is interpreted. Call this if a witness proves wrong.
   void refute() const;
 
  private:

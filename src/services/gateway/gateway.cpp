@@ -345,7 +345,7 @@ class HttpGateway final : public Gateway {
     }
     return readiness_.answer(*ready_, request, unready_details_);
   }
-  // The details of problems are for the log only.
+  // Checks the database and the leader. Details that only the log may show go to unready_details_.
   Reply check_ready() {
     unready_details_.clear();
     const auto unavailable = [this](const std::string& problem, const std::string& details,

@@ -32,9 +32,9 @@ class Gateway {
   struct Options {
     // The address is HOST:PORT, with an IPv6 host in brackets. Port 0 selects any free port.
     std::string listen = "127.0.0.1:8080";
-    std::optional<int> listen_socket;  // A socket replaces `listen`. See network::http::Server.
+    std::optional<int> listen_socket;  // An open listening socket to use instead of `listen`.
     std::optional<network::http::CertificateFiles> certificate;  // Without it, there is no TLS.
-    // Load balancers keep connections for up to 600 s.
+    // Idle connections are closed after this time. It exceeds the 600 s of load balancers.
     std::chrono::milliseconds idle_timeout{620'000};
     // During stop(), idle connections stay open this long, because a request can be on its way.
     std::chrono::milliseconds idle_grace{0};
@@ -49,8 +49,8 @@ class Gateway {
     std::size_t max_pending = 10'000;
     std::uint64_t max_body_bytes = 5 << 20;
     std::uint64_t max_witness_bytes = 513 << 20;  // A .wtns file of 2^24 wires fits.
-    // A larger witness is stored in parts. The value 0 means 1 MiB with object storage, and
-    // otherwise 32 MiB, which workers of release 2 can read.
+    // A witness up to this size is stored with its task, and a larger one in parts. The value 0
+    // means 1 MiB with object storage, and otherwise 32 MiB, as workers of release 2 read no parts.
     std::size_t max_small_witness_bytes = 0;
     std::size_t upload_part_bytes = 4 << 20;
     std::chrono::milliseconds sweep{5'000};  // Ended uploads are deleted at this interval.
@@ -64,7 +64,7 @@ class Gateway {
     // After this much processor time, the remaining tasks of a batch get status 429.
     std::chrono::milliseconds max_batch_time{5'000};
     std::filesystem::path upload_folder = "/tmp";  // Registrations keep their files here.
-    std::size_t store_threads = 16;  // A project may run this many quick calls at a time.
+    std::size_t store_threads = 16;  // A project may run this many short database calls at a time.
     // Requests that wait for a task read it at least this often, because notifications can be lost.
     std::chrono::milliseconds poll_interval{2'000};
     std::chrono::milliseconds heartbeat{15'000};  // Idle event streams get a comment this often.
@@ -76,7 +76,7 @@ class Gateway {
     Access::Options access;
     // Whether other machines can reach the gateway without an API key, which causes a warning.
     bool is_open = false;
-    Pools pools;
+    Pools pools;  // The groups of workers for which /metrics reports the demand to autoscalers.
     // This optional callback adds the metrics of the process and of its other services to /metrics.
     std::function<status::Metrics()> more_metrics;
   };

@@ -30,7 +30,7 @@ class SourceFile {
   // A statement with `===`, `<==` or `==>`.
   struct Constraint {
     std::uint32_t line = 0;
-    std::set<std::string_view> words;
+    std::set<std::string_view> words;  // The distinct tokens.
     std::vector<std::string_view> tokens;
   };
 

@@ -18,7 +18,7 @@ struct DeclaredInput {
   std::uint32_t size = 0;      // The number of values.
   std::uint32_t position = 0;  // The index of the first value among the values of all inputs.
   std::uint32_t signal = 0;    // The index of the first value among the program's signals.
-  std::uint32_t number = 0;    // The wire of the first value; see statement::InputSignal.
+  std::uint32_t number = 0;    // The wire of the first value, if circom has kept all inputs.
 };
 
 // The inputs that a witness program declares. The program stores only the hashes of their names.
@@ -61,8 +61,8 @@ class DeclaredInputs {
   bool are_known_ = false;
 };
 
-// Fails with invalid_argument unless the input has `size` values. Pass 0 for an unknown name, which
-// snarkjs ignores if it has no values.
+// Fails with invalid_argument unless the input has `size` values. For a name that the circuit
+// lacks, pass 0: like snarkjs, this accepts such an input if it has no values.
 base::Status check_size(const Input& input, std::uint32_t size);
 base::Error missing_inputs(std::size_t given_values, std::uint32_t wanted_values);
 

@@ -18,8 +18,8 @@ namespace zkp::prover::witness::inline ZKP_CURVE {
 base::Result<statement::InputSignals> match_inputs(const Inputs& inputs,
                                                    statement::InputSignals signals);
 
-// Returns the first `count` signals of the circuit, which are the public signals of its proofs.
-// Only inputs have a value in the result, and buses that are given field by field have none.
+// Returns the values of the circuit's `count` public signals, as far as the inputs determine them.
+// Outputs have no value in the result, and neither have buses that are given field by field.
 // REQUIRES: match_inputs() accepts the inputs.
 std::vector<std::optional<field::Fr>> known_public_signals(
     const Inputs& inputs, std::span<const statement::InputSignal> signals, std::size_t count);

@@ -21,7 +21,7 @@ using field::Uint256;
 using nlohmann::json;
 
 constexpr std::size_t kMaxDepth = 32;  // Real circuits nest lists and buses far less deeply.
-// The total size of all names. A short text can exceed it, as each field repeats its bus's name.
+// The limit for all names together. A short text can reach it, as fields repeat their bus's name.
 constexpr std::size_t kMaxBytesOfNames = std::size_t{16} << 20;
 
 constexpr const char* kReducedWarning =

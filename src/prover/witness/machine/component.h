@@ -27,7 +27,7 @@ struct Component {
 
 // Native versions of the functions with which a circom 0.5 program looks up names. They save time,
 // because each access to another component's signal needs up to four lookups. The arguments of each
-// function are an address for the result, a component and the hash of a name.
+// function are an address for the result, a component's number and the hash of a name.
 struct Lookups {
   // The positions of the functions in Code::functions.
   static constexpr std::uint32_t kComponent = 84, kComponentSizes = 86, kSignal = 88,

@@ -10,7 +10,7 @@ namespace zkp::prover::witness::inline ZKP_CURVE {
 // A field element as circom's programs store it in their memory. It need not be aligned.
 // Source: the functions named Fr_... in the programs.
 struct [[gnu::packed]] Element {
-  // This bit of `form` marks a long element, stored in `limbs`. A short element is in `value`.
+  // This bit of `form` marks a "long" element, stored in `limbs`. A "short" one fits into `value`.
   static constexpr std::uint32_t kLong = 0x80000000;
   // If this bit of `form` is set, `limbs` holds the element in Montgomery form, even for a short
   // element. Otherwise, the limbs of a long element are in standard form.

@@ -42,7 +42,7 @@ class FailedChecks {
   bool is_fatal(std::uint32_t code);
 
  private:
-  // After such a read, a constraint can fail although the final witness will satisfy it.
+  // After a read of an unassigned signal, a check can fail that the final witness will satisfy.
   bool has_read_unassigned_signal_ = false;
 };
 
@@ -50,8 +50,8 @@ class FailedChecks {
 std::optional<std::string> location_of_check(const std::array<std::uint32_t, 3>& arguments,
                                              std::span<const DataSegment> data);
 
-// Returns the error for a call of runtime.error. The source location comes from `data`, which is
-// constant and so reveals no input. Kind::call_import describes `arguments`.
+// Returns the error for a call of runtime.error, given its arguments 0 (the code), 4 and 5. The
+// source location comes from `data`, which is constant and so reveals no input.
 base::Error error_of_check(const std::array<std::uint32_t, 3>& arguments,
                            std::span<const DataSegment> data);
 

@@ -96,7 +96,7 @@ std::optional<Counter> find_counter(const Code& code, const Function& init) {
                  static_cast<std::uint32_t>(store->offsets[1])};
 }
 
-// Finds the end of the signals: `init` stores into the next word that word's own address plus 4.
+// Locates the signals. They end at the word into which `init` stores that word's address plus 4.
 std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
                                          const Counter& counter, const Interface& found) {
   SignalMemory signals{.labels_address = counter.address + 4 * (1 + found.input_count)};

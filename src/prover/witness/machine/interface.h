@@ -48,9 +48,9 @@ struct Interface {
   DeclaredInputs inputs;             // The inputs are always known for circom 0.5.
   // Whether circom has kept a wire for every input, so that DeclaredInput::number is that wire.
   bool inputs_are_wires = false;
-  // Only circom 0.5 has lookups, and they are unset if the program's functions were rearranged.
+  // Native replacements for circom 0.5's name lookups. They are unset if functions were rearranged.
   std::optional<Lookups> lookups;
-  // The signals are unset if the program does not have circom's usual memory layout.
+  // Where the signals are in memory. This is unset if the program lacks circom's usual layout.
   std::optional<SignalMemory> signals;
 };
 

@@ -14,8 +14,8 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-// circom's programs need 21 registers for each template, and calls as deep as their templates and
-// functions are nested.
+// The limits for the registers of all active calls, and for the depth of calls. circom's programs
+// need 21 registers for each template, and calls as deep as templates and functions are nested.
 constexpr std::size_t kMaxRegisters = 1 << 22;
 constexpr std::size_t kMaxCalls = 100'000;
 // Limits are checked after this many instructions, which take less than 10 ms.

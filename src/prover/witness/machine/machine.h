@@ -18,7 +18,7 @@
 namespace zkp::prover::witness::inline ZKP_CURVE {
 
 struct MachineOptions {
-  std::chrono::milliseconds time;
+  std::chrono::milliseconds time;  // The time limit for all calls together, counted from start().
   std::stop_token stop = {};
   // The callback for each line that the circuit logs with log(). Lines may contain private inputs.
   std::function<void(std::string_view line)> log = {};
@@ -82,7 +82,7 @@ class Machine {
   base::Pages registers_;
   std::uint64_t memory_bytes_;
   std::vector<std::string> messages_;  // The error messages that the program has printed.
-  std::string line_;                   // The part of the current log line that is complete.
+  std::string line_;                   // The log line so far, until the program ends it.
   FailedChecks failed_checks_;
   bool in_import_ = false;
   Observer* observer_ = nullptr;

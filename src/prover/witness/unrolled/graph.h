@@ -31,9 +31,8 @@ struct Node {
   friend bool operator==(const Node&, const Node&) = default;
 };
 
-// The bounds of a node's value. A node has them only if it is "small", which means
-// value
-//  < 2^62. Field elements above r / 2 count as negative.
+// The bounds of a node's value. A node has them only if it is "small", which means that its
+// absolute value is always below 2^62. Field elements above r / 2 count as negative.
 struct Range {
   std::int64_t min = 0, max = 0;
 

@@ -6,8 +6,8 @@ namespace zkp::prover::witness::inline ZKP_CURVE {
 
 namespace {
 
-// The largest program that we know, which checks an email header, needs 40,000 paths of at most 120
-// conditions, and 20 million steps.
+// Beyond these limits, is_exhausted() is true. The largest program that we know, which checks an
+// email header, needs 40,000 paths of at most 120 conditions, and 20 million steps of work.
 constexpr std::size_t kMaxPaths = 4'000'000;
 constexpr std::uint64_t kMaxParts = 20'000'000;  // The limit for all joined paths together.
 constexpr std::uint32_t kMaxConditions = 5000;   // The limit also bounds the depth of recursion.

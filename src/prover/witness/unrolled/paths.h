@@ -53,16 +53,16 @@ class Paths {
   struct Path {
     PathId parent = kAlways;
     NodeId condition = 0;       // The condition that splits the parent.
-    std::vector<PathId> parts;  // Only a joined path has parts.
+    std::vector<PathId> parts;  // If join() made this path, it is the union of these.
     bool impossible = false;
     std::uint32_t depth = 0;  // The number of nested conditions.
   };
-  // Counts steps of work, such as comparisons. Returns false once the paths are exhausted.
+  // Counts steps of work, such as comparisons. Returns false once is_exhausted() is true.
   [[nodiscard]] bool count_work(std::uint64_t steps = 1) const;
   static PathId other_half(PathId path) { return path ^ 1; }
   [[nodiscard]] bool is_half(PathId path) const { return path > 1 && paths_[path].parts.empty(); }
 
-  static constexpr PathId kNever = 1;
+  static constexpr PathId kNever = 1;  // This path contains no inputs.
 
   Graph& graph_;
   const std::stop_token stop_;

@@ -52,7 +52,7 @@ enum class StepKind : std::uint8_t {
   // These have wide operands and a small result.
   wide_equal,  // Both operands are in the same form.
   wide_less,   // Both operands are in standard form.
-  wide_bits,   // The step takes the b lowest bits of a >> c, where b and c are plain numbers.
+  wide_bits,   // The b lowest bits of a >> c, where b and c are numbers and not places.
   // These convert between the forms.
   to_montgomery,
   to_standard,
@@ -81,7 +81,7 @@ struct Steps {
   // The constants fill the first small places, and the wide places after the inputs.
   std::vector<std::int64_t> small_constants;
   std::vector<Uint256> wide_constants;
-  std::uint32_t small_places = 0, wide_places = 0;
+  std::uint32_t small_places = 0, wide_places = 0;  // The lengths of the two arrays.
   std::vector<Step> steps;
   bool omits_logs = true;  // Whether the program may call log(), which steps cannot do.
 

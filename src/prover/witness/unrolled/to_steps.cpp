@@ -54,7 +54,7 @@ constexpr Uses uses_of(StepKind kind) {
 
 constexpr std::uint32_t kNone = std::numeric_limits<std::uint32_t>::max();
 constexpr std::uint32_t kMaxPlaces = 1 << 22;
-// Until all places are numbered, these bits mark constants and inputs.
+// Until number_places() assigns the final indices, these bits mark places of constants and inputs.
 constexpr std::uint32_t kConstant = 1 << 23;
 constexpr std::uint32_t kInput = 1 << 30;
 

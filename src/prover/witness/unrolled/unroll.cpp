@@ -97,8 +97,8 @@ class Unroller {
       ZKP_CHECK(write_element(image_.buffer_address, operand_of(graph_.input(value))));
       return call(image_.set_input, {0, 0, input.signal + index, image_.buffer_address});
     }
-    // A circom 2 program copies an input from its buffer to the signal, unless the input is a short
-    // number. So the buffer gets a long number, and step_field() replaces the copy with the node.
+    // A circom 2 program copies an input from its buffer to the signal, unless the input fits into
+    // 32 bits. So the buffer gets a larger number, and step_field() copies the node instead.
     constexpr Uint256 kLong = {0, 1, 0, 0};
     const std::uint64_t address = image_.buffer_address;
     if (address + sizeof(kLong) > memory_bytes_) return out_of_bounds();
@@ -440,7 +440,7 @@ class Unroller {
       return {};
     }
     if (size != kWordBytes || address % kWordBytes != 0) {
-      // In a program without function names, the message of a failed assertion begins this way.
+      // In a program without function names, such a store begins a failed assertion's message.
       if (known && size == 1) return abandon_path();
       return cannot_unroll("it stores a part of a number that depends on an input");
     }

@@ -14,7 +14,7 @@ namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // An input signal of a circuit.
 struct Signal {
-  std::uint64_t name_hash = 0;  // See circom/name_hash.h.
+  std::uint64_t name_hash = 0;  // The FNV-1a hash of its name, as hash_of_name() returns it.
   std::uint64_t size = 0;       // The number of values.
 
   friend bool operator==(const Signal&, const Signal&) = default;
@@ -31,8 +31,8 @@ struct Unrolled {
 };
 
 struct UnrollLimits {
-  std::uint64_t instructions = 2'000'000'000;
-  std::size_t nodes = 20'000'000;  // A node takes about 50 bytes.
+  std::uint64_t instructions = 2'000'000'000;  // The limit of executed instructions.
+  std::size_t nodes = 20'000'000;  // The limit of graph nodes, which take about 50 bytes each.
   std::stop_token stop = {};
 };
 

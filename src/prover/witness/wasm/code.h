@@ -72,7 +72,7 @@ enum class Kind : std::uint8_t {
   field_copy_many,   // Copies c elements from b to a.
   field_is_true,     // to = a != 0
   field_to_integer,  // to = the lower 32 bits of a, which is negative above r / 2
-  field_to_limbs,    // Converts a to a long element in standard form.
+  field_to_limbs,    // Rewrites a as four 64-bit limbs in standard form.
 };
 
 struct Instruction {
@@ -95,7 +95,7 @@ struct Function {
 
 struct Code {
   std::vector<Instruction> instructions;
-  // Imports are left out, so a position is the index minus their number.
+  // A function's "position" in this list is its WebAssembly index minus the number of imports.
   std::vector<Function> functions;
 };
 

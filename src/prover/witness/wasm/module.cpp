@@ -15,7 +15,7 @@ using base::ByteView;
 
 constexpr std::array<std::uint8_t, 8> kStart = {0, 'a', 's', 'm', 1, 0, 0, 0};
 constexpr std::uint32_t kMaxPages = 65536;
-// circom 0.5 puts its stack at the end of whatever memory it gets. Only used pages take space.
+// The pages added for circom 0.5's stack, which is at the memory's end. Only used pages take space.
 constexpr std::uint32_t kStackPages = 4096;
 // Browsers have the same limits (WebAssembly JavaScript Interface, "Implementation-defined
 // Limits"). circom 0.5 needs a table element for each component.
@@ -258,7 +258,7 @@ class ModuleReader {
     ZKP_TRY(const SizeLimits limits, read_limits(reader, "memory"));
     module_.max_memory_pages = static_cast<std::uint32_t>(std::min<std::uint64_t>(
         {limits_.memory_bytes / Module::kPageBytes, kMaxPages, limits.max.value_or(kMaxPages)}));
-    // circom 0.5 asks for 2000 pages, whatever it needs.
+    // The minimum is ignored for circom 0.5, which asks for 2000 pages whatever it needs.
     if (module_.compiler == Compiler::circom_05) return {};
     return need_memory(limits.min * Module::kPageBytes);
   }

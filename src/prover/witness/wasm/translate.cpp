@@ -20,7 +20,7 @@ constexpr std::size_t kMaxBlocks = 1'000'000;
 // Only this many values at the top of the operand stack may be deferred (see Value), so that the
 // work for an instruction does not grow with the stack.
 constexpr std::size_t kMaxDeferred = 64;
-// A program of 6 MB has 142,000 instructions.
+// The limit for a whole translated program. A .wasm of 6 MB gives 142,000 instructions.
 constexpr std::size_t kMaxInstructions = 16'000'000;
 
 enum Opcode : std::uint8_t {
@@ -634,8 +634,8 @@ class FunctionTranslator {
   std::size_t max_stack_ = 0;
   std::vector<Block> blocks_;
   std::uint32_t last_target_ = 0;  // The last position that a jump or a call can lead to.
-  bool dead_ = false;
-  std::size_t dead_blocks_ = 0;  // The number of open blocks that began in dead code.
+  bool dead_ = false;              // Whether the current code is unreachable.
+  std::size_t dead_blocks_ = 0;    // The number of open blocks that began in dead code.
 };
 
 }  // namespace

@@ -158,7 +158,7 @@ http::Awaitable<std::optional<http::Response>> Access::admit(http::Request& requ
   co_return std::nullopt;
 }
 
-// Without API keys, tokens come from the key with the empty id.
+// If the gateway needs no API keys, tokens have the empty key id, which stands for an admin key.
 http::Awaitable<base::Result<std::shared_ptr<KnownKeys::Key>>> Access::find_key(
     const std::string& id) {
   if (keys_) co_return co_await keys_->find(id);

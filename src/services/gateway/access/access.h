@@ -19,14 +19,14 @@ struct Caller {
   network::store::Role role = network::store::Role::read;
   std::uint64_t max_pending_tasks = 0;  // The project's quota, or 0 for none.
   std::string key_id;                   // The id is empty if the gateway needs no API keys.
-  bool has_session = false;             // The request has a session token instead of a key.
+  bool has_session = false;             // The sender is logged in to the dashboard.
   bool sees_all_metrics = false;
   // A visitor is an application's end user, whose browser has a token (tokens.h). The id is empty
   // for all other callers.
   std::string visitor;
   std::vector<std::string> circuits;  // A visitor may use only these circuits.
   std::size_t max_request_bytes = 0;  // This limit applies only to visitors.
-  // The rate limits of the key and of the token. Each has already counted this request.
+  // The rate limits of the API key and of a visitor's token. Both have counted this request.
   std::vector<std::shared_ptr<RateLimit>> rates = {};
 
   [[nodiscard]] bool is_visitor() const { return !visitor.empty(); }
@@ -58,8 +58,8 @@ bool sees_all_metrics(const network::http::Request& request);
 // Returns the project to which the request's tasks and circuits belong.
 const statement::ProjectId& project_of(const network::http::Request& request);
 
-// The names of the cookie with the dashboard's token. Browsers accept the first name only over
-// HTTPS and only from this host, so no other page can set that cookie.
+// The names of the dashboard's session cookie over HTTPS and over HTTP. Because of the prefix
+// __Host-, browsers let only this host set the first one, and only over HTTPS.
 inline constexpr const char* kSecureSessionCookie = "__Host-zkp_session";
 inline constexpr const char* kSessionCookie = "zkp_session";
 
@@ -102,7 +102,7 @@ class Access {
 
   [[nodiscard]] const Tokens& tokens() const { return tokens_; }
 
-  // REQUIRES: admit() is not called afterwards.
+  // Ends the thread that reloads the keys. REQUIRES: admit() is not called afterwards.
   void stop() { keys_.reset(); }
 
  private:

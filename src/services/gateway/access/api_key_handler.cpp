@@ -17,9 +17,9 @@ using base::ErrorCode;
 using network::store::ApiKey;
 using nlohmann::ordered_json;
 
-// Each gateway reads all keys every second, so the API limits their number. Commands do not.
+// The API limits a project's keys, as gateways reload all keys every second. `zkp keys` does not.
 constexpr std::size_t kMaxKeys = 1'000;
-constexpr std::uint64_t kMaxLimit = 1'000'000;
+constexpr std::uint64_t kMaxLimit = 1'000'000;  // The highest request rate or task quota of a key.
 
 // Reads an optional limit. `creator_limit` is the default and the maximum, or 0 for no limit.
 std::uint64_t read_limit(const nlohmann::json& body, const char* member,

@@ -28,9 +28,9 @@ class ApiKeyHandler {
   Reply revoke(const Request& request) const;
 
  private:
-  // Returns the keys of the caller's project before a change. Fails with conflict if the gateway
-  // needs no keys, and with permission_denied if the caller's key was revoked. Unlike Access, this
-  // reads the store and not a cache, so that a revoked key cannot create another one.
+  // Checks that the caller may change keys, and returns those of its project. Fails with conflict
+  // if the gateway needs no keys, and with permission_denied if the caller's key was revoked.
+  // Unlike Access, this reads the store and not a cache, so a revoked key cannot create another.
   [[nodiscard]] base::Result<std::vector<network::store::ApiKey>> keys_to_change(
       const Caller& caller) const;
 

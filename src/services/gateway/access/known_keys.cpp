@@ -8,8 +8,8 @@
 namespace zkp::services::gateway {
 namespace {
 
-constexpr std::chrono::seconds kMaxReloadTime{5};
-constexpr std::chrono::milliseconds kMinPause{20};
+constexpr std::chrono::seconds kMaxReloadTime{5};   // find() allows a reload this much time.
+constexpr std::chrono::milliseconds kMinPause{20};  // find() polls the cache at most this often.
 
 }  // namespace
 

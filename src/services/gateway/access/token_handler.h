@@ -11,7 +11,7 @@ class TokenHandler {
  public:
   static constexpr std::chrono::hours kSessionDuration{12};
 
-  // Gateway::Options describes `cors_origins`. REQUIRES: the references outlive the handler.
+  // Visitors' tokens are issued only for `cors_origins`. REQUIRES: references outlive the handler.
   TokenHandler(const Tokens& tokens, const base::Clock& clock, base::Random& random,
                std::vector<std::string> cors_origins)
       : tokens_(tokens), clock_(clock), random_(random), cors_origins_(std::move(cors_origins)) {}
@@ -21,8 +21,8 @@ class TokenHandler {
   Reply issue(const network::http::Request& request) const;
   // Serves GET /api/v1/session, which describes the sender.
   static Reply show_session(const network::http::Request& request);
-  // These serve POST and DELETE /api/v1/session. The dashboard's token is in a cookie, because
-  // EventSource cannot send other headers, and because scripts cannot read this cookie.
+  // These serve POST and DELETE /api/v1/session, which set and clear the dashboard's token. It is
+  // in a cookie, because EventSource cannot send other headers, and scripts cannot read the cookie.
   Reply log_in(const network::http::Request& request) const;
   static Reply log_out(const network::http::Request& request);
 

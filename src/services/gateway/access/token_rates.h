@@ -34,7 +34,7 @@ class TokenRates {
     std::shared_ptr<RateLimit> rate;
   };
 
-  // Runs only when the map has doubled, so that the amortized cost of a new token is constant.
+  // Removes expired tokens. It runs only when the map has doubled, for a constant amortized cost.
   void remove_ended(base::Time now) {
     std::erase_if(used_, [&](const auto& entry) { return entry.second.end <= now; });
     remove_at_ = 2 * used_.size() + kFewTokens;
@@ -44,7 +44,7 @@ class TokenRates {
 
   std::mutex mutex_;
   std::map<std::string, Used> used_;
-  std::size_t remove_at_ = kFewTokens;
+  std::size_t remove_at_ = kFewTokens;  // Expired tokens are removed at this size of used_.
 };
 
 }  // namespace zkp::services::gateway

@@ -11,7 +11,7 @@
 namespace zkp::services::gateway {
 
 // The limits of a token for a visitor, an application's end user. The visitor may submit tasks for
-// these circuits, and follow them.
+// the listed circuits, and read the status and the results of such tasks.
 struct VisitorLimits {
   std::string visitor;                // The application chooses this id, or it is random.
   std::vector<std::string> circuits;  // The circuits' names, without sizes and versions.
@@ -24,7 +24,7 @@ struct VisitorLimits {
 // The permissions that a token carries.
 struct Grant {
   std::string key_id;  // This API key issued the token. Revoking it invalidates the token.
-  base::Time end{};
+  base::Time end{};    // The token expires at this time.
   // A session of the dashboard has no limits, and has all permissions of its API key.
   std::optional<VisitorLimits> limits;
   friend bool operator==(const Grant&, const Grant&) = default;

@@ -23,7 +23,7 @@ class CircuitHandler {
   // Returns a family or a circuit. The path parameters are `type` and, optionally, `sizes`. The
   // type can also contain the sizes or a version ("merkle_tree/3,2", "vote@2").
   Reply get(const Request& request);
-  // These have the same parameters as get(). The sizes can also be in the query: ?shape=3,2.
+  // These take the path parameters of get(). The sizes can also be in the query: ?shape=3,2.
   Reply verification_key(const Request& request);
   Reply solidity_verifier(const Request& request);
   // These find the key by the path parameter `digest`, even if its circuit has been deleted.

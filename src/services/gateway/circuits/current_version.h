@@ -6,8 +6,8 @@
 
 namespace zkp::services::gateway {
 
-// Serves PUT /api/v1/circuits/{type}/current, which changes the current version of a registered
-// circuit. The response describes the consequences for verifiers. Blocks, and is thread-safe.
+// Serves PUT /api/v1/circuits/{type}/current, which selects the version that a circuit's name alone
+// refers to. The response says whether verifiers need a new key. Blocks, and is thread-safe.
 base::Result<network::http::Response> change_current_version(const network::http::Request& request,
                                                              const CircuitDirectory& directory,
                                                              network::store::Store& store,

@@ -88,8 +88,9 @@ base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project
           fmt::format("want a name or a version, such as {}", found->id.id_in_project())};
 }
 
-// The order of the steps matters. A registration that has not pinned a file yet will touch it after
-// `now`, or find that it is gone. A registration that has released its pin is in the inventory.
+// Removes the files that no circuit or running registration uses. The order of the steps matters. A
+// registration that has not pinned a file yet will mark it as used after `now`, which prevents the
+// removal, or find that it is gone. One that has released its pin is already in the inventory.
 base::Status DeletionHandler::remove_if_unused(const statement::ProjectId& project,
                                                const std::set<std::string>& digests) const {
   ZKP_TRY(const base::Time now, deps_.store.now());

@@ -9,7 +9,7 @@
 
 namespace zkp::services::gateway {
 
-// A cache of the sizes of circuits' files. The content of a digest never changes. Thread-safe.
+// A cache of the sizes of circuits' files, by digest. Entries never become stale. Thread-safe.
 class FileSizes {
  public:
   // REQUIRES: the store outlives this object.

@@ -86,7 +86,8 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   Circuit circuit{.circuit_digest = upload.r1cs ? upload.r1cs->digest() : "",
                   .key_digest = upload.zkey->digest(),
                   .program_digest = upload.wasm->digest()};
-  // Checking a large key takes minutes, so this may be the retry of a client that has timed out.
+  // If the latest version has the same files, the check is skipped. It takes minutes for a large
+  // key, so this request may be the retry of a client that has timed out.
   if (!upload.sym && !upload.example) {
     ZKP_TRY(const auto versions, deps_.store.circuits_of({upload.caller.project, upload.name}, 1));
     if (!versions.empty() && have_same_files(versions.back(), circuit) &&
@@ -156,7 +157,7 @@ base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
   return registration;
 }
 
-// The project may have the file already, from a time when its quota was higher.
+// A file above the quota passes if the project may have stored it when its quota was higher.
 base::Status Registry::check_file_size(const statement::ProjectId& project,
                                        std::uint64_t size_bytes) const {
   if (size_bytes <= quota_.max_bytes) return {};
@@ -192,7 +193,7 @@ base::Result<network::store::VersionLimits> Registry::check_quota(
   return limits;
 }
 
-// Retries, because another gateway may concurrently delete a circuit that has the same files.
+// Stores the files and the record. Retries, as another gateway may be deleting the same files.
 base::Result<Circuit> Registry::store(const CircuitUpload& upload, const Circuit& circuit,
                                       const network::store::VersionLimits& limits,
                                       const std::stop_token& stop) {

@@ -24,9 +24,9 @@ struct CircuitUpload {
   std::optional<TemporaryFile> r1cs, wasm, zkey, sym;
   std::optional<base::GrowingSecret<std::uint8_t>> example;  // The content of input.json.
   std::vector<network::store::Upload> uploads;  // These files were sent before this request.
-  // If this is true, a key with which anybody can forge proofs is accepted, as `insecure`.
+  // Whether to accept a key with which anybody can forge proofs. It is then labelled `insecure`.
   bool allow_insecure_setup = false;
-  // The client knows that the powers of tau are unsafe, so the set-up is `development` at best.
+  // The client says that the powers of tau are unsafe, so the key's label is `development` at best.
   bool has_unsafe_powers = false;
 };
 

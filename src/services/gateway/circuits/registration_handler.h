@@ -22,7 +22,7 @@ namespace zkp::services::gateway {
 // upload. Thread-safe.
 class RegistrationHandler {
  public:
-  static constexpr std::size_t kMaxUploads = 8;
+  static constexpr std::size_t kMaxUploads = 8;  // The limit of concurrent registrations.
 
   struct Options {
     std::filesystem::path upload_folder;
@@ -45,16 +45,16 @@ class RegistrationHandler {
   using Reply = base::Result<network::http::Response>;
   network::http::Awaitable<Reply> put(const Request& request, network::http::BodySource& body);
 
-  // Cancels the running checks.
+  // Makes running and later registrations fail with `cancelled`.
   void stop() { stop_.request_stop(); }
 
  private:
   class WindowMemory;
-  using UploadIds = std::map<std::string, std::string>;  // The key is the kind of file.
+  using UploadIds = std::map<std::string, std::string>;  // Maps "zkey" etc. to an upload's id.
   network::http::Awaitable<base::Status> receive(network::http::MultipartReader& parts,
                                                  CircuitUpload& upload, UploadIds& ids);
   base::Status begin_file(const std::string& name, CircuitUpload& upload) const;
-  // Assembles the parts of these uploads into the files of `upload`.
+  // Reads the earlier uploads that `ids` names into the temporary files of `upload`.
   base::Status collect(const UploadIds& ids, CircuitUpload& upload) const;
   base::Status append(const CircuitUpload& upload, files::Kind kind, TemporaryFile& file,
                       std::string_view piece) const;

@@ -26,7 +26,7 @@ using nlohmann::ordered_json;
 using std::chrono::days;
 
 constexpr days kDefaultPeriod{30}, kMaxPeriod{366};
-constexpr std::size_t kMaxSeries = 500;  // The limit applies to each metric and each status.
+constexpr std::size_t kMaxSeries = 500;  // Each metric has at most this many series per status.
 constexpr std::size_t kDateLength = 10;
 
 std::string date_text(Day day) { return base::to_rfc3339(day).substr(0, kDateLength); }

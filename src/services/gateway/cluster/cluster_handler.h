@@ -26,10 +26,10 @@ class ClusterHandler {
  public:
   using Reply = base::Result<network::http::Response>;
   struct Options {
-    std::size_t max_pending;
+    std::size_t max_pending;  // At most this many tasks may wait.
     std::string version;
     std::filesystem::path https_certificate;  // The path is empty without HTTPS.
-    bool has_pools;
+    bool has_pools;                           // An autoscaler starts workers when there are tasks.
     bool is_open;  // Other machines can use this gateway without an API key.
   };
   // REQUIRES: all of these objects outlive the handler.
@@ -42,7 +42,7 @@ class ClusterHandler {
   ClusterHandler(Options options, const Dependencies& deps)
       : options_(std::move(options)), deps_(deps) {}
 
-  // Returns a state that was read after the request had arrived.
+  // Reuses the project's last response if its query began after this request `arrived`.
   Reply get(const network::http::Request& request, std::chrono::steady_clock::time_point arrived);
 
  private:

@@ -10,9 +10,9 @@
 
 namespace zkp::services::gateway {
 
-// A time series of a project's tasks over the last kSteps intervals ("steps"). To answer a query,
-// the store has to read every task in it. Each interval is therefore read only once, except for the
-// last 30 seconds, which can still change.
+// A time series of a project's tasks over the last kSteps intervals ("steps"). A query is slow, as
+// the store reads every task of the interval. Each interval is therefore read only once, except for
+// the last 30 seconds, which can still change. Anything older is called "settled".
 //
 // If the network was busy, the first refresh reads only the latest steps, and later refreshes add
 // the earlier ones. This class is not thread-safe.
@@ -24,7 +24,7 @@ class History {
   History(network::store::TaskStore& store, statement::ProjectId project, base::Duration step)
       : store_(store), project_(std::move(project)), step_(step) {}
 
-  // Reads what is new, and then earlier steps until `budget` is used up.
+  // Reads the activity since the last call, and then earlier steps until `budget` has elapsed.
   base::Status refresh(base::Time now, std::chrono::milliseconds budget);
   // Returns the body for GET /api/v1/statistics. REQUIRES: the last refresh() has succeeded.
   [[nodiscard]] nlohmann::ordered_json json() const;
@@ -47,7 +47,7 @@ class History {
   Steps past_;    // The steps from `from_` to `settled_`.
   Steps latest_;  // The steps since `settled_`.
   base::Time from_{}, settled_{}, now_{};
-  base::Duration max_read_ = std::chrono::seconds(15);  // One query covers at most this time.
+  base::Duration max_read_ = std::chrono::seconds(15);  // The longest interval of one query.
 };
 
 }  // namespace zkp::services::gateway

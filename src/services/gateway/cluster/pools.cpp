@@ -12,9 +12,9 @@ constexpr std::size_t kMaxPools = 32, kMaxPoolName = 63;
 constexpr std::uint64_t kMaxPoolMib = 1 << 30;
 // A worker needs this much memory to make the key of the largest built-in circuit.
 constexpr std::uint64_t kSetupBytes = 512 << 20;
-// A task cannot be split among workers, so a long task demands one slot, not one for each minute.
+// A task adds at most this to its pool's demand, because more workers cannot speed up one task.
 constexpr double kMaxSecondsPerTask = 60;
-// Autoscalers round, so without a minimum the shortest tasks would start no worker.
+// The minimum demand of a pool with tasks. An autoscaler could round a lower one to no worker.
 constexpr double kMinDemandSeconds = 1;
 
 struct PoolWork {
@@ -77,7 +77,7 @@ base::Result<Pools> Pools::parse(std::string_view text) {
   return parsed;
 }
 
-// The memory of a circuit without a key is not known yet. Any worker tries to make the key.
+// `memory_bytes` is 0 for a circuit without a key, which then counts as needing kSetupBytes.
 std::size_t Pools::index_for(std::uint64_t memory_bytes) const {
   const std::uint64_t needed =
       memory_bytes > 0 ? memory_bytes : std::min(kSetupBytes, pools_.back().memory_bytes);

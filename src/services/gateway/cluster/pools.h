@@ -17,11 +17,11 @@ namespace zkp::services::gateway {
 // are immutable.
 class Pools {
  public:
-  // Parses a list of the form NAME=MIB,NAME=MIB,... It can be in any order, or empty.
+  // Parses NAME=MIB,NAME=MIB,... where MIB is one worker's memory. Any order or no pool is allowed.
   static base::Result<Pools> parse(std::string_view text);
 
   [[nodiscard]] bool empty() const { return pools_.empty(); }
-  // Counts each task once, for the smallest pool that can run it. Idle pools have the value 0.
+  // Adds each pool's metrics. A task counts only for the smallest pool that can run it.
   void add_metrics(std::span<const network::store::Backlog> backlog,
                    status::Metrics& metrics) const;
 

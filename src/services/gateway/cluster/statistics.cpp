@@ -18,7 +18,7 @@ struct Period {
 };
 constexpr Period kPeriods[] = {{"15m", 15s}, {"1h", 1min}, {"6h", 6min}, {"24h", 24min}};
 constexpr std::chrono::milliseconds kBudget = 500ms;  // One refresh may take this long.
-constexpr auto kEvictAfter = 10min;  // A view without requests is evicted after this time.
+constexpr auto kEvictAfter = 10min;  // An unused History is dropped after this time.
 
 }  // namespace
 

@@ -52,7 +52,7 @@ class CircuitDirectory {
 // Returns a not_found error. It does not quote the name, which could be a misplaced private input.
 base::Error unknown_circuit();
 
-// Fails with conflict if the circuit's trial (its first proof) has failed, and gives the reason.
+// Fails with conflict and the reason if the circuit's status is "rejected" (see status_of()).
 base::Status check_takes_tasks(const network::store::Circuit& circuit);
 
 // Returns "available" if a proof with the circuit's key has been verified, "rejected" if a task has

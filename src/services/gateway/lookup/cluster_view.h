@@ -28,14 +28,14 @@ struct ClusterState {
     std::string id, reason;
   };
   struct Worker {
-    std::string id, version, kernels;
+    std::string id, version, kernels;  // `kernels` names the instruction set of its arithmetic.
     // The state is "active", "suspect", "draining", "quarantined" or "dead", or "unknown" if there
     // is no leader.
     std::string state;
-    std::uint64_t slots = 0, used = 0;
+    std::uint64_t slots = 0, used = 0;  // How many tasks it can run at once, and how many it runs.
     std::uint64_t memory_bytes = 0;
     std::string reason;     // The reason why the worker is quarantined.
-    bool draining = false;  // If it is dead, it has finished its tasks before leaving.
+    bool draining = false;  // It gets no new tasks. If it is also dead, it left on purpose.
     statement::ProofSystems proof_systems = {statement::kGroth16};  // The set is empty if unknown.
   };
   struct Certificate {
@@ -44,7 +44,7 @@ struct ClusterState {
   };
   std::string leader_id;       // The id is empty if no leader is known.
   std::string leader_problem;  // The reason why the leader cannot act, or empty.
-  std::uint64_t term = 0;
+  std::uint64_t term = 0;      // The number of the current Raft election term.
   std::vector<Coordinator> coordinators;
   std::vector<WithoutVote> without_vote;
   std::vector<Worker> workers;

@@ -19,7 +19,7 @@ using Worker = ClusterState::Worker;
 
 constexpr base::Duration kMaxClockDifference = std::chrono::seconds(2);
 
-// A suspect worker has been silent for a few seconds only.
+// A "suspect" worker counts too, because it has been silent for only a few seconds.
 bool may_take_tasks(const Worker& worker) {
   return worker.state == "active" || worker.state == "suspect";
 }
@@ -154,7 +154,7 @@ void check_workers(const NetworkState& state, Problems& problems) {
 
 // --- Tasks --------------------------------------------------------------------------------------
 
-// The store can be read, or this code would not run. The usual cause is therefore a full disk.
+// Reports a failed write. The store has just been read, so the usual cause is a full disk.
 void check_store(const NetworkState& state, Problems& problems) {
   if (state.store_problem.empty()) return;
   problems.push_back(
@@ -353,7 +353,7 @@ void check_certificates(const NetworkState& state, Problems& problems) {
 
 const char* name_of(Severity severity) { return severity == Severity::error ? "error" : "warning"; }
 
-// A new leader knows nothing of a worker until it has connected.
+// A worker with memory_bytes == 0 does not count: it has not connected to the new leader yet.
 bool has_worker(const ClusterState& cluster) {
   return std::ranges::any_of(cluster.workers, [](const Worker& worker) {
     return may_take_tasks(worker) && worker.memory_bytes > 0;

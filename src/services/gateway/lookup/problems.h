@@ -34,8 +34,9 @@ struct NetworkState {
   std::string store_problem;    // The reason why the last task could not be stored, or empty.
   // The memory that the largest pending task needs, for each proof system with pending tasks.
   std::map<std::string, std::uint64_t> wanted_memory_bytes;
-  std::optional<base::Time> restored_at;                 // See Store::restored_at().
-  std::vector<network::store::Circuit> failed_circuits;  // Only the caller's project counts.
+  // When it was first noticed that the database was restored from a dump, if it was.
+  std::optional<base::Time> restored_at;
+  std::vector<network::store::Circuit> failed_circuits;  // They are of the caller's project.
   base::Time now;
   // The offset of another clock from this gateway's, not counting the latency of the query.
   struct OtherClock {
@@ -62,7 +63,7 @@ std::string storage_problem_of(const ClusterState& cluster, const network::task:
 // Formats a size, such as "40 MiB" or "1.5 GiB".
 std::string size_text(std::uint64_t bytes);
 
-// Returns the warning for NetworkState::is_open.
+// Returns the warning that other machines can use this gateway without an API key.
 Problem open_gateway();
 
 // Returns a warning during the first day after the database was restored from a dump.

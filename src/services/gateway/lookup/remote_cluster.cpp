@@ -8,8 +8,8 @@ namespace {
 // The key is the id of the coordinator that has replied.
 using Replies = std::map<std::string, const zkp::v1::ClusterDescription*>;
 
-// A coordinator's own reason takes precedence. Coordinators of release 3 report no reason, so the
-// leader's list of members is used too.
+// Lists the coordinators that cannot vote, and why. A coordinator's own reason takes precedence.
+// Those of release 3 report no reason, so the leader's list of members is used too.
 std::vector<ClusterState::WithoutVote> find_without_vote(
     const Replies& replies, const zkp::v1::ClusterDescription* leader) {
   std::map<std::string, std::string> reasons;

@@ -11,8 +11,8 @@
 
 namespace zkp::services::gateway {
 
-// Reads the members of a JSON body by name. Collects all errors, so that one response contains
-// them. Text from the client appears only in pointers, not in messages.
+// Reads the members of a JSON body by name, and collects all errors for one response. A `pointer`
+// is a JSON pointer into the body. The client's text appears only in pointers, not in messages.
 class BodyReader {
  public:
   // Returns whether `value` is an object. Adds an error if it is not, and one for each member that
@@ -39,7 +39,7 @@ class BodyReader {
 };
 
 // Turns the error of one member into an error of the entire body, by prefixing its JSON pointers
-// with `member`.
+// with `member`, which is itself a pointer such as "/inputs".
 base::Error in_member(const std::string& member, base::Error error);
 
 }  // namespace zkp::services::gateway

@@ -13,7 +13,7 @@ namespace zkp::services::gateway {
 struct Operation {
   std::string_view method, pattern;
   std::optional<network::store::Role> role;
-  bool takes_tokens = false;  // Browsers with a token (tokens.h) may use it too.
+  bool takes_tokens = false;  // An application's visitors may use it with a token (tokens.h).
 };
 std::span<const Operation> operations();
 

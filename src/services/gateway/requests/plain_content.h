@@ -10,10 +10,10 @@ namespace zkp::services::gateway {
 // The memory that one byte of JSON may need after parsing. Short numbers are the worst case.
 inline constexpr std::size_t kMemoryPerJsonByte = 64;
 
-// Decompresses JSON or a witness that is held in memory. The content counts towards the request's
-// memory as if the client had sent it uncompressed. For JSON, this also reserves the memory for
-// parsing, so that requests do not hold it while they arrive or wait. The call blocks, and returns
-// the errors of files::unpack() and BodySource::keep().
+// Decompresses JSON or a witness in place, if it is compressed, and reserves the additional memory
+// from `body`. For JSON, this also reserves the memory for parsing, which a request thus does not
+// hold while it arrives or waits in a queue. The call blocks, and returns the errors of
+// files::unpack() and BodySource::keep().
 // REQUIRES: the request's handler is suspended during the call.
 base::Status unpack_in_memory(base::GrowingSecret<std::uint8_t>& content,
                               const files::Wanted& wanted, network::http::BodySource& body);

@@ -37,7 +37,7 @@ class RateLimit {
  private:
   const double per_second_;
   std::mutex mutex_;
-  double allowed_;  // The size of the burst that was allowed at the time updated_at_.
+  double allowed_;  // The requests that were left in the bucket at the time updated_at_.
   Clock::time_point updated_at_;
 };
 

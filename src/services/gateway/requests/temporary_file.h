@@ -13,7 +13,7 @@ namespace zkp::services::gateway {
 // when this object or the process ends. This class is not thread-safe.
 class TemporaryFile {
  public:
-  // Returns the errors that base/os/file.h describes.
+  // Creates an empty file in `folder`. base/os/file.h describes the errors.
   static base::Result<TemporaryFile> make(const std::filesystem::path& folder) {
     ZKP_TRY(base::NewFile file, base::NewFile::create_unnamed(folder));
     return TemporaryFile(std::move(file));

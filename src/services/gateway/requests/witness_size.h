@@ -16,7 +16,7 @@ base::Result<network::store::Circuit> built_in_circuit(const statement::Shape& s
 // Returns what the checker must know about a circuit. REQUIRES: the circuit outlives the result.
 prover::RegisteredKey key_of(const network::store::Circuit& circuit);
 
-// Fails with invalid_argument if the file is too large. `kind` is "witness" or "share".
+// Fails with invalid_argument if a `kind` ("witness" or "share") is too large for the circuit.
 base::Status check_witness_size(const network::store::Circuit& circuit, std::string_view kind,
                                 std::uint64_t size_bytes);
 

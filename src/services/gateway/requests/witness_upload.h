@@ -11,7 +11,7 @@ namespace zkp::services::gateway {
 // The unparsed parts of a multipart request with a task and the witness that the client calculated.
 struct WitnessUpload {
   base::GrowingSecret<std::uint8_t> task;     // This part is JSON.
-  base::GrowingSecret<std::uint8_t> witness;  // The rest of the .wtns file or share.
+  base::GrowingSecret<std::uint8_t> witness;  // The .wtns or share, less what was drained.
   statement::InputKind kind = statement::InputKind::witness;
 };
 
@@ -25,8 +25,8 @@ inline constexpr std::size_t kMemoryPerWitnessByte = 5;
 // A gateway holds at most this much of one witness in memory.
 inline constexpr std::size_t kMaxHeldWitnessBytes = 32 << 20;
 
-// A callback that runs whenever the witness has grown. It may remove bytes from the beginning of
-// the witness, but must leave the last byte.
+// A callback that runs whenever the witness has grown. It may "drain" the witness, which means to
+// store its first bytes elsewhere and remove them, but must leave the last byte.
 using DrainWitness = std::function<network::http::Awaitable<base::Status>(WitnessUpload& upload)>;
 
 // Receives the parts `task` and either `witness` or `share`. Fails with invalid_argument if a part

@@ -66,7 +66,7 @@ class BatchCircuits {
   }
 
  private:
-  // Suggesting a similar name is slow. After this many wrong names, one query checks all others.
+  // Suggesting a similar name is slow, so only this many unknown names of a batch get a suggestion.
   static constexpr std::size_t kMaxSuggestions = 3;
 
   static std::string without_version(const std::string& name) {
@@ -151,7 +151,7 @@ bool ends_batch(const Error& error) {
   return error.code == ErrorCode::unavailable || error.code == ErrorCode::too_large;
 }
 
-// Does the expensive work for a new task, if there is room for it.
+// If the limiter admits another task, parses it, and charges any new built-in key to the project.
 base::Result<ProofRequest> parse_and_charge(const json& task, const KnownCircuits& circuits,
                                             BatchLimiter& limiter, Submissions& submissions) {
   ZKP_CHECK(limiter.take());
@@ -160,7 +160,7 @@ base::Result<ProofRequest> parse_and_charge(const json& task, const KnownCircuit
     limiter.give_back();
     return proof;
   }
-  // Even if the quota refuses the task, the work has been done, so its place stays taken.
+  // Even if charge() refuses the task, the parsing has been done, so the limiter still counts it.
   ZKP_CHECK(submissions.charge(circuits.caller, *proof));
   return proof;
 }

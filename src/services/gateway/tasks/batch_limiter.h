@@ -16,10 +16,10 @@ class BatchLimiter {
   BatchLimiter(const Caller& caller, const network::store::Pending& pending,
                const network::store::PendingLimits& limits, std::chrono::milliseconds max_time);
 
-  // Takes a place for a task. Each task after the first counts as a request for the rate limits.
-  // After resource_exhausted, all further calls return the same error.
+  // Admits one more task, or fails with resource_exhausted, as all further calls then do. Each task
+  // after the first counts as a request for the rate limits.
   base::Status take();
-  // Frees the last place, because its task is refused for another reason.
+  // Undoes the last take(), because its task is refused for another reason.
   void give_back();
 
  private:

@@ -16,9 +16,9 @@ class BuiltInQuota {
   BuiltInQuota(network::store::CircuitStore& store, const prover::Checker& checker)
       : store_(store), checker_(checker) {}
 
-  // Charges a circuit to the project. Fails with resource_exhausted if the circuit needs a new key
-  // that exceeds the project's quota. Blocks only for a built-in circuit that this gateway has not
-  // seen yet.
+  // Charges the circuit's key to the project if it is a new built-in one. Fails with
+  // resource_exhausted if the project would exceed its quota, `max_bytes`. Blocks only for a
+  // built-in circuit that this gateway has not seen yet.
   base::Status charge(const statement::ProjectId& project, const statement::CircuitId& circuit,
                       std::uint64_t max_bytes);
 
@@ -26,7 +26,7 @@ class BuiltInQuota {
   network::store::CircuitStore& store_;
   const prover::Checker& checker_;
   std::mutex mutex_;
-  std::set<statement::CircuitId> paid_;
+  std::set<statement::CircuitId> paid_;  // The circuits that are known to need no further charge.
 };
 
 }  // namespace zkp::services::gateway

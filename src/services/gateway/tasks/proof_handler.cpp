@@ -103,7 +103,7 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
     ZKP_TRY(auto task, deps_.submissions.submit_once(request, *proof, fingerprint));
     return Accepted{std::move(task), std::move(proof->warnings)};
   }
-  // The circuit may have been deleted or replaced since the request was first sent.
+  // A retry still gets its task if the circuit was deleted or replaced after the first request.
   if (proof.error().code == ErrorCode::unavailable) return proof.error();
   ZKP_TRY(earlier, deps_.submissions.find_earlier(request));
   auto task = earlier ? Submissions::repeat(*earlier, fingerprint) : proof.error();
@@ -145,7 +145,7 @@ http::Awaitable<base::Result<network::task::Task>> ProofHandler::find(const Call
                                                                       const TaskId& id) {
   auto task = co_await deps_.lanes.run(Lane::quick, caller.project.value,
                                        [&] { return find_task(caller, id); });
-  // The request may have waited for minutes.
+  // The API key may have been revoked while the request waited, which can take minutes.
   const base::Status allowed = co_await deps_.access.check_again(caller);
   if (!allowed.ok()) co_return allowed.error();
   co_return task;

@@ -23,7 +23,8 @@ class ProofHandler {
  public:
   struct Options {
     std::size_t max_body_bytes = 5 << 20;
-    // Gateway::Options describes the durations below.
+    // How often a waiting request rereads its task, how often an idle event stream gets a comment,
+    // and after what time an event stream ends.
     std::chrono::milliseconds poll_interval{2'000};
     std::chrono::milliseconds heartbeat{15'000};
     std::chrono::milliseconds max_stream_time{300'000};
@@ -54,7 +55,7 @@ class ProofHandler {
   Reply cancel(const Request& request);
   Reply list(const Request& request);
   Reply calldata(const Request& request);  // Calldata is the input of a Solidity verifier.
-  // get() and events() are coroutines that do not block their thread.
+  // get() returns a task, and events() streams its changes. These coroutines block no thread.
   network::http::Awaitable<Reply> get(const Request& request);
   network::http::Awaitable<Reply> events(const Request& request);
 

@@ -22,11 +22,11 @@ struct ProofRequest {
   statement::Statement statement;
   // These digests are set for a registered circuit.
   std::string key_digest, program_digest;
-  base::SecretBytes inputs;  // Their form is given by statement.inputs.
-  statement::ExpectedSignals expected;
+  base::SecretBytes inputs;             // Their form is given by statement.inputs.
+  statement::ExpectedSignals expected;  // The public signals that the proof must have.
   network::task::Options options = {};
-  // The input signals of a registered circuit, if this request is the first to name them. They have
-  // no dimensions, because only the names from a registration are final.
+  // A registered circuit's input signals, if this request is the first to reveal their names (a
+  // .wasm has only hashes). They lack dimensions, which only a registration may set.
   statement::InputSignals named_inputs = {};
   std::vector<base::ErrorDetail> warnings = {};       // Warnings have JSON pointers into the body.
   std::optional<network::store::Upload> upload = {};  // If it is set, it replaces `inputs`.
@@ -35,7 +35,7 @@ struct ProofRequest {
 // The circuits that a request can name.
 struct KnownCircuits {
   const prover::Checker& checker;
-  // Looks up a name that is not a built-in family. See CircuitDirectory.
+  // Looks up a registered circuit by a name such as "vote" or "vote@2", or by its key's digest.
   std::function<base::Result<network::store::Circuit>(const std::string& name)> find_registered;
   Caller caller = {};  // The sender of the request.
 };

@@ -21,7 +21,7 @@ class Submissions {
  public:
   struct Options {
     std::size_t max_pending;
-    // The limit for the large inputs of a project's unfinished tasks, and also its built-in keys.
+    // Limits a project's large inputs of unfinished tasks and, separately, its new built-in keys.
     std::uint64_t max_project_bytes;
   };
   // REQUIRES: the dependencies outlive the object that uses them.
@@ -37,7 +37,8 @@ class Submissions {
 
   using Request = network::http::Request;
   using Earlier = network::store::Earlier;
-  using Fingerprint = std::vector<std::string>;  // See Fingerprints::compute_for_parts().
+  // A request's keyed hash, and optionally a second one in the format of release 1.
+  using Fingerprint = std::vector<std::string>;
 
   // Finds the task that has the request's Idempotency-Key.
   base::Result<std::optional<Earlier>> find_earlier(const Request& request);
@@ -48,7 +49,7 @@ class Submissions {
   static base::Result<network::task::Task> repeat(const Earlier& earlier,
                                                   const Fingerprint& fingerprint);
 
-  // See network::store::Submission. Both strings are empty if the client sent no key.
+  // The client's Idempotency-Key and the request's fingerprint. Both are empty without that header.
   struct Idempotency {
     std::string key, request_digest;
   };
@@ -67,7 +68,7 @@ class Submissions {
   // REQUIRES: there is at least one item, and charge() has accepted each.
   base::Result<std::vector<base::Result<network::store::Submitted>>> submit_all(
       const Caller& caller, const base::Trace& trace, const std::vector<Item>& items);
-  // Charges a new key of a built-in circuit to the caller's project. See BuiltInQuota.
+  // If the task needs a new key for a built-in circuit, counts it towards the project's quota.
   base::Status charge(const Caller& caller, const ProofRequest& request) {
     return built_in_quota_.charge(caller.project, request.statement.circuit,
                                   caller.usable_quota(options_.max_project_bytes));

@@ -9,7 +9,7 @@ namespace zkp::services::gateway {
 
 // Returns a task without its result and history, for lists.
 nlohmann::ordered_json task_summary_json(const network::task::Task& task);
-// Returns a task in full. `history` comes from TaskStore::attempts_of().
+// Returns a task with its result. `history` lists its attempts, oldest first.
 nlohmann::ordered_json task_json(const network::task::Task& task,
                                  const std::vector<network::task::AttemptRecord>& history);
 

@@ -23,7 +23,6 @@ class WitnessStream {
   void begin_digest() { has_begun_ = true; }
 
   // REQUIRES: has_begun() is true for all of the following calls.
-  // Stores the full parts at the beginning of `bytes`, and removes them. Leaves at least one byte.
 
   // Stores the full parts at the beginning of `bytes`, and removes them. Leaves at least one byte.
   base::Status drain(base::GrowingSecret<std::uint8_t>& bytes);

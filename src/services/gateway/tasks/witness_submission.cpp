@@ -175,7 +175,7 @@ std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
   }();
 }
 
-// Returns whether `name` can mean the task's circuit. The current version may have changed since.
+// Returns whether `name` can mean the task's circuit. A name without a version matches any version.
 base::Result<bool> WitnessSubmissions::name_matches(const network::task::Task& task,
                                                     const std::string& name) const {
   const statement::CircuitId& id = task.statement.circuit;

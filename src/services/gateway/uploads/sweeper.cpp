@@ -9,7 +9,7 @@
 namespace zkp::services::gateway {
 namespace {
 
-// The search for orphans runs rarely, because it reads the names of all parts.
+// Orphans are parts without an upload. The search for them is rare, as it lists all stored parts.
 constexpr unsigned kRoundsBetweenSearches = 12;
 
 }  // namespace

@@ -82,13 +82,13 @@ class Uploads {
   base::Status read(const Upload& upload, const files::Sink& sink);
   // Fails with conflict if a task uses the upload, and with not_found if the upload has ended.
   base::Status remove(const Upload& upload);
-  // Removes the parts of a file that now belongs to this circuit.
+  // Records that this circuit was registered from the upload, and deletes the upload's parts.
   base::Status mark_used(const Upload& upload, const statement::CircuitId& circuit);
   // Returns the circuit that mark_used() has recorded for this upload of the caller's project.
   std::optional<statement::CircuitId> find_circuit_that_used(const Caller& caller,
                                                              std::string_view id);
 
-  // Returns a keyed hash that is equal for equal files of the same sender.
+  // Returns a keyed hash that is equal for equal files of the same project, visitor and circuit.
   [[nodiscard]] std::string fingerprint_of(const Upload& upload, const std::string& digest) const;
 
  private:
@@ -98,7 +98,7 @@ class Uploads {
   base::Error not_found_if_deleted(const Upload& upload, base::Error error);
   base::Status write_part(const Upload& upload, std::size_t number, base::ByteView part);
   base::Error explain_failed_read(const Upload& upload, std::size_t number, base::Error error);
-  // Checker::expected_of_beginning() describes `file_bytes`.
+  // `file_bytes` is the size of the whole file, or UINT64_MAX while that is unknown.
   base::Status store_part(Upload& upload, const InputOwner::Part& place, base::ByteView part,
                           std::uint64_t file_bytes);
   base::Status record_signals(Upload& upload, const network::store::Circuit& circuit,
