@@ -27,8 +27,9 @@ Error in_file(const std::string& pointer, Error error) {
   return error;
 }
 
-// Tools make repeatable development keys with a beacon alone, and their users must still be able to
-// register these and prove by name (docs/decisions/0042-ceremonies-and-unsafe-keys.md).
+// Returns whether the flaw gets a key the label `insecure`. Having only beacons does not, because
+// tools make repeatable development keys that way, and their users must be able to register these
+// and prove by name (docs/decisions/0042-ceremonies-and-unsafe-keys.md).
 bool makes_insecure(const safety::Flaw& flaw) {
   return flaw.kind != safety::Flaw::Kind::development &&
          flaw.kind != safety::Flaw::Kind::only_beacons;

@@ -92,7 +92,7 @@ Result<FamilyFiles> CircomChecker::files_of(const Shape& shape) const {
 }
 
 Result<FamilySize> CircomChecker::size_of(const Shape& shape) const {
-  // The circuits with Poseidon have about this much, and the others less.
+  // The files of the circuits with Poseidon have about this size, and the others are smaller.
   constexpr std::uint64_t kFileBytesPerWire = 1000;
   constexpr std::size_t kMaxKnownSizes = 4096;
   std::unique_lock lock(mutex_);

@@ -16,8 +16,9 @@ class CircomChecker final : public Checker {
   struct Options {
     const backend::Kernels& kernels;
     base::Random& random;
-    // An optional .ptau of a ceremony that the operator trusts. check_key() calls a key that was
-    // made from it `verified`. That check takes about the time and the memory of a setup.
+    // An optional .ptau of a ceremony that the cluster's operator trusts. check_key() labels a key
+    // that was made from it as `verified`. That check takes about the time and the memory of a
+    // setup.
     base::ByteView trusted_powers = {};
   };
   // REQUIRES: The objects that the options refer to outlive the checker.
@@ -55,10 +56,11 @@ class CircomChecker final : public Checker {
   }
 
  private:
-  // Adds the names of the inputs that the symbols and the example contain.
+  // Adds names to the input signals, from the circuit's .sym and its example input, if it has them.
   base::Result<statement::InputSignals> name_inputs(const CircuitFiles& files,
                                                     statement::InputSignals inputs,
                                                     const CheckOptions& options) const;
+  // Labels a key without flaws. The label is `contributed` unless it was made from trusted_powers.
   base::Result<statement::SetupKind> find_setup_kind(const CircuitFiles& files,
                                                      const CheckOptions& options) const;
 

@@ -18,9 +18,9 @@ inline std::string cache_path_of(const std::string& key_path) { return key_path 
 inline constexpr unsigned kProofsBeforePreparing = 20;
 
 struct Preparation {
-  std::optional<base::ByteView> constraints = {};  // With the .r1cs, most keys gain more.
-  const WitnessProgram* program = nullptr;         // The cache gets this program's steps.
-  // The memory that prepare() may allocate. The cache has at most half of it.
+  std::optional<base::ByteView> constraints = {};  // The .r1cs, for a faster cache in most cases.
+  const WitnessProgram* program = nullptr;         // If set, the cache holds it in unrolled form.
+  // The memory that prepare() may allocate. The cache takes at most half of this size.
   std::uint64_t memory_bytes = std::uint64_t{4} << 30;
 };
 
@@ -52,12 +52,12 @@ class Cache {
   // Makes later proofs of `key` use this cache. If the cache is damaged or belongs to another key,
   // this fails with data_loss and leaves the key unchanged.
   base::Status use_for(const LoadedKey& key, unsigned threads = 0) const;
-  // Makes full_prove() use the cache's steps for this program. Returns false if the cache has none:
-  // see WitnessProgram::export_steps().
+  // Makes full_prove() use the unrolled form of this program from the cache. Returns false if the
+  // cache has no usable one for this program.
   bool use_for(const WitnessProgram& program) const;
 
-  // Returns the argument for LoadedKey::use_cache(), which refers to this cache. Fails like
-  // use_for().
+  // Returns a reader of the key's part of this cache, for LoadedKey::use_cache(). The reader points
+  // into the cache. Fails with data_loss if the cache belongs to another key.
   [[nodiscard]] base::Result<base::ArrayReader> part_of_key(base::ByteView zkey,
                                                             unsigned threads = 0) const;
 

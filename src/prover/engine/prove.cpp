@@ -36,7 +36,7 @@ Result<circuit::Witness> calculate(const WitnessProgram& program, const witness:
                                     .is_verified = is_verified});
 }
 
-// Returns snarkjs' message for a wrong length, which the tests of applications look for.
+// Returns snarkjs' message for a witness of the wrong length. Applications' tests look for it.
 std::string words_for_length(const LoadedKey& key, std::size_t values) {
   return fmt::format("(Invalid witness length. Circuit: {}, witness: {})", key.wire_count(),
                      values);

@@ -15,9 +15,10 @@ struct Options {
   base::Random& random;
   unsigned threads = 0;  // With 0, there is one thread for each core.
   std::stop_token stop = {};
-  // An optional callback as in ProveOptions, with the stages `witness` and `proof`.
+  // An optional callback for the start (fraction 0) and progress of the stages `witness` and
+  // `proof`.
   std::function<void(Stage stage, double fraction)> progress = {};
-  std::chrono::milliseconds witness_time = witness::Limits{}.time;
+  std::chrono::milliseconds witness_time = witness::Limits{}.time;  // The limit for one witness.
   // An optional callback for the lines of circom's log(), which may contain private inputs.
   std::function<void(std::string_view line)> log = {};
 };
@@ -50,12 +51,12 @@ base::Error with_reason_of_proof(const base::Error& error);
 // Calculates the witness and proves it. Fails like both steps, or like check_one_circuit().
 base::Result<statement::Proof> full_prove(const LoadedKey& key, const WitnessProgram& program,
                                           const witness::Inputs& inputs, const Options& options);
-// Does the same with a key that is still being loaded, and waits for it after the witness.
+// Does the same with a key that is still loading. It calls `await_key` once it has the witness.
 using AwaitKey = std::function<base::Result<const LoadedKey*>()>;
 base::Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
                                           const witness::Inputs& inputs, const Options& options);
 
-// Works like Prover::prove_share().
+// Returns an operator's answer to a secret share in private proving. It cannot be verified here.
 base::Result<base::SecretBytes> prove_share(const LoadedKey& key, base::ByteView share,
                                             const Options& options);
 

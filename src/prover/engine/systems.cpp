@@ -61,7 +61,7 @@ const Curve& curve_of_file(base::ByteView file) {
 }
 
 const Curve& curve_of_json(std::string_view text) {
-  // A verification key can have megabytes, so it is parsed only if there is a choice.
+  // A verification key can have megabytes, so it is parsed only if there are several curves.
   return curves().size() == 1 ? default_curve() : curve_of_document(base::parse_json(text));
 }
 

@@ -9,8 +9,8 @@
 namespace zkp::prover {
 
 // An optional callback that receives the finished fraction of a long operation, from 0 to 1, and
-// the name of the finished stage. Any thread may call it, but only one at a time, and at most a few
-// hundred times.
+// the name of the stage that has advanced. Any thread may call it, but only one at a time, and at
+// most a few hundred times.
 using Progress = std::function<void(double fraction, const char* stage)>;
 
 // The context of a long operation: its kernels and randomness, and the means to stop and watch it.

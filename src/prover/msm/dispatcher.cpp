@@ -37,7 +37,7 @@ struct MsmDispatcher::PendingMsm {
 
   [[nodiscard]] bool is_table() const { return window_bits != 0; }
 
-  // See request.h for the format.
+  // Serializes the request for a piece, in the format of request.h.
   [[nodiscard]] base::SecretBytes request(const Piece& piece, std::size_t slot,
                                           bool with_points) const {
     const std::size_t count = piece.end - piece.begin;
@@ -134,7 +134,7 @@ void MsmDispatcher::use_tables_of(const std::shared_ptr<const void>& owner) {
   for (Executor& executor : executors_) executor.tables.clear();
 }
 
-// Uneven loads need fewer slices, and the MSMs that follow will even them out.
+// Allows loads of 30 % above the average, which needs fewer slices. Later MSMs even them out.
 void MsmDispatcher::start_early() { distribute(1.3); }
 void MsmDispatcher::start() { distribute(1); }
 

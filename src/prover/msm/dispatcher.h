@@ -46,7 +46,7 @@ class MsmDispatcher final : public MsmRunner {
     PendingMsm* msm;
     std::size_t begin, end;
   };
-  // Identifies the columns of a table that an executor has received.
+  // Identifies the terms [begin, end) of a precomputed PointTable that an executor has received.
   struct SentTable {
     const std::uint8_t* points;
     std::size_t begin, end;
@@ -61,7 +61,7 @@ class MsmDispatcher final : public MsmRunner {
 
   template <class Params>
   base::Status enqueue(const Msm<Params>& msm);
-  // Distributes the work so that an executor gets up to `imbalance` times the average load.
+  // Distributes the new MSMs so that an executor gets up to `imbalance` times the average load.
   void distribute(double imbalance);
   void assign(std::span<PendingMsm*> msms, double imbalance, std::span<double> loads);
   std::optional<Piece> next_piece(Executor& executor);
@@ -72,9 +72,9 @@ class MsmDispatcher final : public MsmRunner {
   std::weak_ptr<const void> owner_of_tables_;
   std::vector<std::unique_ptr<PendingMsm>> pending_;
   std::size_t distributed_count_ = 0;
-  // The work that each executor has got since the dispatcher was last idle. Tables are distributed
-  // without regard to the other MSMs, whose cost depends on the witness. Each proof with a key
-  // therefore finds the tables where the previous proof left them.
+  // The cost of the work that each executor has got since the dispatcher was last idle: of all
+  // MSMs, and of those with tables. The latter are distributed without regard to the others, whose
+  // cost depends on the witness, so each proof finds the tables where the previous proof left them.
   std::vector<double> loads_, table_loads_;
 };
 

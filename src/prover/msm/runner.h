@@ -12,7 +12,7 @@
 // MsmDispatcher sends them to web workers.
 namespace zkp::prover::msm::inline ZKP_CURVE {
 
-// The order to compute sum += scalars[0] * points[0] + scalars[1] * points[1] + ...
+// A request to compute sum += scalars[0] * points[0] + scalars[1] * points[1] + ...
 template <class Params>
 struct Msm {
   using Points = base::UnalignedSpan<curve::AffinePoint<Params>>;
@@ -48,8 +48,8 @@ class MsmRunner {
 
   // Lets the MSMs that were added so far begin, since the caller has other long work to do first.
   virtual void start_early() {}
-  // Names the owner of the tables in the following MSMs. As long as that owner lives, the runner
-  // may keep copies of its tables from one proof to the next.
+  // Names the owner of the precomputed PointTables in the next MSMs. As long as that owner lives,
+  // the runner may keep copies of its tables from one proof to the next.
   virtual void use_tables_of(const std::shared_ptr<const void>& /*owner*/) {}
 };
 

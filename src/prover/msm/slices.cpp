@@ -6,7 +6,7 @@
 namespace zkp::prover::msm {
 namespace {
 
-// A smaller slice would hardly pay for its messages and its buckets.
+// The unit is one addition in G1. A smaller slice would hardly pay for its messages and buckets.
 constexpr double kMinSliceCost = 10'000;
 
 }  // namespace

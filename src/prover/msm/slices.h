@@ -14,7 +14,7 @@ struct Terms {
   double long_cost = 1, unit_cost = 1;  // The costs of one term.
 
   [[nodiscard]] std::size_t count() const { return long_count + unit_count; }
-  [[nodiscard]] double cost_of_first(std::size_t count) const;
+  [[nodiscard]] double cost_of_first(std::size_t count) const;  // `count` is a number of terms.
   [[nodiscard]] double cost() const { return cost_of_first(count()); }
 };
 
@@ -27,8 +27,9 @@ struct Slice {
 // An executor needs about 400 bytes of memory for each term of a slice.
 inline constexpr std::size_t kMaxSliceTerms = std::size_t{1} << 18;
 
-// Fills the executor with the lowest load up to `target_load`, then the next one, and so on, and
-// updates `loads`. This makes few cuts, which matters: each half of an MSM takes 54 % of its time.
+// Cuts an MSM into slices, and adds their costs to `loads`, which has an entry for each executor.
+// It fills the executor with the lowest load up to `target_load`, then the next one, and so on.
+// This makes few cuts, which matters: each half of an MSM takes 54 % of the time of the whole.
 // REQUIRES: `loads` is not empty.
 std::vector<Slice> assign_slices(const Terms& terms, double target_load, std::span<double> loads);
 

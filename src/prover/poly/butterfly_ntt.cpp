@@ -6,7 +6,8 @@
 #include "prover/poly/ntt.h"
 #include "prover/poly/roots.h"
 
-// This file implements Ntt with the radix-2 butterflies of FieldKernels, for any backend.
+// This file implements Ntt with the radix-2 butterflies of FieldKernels, for any backend. A leaf is
+// an NTT that is small enough not to be split further.
 namespace zkp::prover::poly::inline ZKP_CURVE {
 namespace {
 

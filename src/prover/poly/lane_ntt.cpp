@@ -21,7 +21,7 @@ using backend::Twiddle;
 static_assert(sizeof(Fr) == sizeof(ElementWords) && sizeof(field::Uint256) == sizeof(ElementWords));
 
 #if defined(__wasm__)
-// For fewer values, compiling NttKernel costs an engine more time than it saves in several proofs.
+// Below 2^kMinLog values, compiling NttKernel takes longer than it saves in several proofs.
 constexpr std::size_t kMinLog = 15;
 #else
 constexpr std::size_t kMinLog = 6;  // The smallest matrix has 8 rows and 8 columns.

@@ -56,8 +56,8 @@ class PointButterflies {
   explicit PointButterflies(const backend::Kernels& kernels)
       : multiplier_(kernels), adder_(kernels) {}
 
-  // Computes (a, b, c, d) <- (a + c, b + d, (u + v) w^k, (u - v) w^(3 k)), where u = a - c, v = i
-  // (b - d), and k is the place. REQUIRES: there are at most kCapacity steps.
+  // Computes (a, b, c, d) <- (a + c, b + d, (u + v) w^k, (u - v) w^(3 k)), where w is level.root, k
+  // the place, u = a - c, and v = w^quarter (b - d). REQUIRES: there are at most kCapacity steps.
   void run_steps(const Level<Params>& level, std::size_t begin, std::size_t end) {
     const std::size_t count = end - begin, quarter = level.quarter;
     firsts_.clear();

@@ -5,18 +5,19 @@
 #include "prover/curve/scale.h"
 
 // The transforms of Domain for polynomials whose coefficients are points of G1 or G2, in natural
-// order. See curve/scale.h for threads, errors and preconditions.
+// order. They run on the calling oneTBB arena. After a stop request they return `cancelled`, and
+// the points are undefined. w is the root of unity of order n.
 // REQUIRES: the number n of points is a power of two, at most 2^Domain::kMaxLog.
 namespace zkp::prover::poly::inline ZKP_CURVE {
 
 // Sets points[i] to the sum of w^(i k) * points[k] over k. Progress counts n / 2 * log2(n)
-// butterflies, each of which takes about as long as a multiplication.
+// butterflies, each of which takes about as long as multiplying a point by a scalar.
 template <class Params>
 base::Status forward_points(std::span<curve::AffinePoint<Params>> points,
                             const curve::ScaleOptions& options);
 
 // Transforms each run of `row` points. For short rows, this is faster than one call per row.
-// REQUIRES: `row` is a power of two and divides the number of points, which need not be one.
+// REQUIRES: `row` is a power of two and divides the number of points, which can be any multiple.
 template <class Params>
 base::Status forward_rows(std::span<curve::AffinePoint<Params>> points, std::size_t row,
                           const curve::ScaleOptions& options);

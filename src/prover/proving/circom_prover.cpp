@@ -32,7 +32,7 @@ using statement::Statement;
 
 // The disk space for unrolled programs, which take about 100 bytes for each wire.
 constexpr std::uint64_t kMaxProgramBytes = std::uint64_t{2} << 30;
-// With Poseidon, the constraint system, the key and the files of both take about this much.
+// A setup's memory, measured with Poseidon: the constraint system, the key and the files of both.
 constexpr std::uint64_t kSetupBytesPerWire = 2000;
 
 // Gets a file from `get_file`. REQUIRES: T is the type that load() makes for this kind.
@@ -63,7 +63,7 @@ void enter(Stage stage, const ProveOptions& options) {
   if (options.progress) options.progress(stage, 0);
 }
 
-// Files that the network has accepted belong together. If they do not, the inputs are not to blame.
+// Makes a mismatch or an invalid proof an `internal` error, as the circuit's files are to blame.
 Error as_fault_of_files(Error error) {
   if (error.code == ErrorCode::conflict) error.code = ErrorCode::internal;
   if (error.code != ErrorCode::failed_precondition) return error;

@@ -17,11 +17,11 @@ class CircomProver final : public Prover {
   struct Options {
     const backend::Kernels& kernels;
     base::Random& random;
-    witness::Limits witness_limits = {};  // The limits apply to registered circuits.
+    witness::Limits witness_limits = {};  // They apply to circom's witness programs.
     // The folder where unrolled programs are kept for the next start, or empty. Only this process
     // may write to it, because its files decide what the witnesses are.
     std::filesystem::path programs_folder = {};
-    // The worker's memory. No setup begins that would need more, and unrolling takes half at most.
+    // The worker's memory. make_key() fails if it needs more, and unrolling may use half of it.
     std::uint64_t memory_bytes = UINT64_MAX;
   };
   // REQUIRES: The objects that the options refer to outlive the prover.

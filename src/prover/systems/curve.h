@@ -40,7 +40,8 @@ class Curve {
   // Reads circom's input.json, like witness::read_inputs_json(). `warnings` may be null.
   virtual base::Result<witness::Inputs> read_inputs(
       std::string_view json, std::vector<base::ErrorDetail>* warnings) const = 0;
-  // Reads a .wtns, like formats::read_wtns(). `was_reduced` may be null.
+  // Reads a .wtns, and takes its values modulo r. `was_reduced`, which may be null, is set if a
+  // value was not less than r.
   virtual base::Result<circuit::Witness> read_witness(base::ByteView wtns,
                                                       bool* was_reduced) const = 0;
   [[nodiscard]] virtual base::SecretBytes write_witness(const circuit::Witness& witness) const = 0;

@@ -51,7 +51,7 @@ class LoadedKey {
   virtual base::Result<statement::Proof> prove(const circuit::Witness& witness,
                                                const Job& job) const = 0;
 
-  // Works like Prover::prove_share().
+  // Returns an operator's answer to a secret share in private proving. It cannot be verified here.
   virtual base::Result<base::SecretBytes> prove_share(base::ByteView /*share*/,
                                                       const Job& /*job*/) const {
     return base::Error{base::ErrorCode::invalid_argument, "this proof system has no shares"};
@@ -62,8 +62,8 @@ class LoadedKey {
   virtual base::Status prepare(std::optional<base::ByteView> constraints,
                                std::uint64_t memory_bytes, const Job& job,
                                base::ArrayWriter& out) const = 0;
-  // Makes later proofs use that part, which is the rest of `cache`. They stay valid and
-  // zero-knowledge whatever it contains. Fails with data_loss if the part is malformed.
+  // Makes later proofs use the output of prepare(), which `part` reads from `cache`. Proofs stay
+  // valid and zero-knowledge whatever it contains. Fails with data_loss if the part is malformed.
   virtual base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const = 0;
   [[nodiscard]] virtual CacheState cache_state() const = 0;
 };
@@ -123,7 +123,7 @@ class ProofSystem {
   [[nodiscard]] virtual const PrivateProving* private_proving() const { return nullptr; }
 };
 
-// The reason why a PLONK proof with the member "eval_r" is refused.
+// The message that refuses a PLONK proof of an old snarkjs, which has the JSON member "eval_r".
 inline constexpr const char* kProofBeforeSnarkjs07 =
     "snarkjs 0.6 or older made this proof, with a version of PLONK that only its own verifier and "
     "contract accept. Prove again with the same key, and export the contract again";

@@ -36,15 +36,15 @@ class ProofVerifier : public Verifier {
  public:
   struct Outcome {
     ProofVerdict verdict;
-    // The proof as snarkjs writes it, or else the error: invalid_argument if a text is malformed,
-    // and failed_precondition if the proof is invalid.
+    // The valid proof as snarkjs writes it, or else the error: invalid_argument if a text is
+    // malformed, and failed_precondition if the proof is invalid.
     base::Result<statement::Proof> result;
   };
 
   [[nodiscard]] virtual std::size_t public_count() const = 0;
   // Verifies texts of any size. It reads the proof first, and then the public signals.
   [[nodiscard]] virtual Outcome check(const statement::Proof& texts) const = 0;
-  // Refuses texts that are too large, calls check(), and adds pointers to its errors.
+  // Refuses texts that are too large, calls check(), and adds JSON pointers to its errors.
   base::Result<statement::Proof> verify(const statement::Proof& texts) const final;
 
  protected:

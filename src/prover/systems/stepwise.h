@@ -7,15 +7,15 @@
 #include "prover/systems/proof_system.h"
 
 // Every proof system makes its proofs in steps, between which an MsmRunner finishes their MSMs. The
-// same prover thus serves threads, and web workers, for which it cannot block.
+// same prover thus works with threads and with web workers, which it cannot wait for.
 namespace zkp::prover::inline ZKP_CURVE {
 
 class ProofInProgress {
  public:
   virtual ~ProofInProgress() = default;
 
-  // Runs the next step. The last step returns the proof. Fails like LoadedKey::prove(), and after
-  // an error the runner must drop its MSMs.
+  // Runs the next step. The last step returns the proof, and the others return nullopt. Fails like
+  // LoadedKey::prove(). After an error, the runner must drop its MSMs.
   // REQUIRES: The runner has finished the MSMs of the previous step.
   virtual base::Result<std::optional<statement::Proof>> resume() = 0;
 };

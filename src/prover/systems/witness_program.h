@@ -47,14 +47,14 @@ class WitnessProgram {
   // Calculates a witness. Fails like witness::calculate(), and adds a reason and a subject.
   virtual base::Result<circuit::Witness> calculate(
       const witness::Inputs& inputs, const witness::CalculateOptions& options) const = 0;
-  // Drops the steps for good. Call it if a witness turns out to be wrong.
+  // Drops the steps, and interprets from now on. Call it if a witness turns out to be wrong.
   virtual void refute() const = 0;
 
   // Returns whether each input is a wire. Only then may the steps come from a key's cache, because
-  // other steps could change an input without anybody noticing.
+  // forged steps could change an input that is not in the witness without anybody noticing.
   [[nodiscard]] virtual bool inputs_are_wires() const = 0;
   // Unrolls the program on this thread if necessary, and serializes the steps for a key's cache.
-  // The result is empty if that is not possible within `memory_bytes`, or not allowed.
+  // The result is empty if that is not possible within `memory_bytes`, or if !inputs_are_wires().
   [[nodiscard]] virtual base::Bytes export_steps(std::uint64_t memory_bytes,
                                                  const std::stop_token& stop) const = 0;
   // Uses the result of export_steps() for witnesses whose proofs will be verified. The bytes need

@@ -9,9 +9,11 @@
 //   C0  the fixed polynomials        opened modulo Z0 = X^8 - xi
 //   C1  a, b, c, T0                                Z1 = X^4 - xi
 //   C2  z, T1, T2                                  Z2 = (X^3 - xi) (X^3 - xi w)
-// T0, T1 and T2 are the quotients for the gates, the start of z and the copies. The remainder R_i
-// of C_i has the values of its parts as coefficients. One opening proves all three (Boneh, Drake,
-// Fisch, Gabizon 2020): W1 commits to F = sum of alpha^i (C_i - R_i) / Z_i, and W2 shows this at y.
+// Here xi is a challenge, w the table's root of unity, a, b and c are the wires, and z is the grand
+// product. T0, T1 and T2 are the quotients for the gates, the start of z and the copies. The
+// remainder R_i of C_i has the values of its parts as coefficients. One opening proves all three
+// (Boneh, Drake, Fisch, Gabizon 2020): W1 commits to F = sum of alpha^i (C_i - R_i) / Z_i, and W2
+// shows this at y.
 namespace zkp::prover::fflonk::inline ZKP_CURVE {
 
 using curve::G1Affine;
@@ -22,7 +24,7 @@ using plonkish::Table;
 using plonkish::VerifyingKey;
 using enum plonkish::Fixed;
 
-inline constexpr std::size_t kBlindingRows = 2;
+inline constexpr std::size_t kBlindingRows = 2;  // This many last rows hold random values.
 inline constexpr std::array kC0Order = {kQl, kQr, kQo, kQm, kQc, kS1, kS2, kS3};
 plonkish::FixedCoefficients c0_of(const plonkish::FixedCoefficients& fixed);
 
@@ -61,7 +63,7 @@ struct Opening {
 };
 Opening opening_at_y(const Challenges& challenges);
 
-// Returns the hint, the last value of a proof, which saves a verifying contract an inversion.
+// Returns the hint, a proof's last value. It is an inverse, which a contract then need not compute.
 Fr hint_of(const Table& table, const plonkish::TableAt& at_xi, const Challenges& challenges);
 
 std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,

@@ -134,7 +134,7 @@ class Rounds final : public plonkish::Rounds {
   const plonkish::Key& key_;
   const backend::Kernels& kernels_;
   const std::vector<Fr> public_signals_;
-  std::optional<plonkish::Arguments> arguments_;  // The last quotient frees the arguments.
+  std::optional<plonkish::Arguments> arguments_;  // It is freed after the last quotient.
   plonkish::Columns<Polynomial> wires_;
   Polynomial t0_, z_, t1_, t2_, f_;
   Challenges challenges_;

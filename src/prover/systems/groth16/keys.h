@@ -61,8 +61,8 @@ struct ProvingKeyHeader {
 //   a, b1, b2  wire_count
 //   c          wire_count - public_count - 1, without wire 0 and the public wires
 //   h          domain_size(): L_{2i+1}(tau) / delta, of the domain of twice the size
-// domain_size() is the smallest power of two greater than constraints + public_count. Row
-// constraints + i of A is 1 * wire i, for i from 0 to public_count.
+// domain_size() is the smallest power of two greater than constraints + public_count. In the matrix
+// A, the constraints are followed by a row "1 * wire i" for each i from 0 to public_count.
 struct ProvingKey : ProvingKeyHeader {
   std::vector<KeyTerm> terms;  // The terms are sorted by row.
   std::vector<G1Affine> a, b1, c, h;

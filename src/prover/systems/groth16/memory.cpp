@@ -9,12 +9,12 @@
 
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
-// Implements the prediction that prove.h declares. Each thread works on one of the three parts of a
-// proof at a time (see Prover::add_msms()), so memory peaks when the largest parts coincide. The
-// key is a mapped file. If memory is short, the operating system evicts pages of the key and reads
-// them again, so the proof takes longer but does not fail.
+// Predicts the memory of a proof. Each thread works on one of the proof's three parts (A, B and C)
+// at a time, so memory peaks when the largest parts coincide. The key is a mapped file. If memory
+// is short, the operating system evicts pages of the key and reads them again, so the proof takes
+// longer but does not fail.
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads) {
-  // These constants were measured with `zkp bench groth16`.
+  // These sizes in bytes were measured with `zkp bench groth16`.
   constexpr std::uint64_t kProgram = 15 << 20;
   // Each thread needs its stack, small allocations, and scratch memory for the backend.
   constexpr std::uint64_t kThread = 3 << 19;

@@ -10,7 +10,8 @@
 // folder preparation/ computes them, and docs/PREPARED_KEYS.md defines the points U and V.
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
-// Says how the quotient's contribution to C is computed, for a = A w and b = B w.
+// Says how the quotient's part of the proof's point C is computed. The polynomials a and b have the
+// values of the matrices A and B times the witness, and c has the products of these values.
 enum class Quotient : std::uint8_t {
   coset,   // The values of a b - c on the odd coset multiply the points H.
   domain,  // The values of X (a b)' multiply the points U, and the values of a b multiply V.
@@ -25,10 +26,11 @@ struct ValueNumbers {
         products(quotient + key.domain_size()),
         end(products + key.domain_size()) {}
 
-  std::size_t quotient, products, end;  // The numbers at which the parts begin and end.
+  std::size_t quotient, products, end;  // The first numbers for H or U and for V, and the end.
 };
 
-// The points of one MSM, with or without a table. Each is multiplied by the scalar with its number.
+// The points of one sum: some in a precomputed table, and the others plain. Point i of each list is
+// multiplied by the scalar whose index (see ValueNumbers) is table_numbers[i] or plain_numbers[i].
 template <class Params>
 struct PreparedSum {
   std::vector<std::uint32_t> table_numbers, plain_numbers;
@@ -41,7 +43,8 @@ struct PreparedKey {
   std::optional<PreparedSum<curve::G1Params>> a, c;
   std::optional<PreparedSum<curve::G2Params>> b;
   Quotient quotient = Quotient::coset;  // The kind of points that c has.
-  // With Quotient::domain, the key's own points are faster if more products than this exceed 2^64.
+  // With Quotient::domain, the key's own points are faster if more products a[i] * b[i] than this
+  // are long, which means not between -2^64 and 2^64.
   std::uint64_t max_long_products = 0;
   // With Quotient::folded, c is correct only for witnesses that are orthogonal to this vector, as
   // all valid witnesses are. The vector is empty or has one value for each wire.

@@ -11,7 +11,7 @@ enum class Values : std::uint8_t {
   share,    // Any vector is allowed, and must give the same result as the key's own points.
 };
 
-// The values that the points of a prepared key refer to, in the order of ValueNumbers.
+// The scalars of a proof. A scalar's number is its index in the concatenation of the three lists.
 struct NumberedValues {
   std::span<const field::Uint256> wires, quotient = {}, products = {};
 

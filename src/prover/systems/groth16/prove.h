@@ -23,11 +23,11 @@ struct ProveOptions {
 
 // The duration of each phase in seconds, for `zkp bench`. Phases may overlap.
 struct ProveTimings {
-  double rows = 0;  // This phase computes A w and B w for the witness w.
+  double rows = 0;  // This phase multiplies the matrices A and B by the witness.
   double ntt = 0;
   double msm_a = 0, msm_b2 = 0, msm_c = 0;
   double msm_h = 0;   // With a prepared key, this is a part of msm_c.
-  double msm_b1 = 0;  // Proofs rarely need this MSM; see Prover::blinded_proof().
+  double msm_b1 = 0;  // Only Groth's own blinding, which is a rare fallback, needs this MSM.
   double total = 0;
 };
 
@@ -41,9 +41,9 @@ class Prover {
   Prover(const ProvingKeyView& key, const circuit::Witness& values, Values kind,
          ProveOptions options, msm::MsmRunner& msms);
 
-  // The first step orders the MSMs of A, B and C without blinding.
+  // The first step gives the runner the MSMs for the proof's points A, B and C, without blinding.
   base::Status add_msms();
-  // The second step blinds them.
+  // The second step blinds these points. REQUIRES: the runner has finished the MSMs.
   base::Result<Proof> blinded_proof();
 
   [[nodiscard]] const Unblinded& unblinded() const { return sums_.reveal(); }
@@ -91,8 +91,8 @@ base::Result<base::Secret<Proof>> prove_share(const ProvingKeyView& key,
 base::Result<std::vector<Fr>> public_signals_of(const ProvingKeyHeader& key,
                                                 const circuit::Witness& witness);
 
-// Returns whether A, B and C are computed concurrently. Each of them is parallel in itself, which
-// keeps a few threads busy if the key is large. One after the other, they need less memory.
+// Returns whether A, B and C are computed concurrently. With a large key, each of them alone keeps
+// a few threads busy, and computing one after the other needs less memory.
 constexpr bool parts_overlap(std::uint64_t domain_size, std::size_t threads) {
   return domain_size < (1U << 16) || threads > 4;
 }

@@ -43,7 +43,7 @@ struct ProofWithSignals {
   const Proof* proof;
 };
 
-// Returns whether all proofs are valid, missing an invalid proof with a probability of 2^-128. It
+// Returns whether all n proofs are valid. It misses an invalid one with a probability of 2^-128. It
 // checks a random linear combination of the n pairing equations, which takes one final
 // exponentiation and n + 3 Miller loops, three of them with precomputed lines.
 bool verify_batch(const PrecomputedVerifyingKey& key, std::span<const ProofWithSignals> batch,

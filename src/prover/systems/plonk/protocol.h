@@ -20,7 +20,8 @@ using enum plonkish::Fixed;
 inline constexpr std::array kKeyOrder = {kQm, kQl, kQr, kQo, kQc, kS1, kS2, kS3};
 
 // A proof has commitments to the wires, the grand product and the three pieces of the quotient, the
-// opening proofs at xi and at xi w, and the values at those two points.
+// opening proofs at xi and at xi w, and the values at xi ("At") and at xi w ("Next"). Here xi is a
+// challenge, and w the table's root of unity.
 enum Commitment : std::uint8_t { kA, kB, kC, kZ, kT1, kT2, kT3, kWxi, kWxiw, kCommitmentCount };
 enum Value : std::uint8_t { kAtA, kAtB, kAtC, kAtS1, kAtS2, kNextZ, kValueCount };
 
@@ -41,7 +42,7 @@ struct Challenges {
 struct Opening {
   std::array<Fr, plonkish::kFixedCount> fixed;
   std::array<Fr, kWxi> committed;
-  Fr value;
+  Fr value;  // The value that this polynomial must have at xi.
 };
 Opening opening_at_xi(const Table& table, std::span<const Fr> public_signals, const Proof& proof,
                       const Challenges& challenges);

@@ -152,7 +152,7 @@ class Rounds final : public plonkish::Rounds {
   const Job& job_;
   const std::size_t n_;
   const std::vector<Fr> public_signals_;
-  std::optional<plonkish::Arguments> arguments_;  // The quotient frees the arguments.
+  std::optional<plonkish::Arguments> arguments_;  // It is freed once the quotient is computed.
   std::array<Polynomial, kCommitmentCount> polynomials_;
   Challenges challenges_;
   Proof proof_ = {std::vector<G1Affine>(kCommitmentCount), {}};

@@ -7,7 +7,8 @@ namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 // Computes the polynomials with which a prover shows that an assignment satisfies the gates and the
 // copy constraints. Call the methods in the order of their declarations. The only error is
-// `cancelled`. table.h defines gate_terms(), own() and permuted().
+// `cancelled`. The table has n rows, at the powers of w. table.h defines gate_terms(), own() and
+// permuted().
 class Arguments {
  public:
   // REQUIRES: `key` and `job` outlive this object.
@@ -28,7 +29,7 @@ class Arguments {
   [[nodiscard]] Polynomial start_quotient(const Polynomial& z) const;
   // Returns (z(X) own - z(w X) permuted) / (X^n - 1). REQUIRES: its degree is less than 3n.
   [[nodiscard]] base::Result<Polynomial> copies_quotient() const;
-  // Returns gates_quotient() + alpha copies_quotient(), given its coefficients of degree >= 3n.
+  // Returns gates_quotient() + alpha copies_quotient(), whose coefficients from X^3n on are `top`.
   [[nodiscard]] base::Result<Polynomial> joint_quotient(const Fr& alpha, Elements top) const;
 
  private:

@@ -1,4 +1,4 @@
-// Implements System::check_key().
+// Checks that a key for PLONK or FFLONK is consistent, and that it belongs to its circuit.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -55,7 +55,7 @@ std::string find_difference(const Key& key, FixedValues circuit, const Evict& ev
   return {};
 }
 
-// The key is a mapped file. If memory is short, the kernel drops parts of it and reads them again.
+// Returns a proof's peak memory. It includes the mapped key, which the system can evict if it must.
 std::uint64_t predicted_proof_bytes(const Key& key, const Dialect& dialect) {
   constexpr std::uint64_t kProgram = 15 << 20, kThread = 3 << 19;
   constexpr std::uint64_t kUsualMaxThreads = 16;

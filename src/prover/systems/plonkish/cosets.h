@@ -11,13 +11,15 @@ namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 // Divides polynomials by X^n - 1, point by point. The only error is `cancelled`.
 //
-// The 4n-th roots of unity consist of the table's rows and three cosets: coset j has the points g^j
-// w^i, where g^4 = w. Keys store the values of the fixed polynomials there. On the rows a quotient
-// is 0 / 0, but the cosets determine its first 3n coefficients, so all NTTs have size n.
+// The 4n-th roots of unity consist of the table's rows and three cosets: coset j has the points
+// g^j w^i, where row i is at w^i and g^4 = w. Keys store the values of the fixed polynomials there.
+// On the rows a quotient is 0 / 0, but the cosets determine its first 3n coefficients, so all NTTs
+// have size n.
 class Cosets {
  public:
   static constexpr std::size_t kCount = 3;
-  // Entry j - 1 has the n values on coset j and repeats the first, so that p(w X) is at index + 1.
+  // Entry j - 1 has a polynomial p's n values on coset j, and then the first one again. So if p(x)
+  // is at index i, p(w x) is at index i + 1.
   using Values = std::array<Polynomial, kCount>;
 
   // REQUIRES: `job` outlives this object.
@@ -54,7 +56,7 @@ class Cosets {
 
   const Job& job_;
   poly::Domain domain_;
-  Fr shift_;  // The shift g.
+  Fr shift_;  // The root g of order 4n.
   std::vector<Powers> points_;
 };
 

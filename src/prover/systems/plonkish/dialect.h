@@ -50,11 +50,12 @@ struct Dialect {
   std::uint32_t zkey_protocol, section_count;
   bool begins_with_protocol;  // Otherwise the protocol section is the last but one.
   ZeroTerms zero_terms;
-  std::size_t blinding_rows;              // No gate may use this many rows at the end.
-  std::array<Place, kFixedCount> places;  // The places are in the order of the file.
+  std::size_t blinding_rows;              // This many rows at the end must be free of gates.
+  std::array<Place, kFixedCount> places;  // Each fixed polynomial's section, in file order.
   std::uint32_t lagrange_section, powers_section;
-  std::size_t powers_per_row, more_powers;
-  // The commitments evaluate the wires and the grand product at tau raised to these exponents.
+  std::size_t powers_per_row, more_powers;  // They give the number of powers of tau in a key.
+  // The commitments evaluate the wires at tau^blinded_at[0], and the grand product at
+  // tau^blinded_at[1].
   std::array<std::size_t, 2> blinded_at;
   std::span<const KeyMember> key_members;
 
@@ -64,7 +65,7 @@ struct Dialect {
   // snarkjs prints these around each word of calldata, and between proof and public signals.
   std::string_view calldata_quote, calldata_separator;
 
-  // A proof holds at most this many field elements per row, including the scalars of a commitment.
+  // The prover's peak memory, in field elements per row. It includes the scalars of a commitment.
   std::size_t peak_elements;
 
   [[nodiscard]] std::size_t polynomials_in(std::uint32_t section) const {

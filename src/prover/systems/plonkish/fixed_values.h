@@ -18,7 +18,7 @@ struct FixedValues {
 
   Gates gates;
   Table table;
-  std::vector<std::uint32_t> permutation;
+  std::vector<std::uint32_t> permutation;  // The result of copy_permutation().
 };
 
 }  // namespace zkp::prover::plonkish::inline ZKP_CURVE

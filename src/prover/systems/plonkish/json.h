@@ -11,7 +11,7 @@
 // readers fail with invalid_argument and JSON pointers.
 namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
-// Leaves the check of the points to the verifier.
+// Does not check that the points are on the curve, because the verifier does that.
 base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialect);
 std::string write_proof_json(const Proof& proof, const Dialect& dialect);
 

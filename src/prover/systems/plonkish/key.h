@@ -40,7 +40,8 @@ struct Key {
   // Reads only sections 1 and 2, which contain the verification key.
   static base::Result<VerifyingKey> read_excerpt(base::ByteView zkey, const Dialect& dialect);
   // Validates each number and point on the threads of the calling oneTBB arena, and checks that
-  // proofs will hide their witness. KeyFiles explains the callback. Errors are invalid_argument.
+  // proofs will hide their witness. It calls `evict` with parts of the file that it has read, to
+  // release their memory. Errors are invalid_argument.
   [[nodiscard]] base::Status check_elements(
       const Dialect& dialect, const std::function<void(base::ByteView)>& evict = {}) const;
 
@@ -64,7 +65,8 @@ struct Key {
   base::UnalignedSpan<G1Affine> powers = {};
 };
 
-// Returns whether, for these powers tau^i G1, a commitment evaluates its polynomial at a row.
+// Returns whether proofs with these powers tau^i G1 would reveal wire values. That happens if tau
+// is a root of unity for which a commitment evaluates its polynomial at a row of the table.
 bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const Table& table,
                       const Dialect& dialect);
 

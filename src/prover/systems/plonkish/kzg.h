@@ -38,7 +38,7 @@ class Committer {
   base::Status commit(Elements polynomial, G1Affine& out) {
     return commit(Interleaved(&polynomial, 1), out);
   }
-  // REQUIRES: the runner has finished the MSMs.
+  // Sets `out` for each earlier call of commit(). REQUIRES: the runner has finished the MSMs.
   void collect();
 
  private:

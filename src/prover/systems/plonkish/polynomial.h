@@ -29,13 +29,13 @@ class Polynomial {
 
  private:
   base::SecretVector<Fr> small_;
-  std::unique_ptr<base::LargeArray<Fr>> large_;  // No single thread has to clear these pages.
+  std::unique_ptr<base::LargeArray<Fr>> large_;  // Fresh pages, which are zero without clearing.
   std::span<Fr> elements_;                       // A view of small_ or large_.
 };
 
 // A list of k parts stands for the sum of X^i parts[i](X^k), which interleaves their coefficients.
 using Interleaved = std::span<const Elements>;
-std::size_t size_of(Interleaved parts);
+std::size_t size_of(Interleaved parts);  // Returns the number of coefficients.
 
 void scale(Polynomial& p, const Fr& factor, const backend::Kernels& kernels);
 // Computes sum += factor * p. REQUIRES: p is not longer than the sum.

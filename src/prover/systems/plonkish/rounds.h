@@ -14,8 +14,8 @@ class Rounds {
   // Returns roughly how many coefficients all rounds commit to.
   [[nodiscard]] virtual std::size_t committed_count() const = 0;
 
-  // Runs the protocol up to its next commitments. The last step has none, and returns the proof,
-  // which is not verified yet. The only error is `cancelled`.
+  // Runs the protocol up to its next commitments, and returns nullopt. The last step has none, and
+  // returns the proof, which is not verified yet. The only error is `cancelled`.
   // REQUIRES: the steps from 1 to step - 1 have run, and their commitments are collected.
   virtual base::Result<std::optional<Proof>> run(std::size_t step, Committer& committer) = 0;
 };

@@ -1,4 +1,4 @@
-// Implements System::setup(), which writes a key.
+// Writes a key for PLONK or FFLONK.
 #include <algorithm>
 #include <bit>
 
@@ -57,7 +57,7 @@ base::Status write_wires(const Gates& gates, formats::ContainerStream& file) {
   return {};
 }
 
-// Returns the coefficients of the fixed polynomials.
+// Writes the sections of the fixed polynomials, and returns their coefficients.
 base::Result<std::array<Polynomial, kFixedCount>> write_polynomials(
     const FixedValues& circuit, const Dialect& dialect, const Job& job,
     formats::ContainerStream& file) {

@@ -136,8 +136,8 @@ base::Status System::verify(const VerifyingKey& key, std::span<const Fr> public_
                  fmt::format("{} public signals, the key wants {}", public_signals.size(),
                              key.table.public_count)};
   }
-  // Blinding makes infinity as unlikely as any other point, and contracts refuse it. But with tau =
-  // 1, honest proofs contain infinity, and the contract of such a key accepts it.
+  // Blinding makes infinity as unlikely as any other point, and contracts refuse it. But with
+  // tau = 1, honest proofs contain infinity, and the contract of such a key accepts it.
   for (std::size_t i = 0; i < proof.commitments.size(); ++i) {
     const G1Affine& point = proof.commitments[i];
     if (point.is_infinity() ? has_unit_tau(key) : point.is_on_curve()) continue;

@@ -70,7 +70,7 @@ class System : public ProofSystem {
   const Dialect& dialect_;
 };
 
-// Returns the usual reason why a proof is invalid.
+// Returns the error for a well-formed proof that fails the verifier's pairing equation.
 base::Error wrong_equation();
 
 }  // namespace zkp::prover::plonkish::inline ZKP_CURVE

@@ -29,7 +29,7 @@ struct Table {
   // The places (cells) of the three columns have the labels w^i, k1 w^i and k2 w^i.
   Fr k1 = Fr::from_u64(2), k2 = Fr::from_u64(3);
 
-  // Returns what is wrong with the members, or an empty string, which the other methods require.
+  // Returns what is wrong with the members, or an empty string. The other methods need valid ones.
   [[nodiscard]] std::string find_fault() const;
   [[nodiscard]] std::size_t size() const { return std::size_t{1} << domain_log2; }
   [[nodiscard]] Fr root() const;

@@ -20,7 +20,7 @@ using base::ByteView;
 using curve::Fr;
 using groth16::ZkeyLayout;
 
-constexpr std::size_t kBellmanPiece = std::size_t{1} << 15;  // A piece has this many points.
+constexpr std::size_t kBellmanPiece = std::size_t{1} << 15;  // The points that are handled at once.
 
 // Returns options that report the progress of `total` multiplications, in steps of 1 %.
 curve::ScaleOptions counting_options(const Job& job, std::size_t total, const char* stage) {
@@ -47,8 +47,8 @@ base::Status scale_by_powers(std::span<G1Affine> points, const Fr& first, const 
 }
 
 // A key has H in the Lagrange basis of the points s, s^3, s^5, ..., where s has the order 2n.
-// There, x^k (x^n - 1) has the values -2 s^k w^(ik), with w = s^2. Bellman has H in this basis, for
-// k < n - 1.
+// There, x^k (x^n - 1) has the values -2 s^k w^(ik), with w = s^2. Bellman has H in the basis
+// x^k (x^n - 1), for k < n - 1.
 base::Result<std::vector<G1Affine>> monomial_h(const ZkeyLayout& key, const Job& job) {
   ZKP_TRY(auto points,
           formats::read_points<G1Affine>(key.file, key.h, formats::PointChecks::curve, "H"));
@@ -61,7 +61,7 @@ base::Result<std::vector<G1Affine>> monomial_h(const ZkeyLayout& key, const Job&
   return points;
 }
 
-// Reverses monomial_h(). No proof needs the missing point, so it is taken to be infinity.
+// Reverses monomial_h(). No proof needs the point for k = n - 1, so it is taken to be infinity.
 base::Result<std::vector<G1Affine>> lagrange_h(const BellmanLayout& parameters,
                                                std::uint32_t domain_log2, const Job& job) {
   const std::size_t size = std::size_t{1} << domain_log2;

@@ -5,16 +5,17 @@
 #include "base/os/new_file.h"
 #include "prover/systems/groth16/ceremony/bellman_layout.h"
 
-// A contribution to a key in three steps, of which other programs can do the second. Each step
-// writes its file piece by piece, and holds at most the points of H in memory. tools/key_setup.h
-// describes threads and errors.
+// A contribution to a key in three steps: export to bellman's format, contribute (which other
+// programs can do too), and import. Each step writes its file piece by piece, and holds at most the
+// points of H in memory. Threads and errors are as for KeySetup (tools/key_setup.h).
 namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Writes the bytes of `snarkjs zkey export bellman`.
 base::Status export_bellman(const groth16::ZkeyLayout& key, const base::Append& out,
                             const Job& job);
 
-// Works like contribute(), and returns the hash of the contribution.
+// Multiplies delta by a secret from `generator`, divides H and L by it, and writes the new
+// parameters. Returns the hash of the contribution.
 base::Result<TranscriptHash> contribute_to_bellman(const BellmanLayout& parameters,
                                                    ChaCha& generator, const base::Append& out,
                                                    const Job& job);

@@ -10,10 +10,11 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 void add_header_points(ceremony::Transcript& hash, const ProvingKeyHeader& key);
 
-// H is hashed in monomial form: as (tau^(n + i) - tau^i) G1, for a domain of n points. The list
-// says that it has n - 1 points. But snarkjs reads 2^14 at a time and does not shorten the last
-// read, so for n > 2^14 it hashes n. The extra one needs tau^(2n - 1). A ceremony of exactly this
-// size does not have it, and snarkjs uses the bytes that follow section 2 instead.
+// Returns how many points of H the hash includes. For a domain of n points, they are hashed in
+// monomial form, as (tau^(n + i) - tau^i) G1. The hashed length of the list is n - 1. But snarkjs
+// reads 2^14 at a time and does not shorten the last read, so for n > 2^14 it hashes n. The extra
+// one needs tau^(2n - 1). A ceremony of exactly this size does not have it, and snarkjs uses the
+// bytes that follow section 2 instead.
 std::size_t hashed_h_count(std::size_t domain_size);
 
 // Adds `count` of these points, from i = `first` on. `powers` are the 2n * 64 bytes from the start

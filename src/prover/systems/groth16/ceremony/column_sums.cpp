@@ -77,7 +77,7 @@ class StrausSums {
   }
 
  private:
-  static constexpr int kPeriod = 32;                        // Digits are odd, and below half of it.
+  static constexpr int kPeriod = 32;                        // Digits are odd residues modulo this.
   static constexpr std::uint32_t kTableSize = kPeriod / 4;  // A table has P, 3 P, ..., 15 P.
 
   // The odd multiples of a point in multiples_. Lambda times these may follow.
@@ -140,7 +140,7 @@ class StrausSums {
   std::size_t length_ = 0;  // No digit is at this position or above.
 };
 
-// The fingerprint is 0 only for the magnitude 1.
+// Hashes the absolute value of a coefficient. The result is 0 only for the value 1.
 std::uint32_t fingerprint_of(const field::Uint256& magnitude) {
   if (magnitude == field::Uint256{1, 0, 0, 0}) return 0;
   std::uint64_t mixed = 0;
@@ -211,7 +211,7 @@ class ColumnSums<Params>::Task {
     buckets_.add_entries(start, entries, points_, merged_, true);
   }
 
-  // Each column has at most one such term, so the additions are independent.
+  // Adds the terms with the coefficient 1 or -1. Each column has at most one, so they form a batch.
   void add_units() {
     const std::scoped_lock lock(owner_.mutex_);
     for (std::size_t i = 0; i < terms_.size(); ++i) {

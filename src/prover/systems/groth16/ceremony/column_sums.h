@@ -16,7 +16,7 @@ struct SumTasks {
   std::size_t count = 1;
   std::size_t terms = 1;
 
-  // The memory of one task, in G2. In G1 it is less.
+  // A task in G2 takes kFixedBytes of memory, plus kTermBytes for each term. In G1 it takes less.
   static constexpr std::size_t kFixedBytes = std::size_t{6} << 20, kTermBytes = 512;
 };
 
@@ -37,7 +37,7 @@ class ColumnSums {
   // REQUIRES: column < column_count; the coefficient is in standard form and below r; the point is
   // in its group.
   void add(std::uint32_t column, const field::Uint256& coefficient, const Affine& point);
-  // This must be the last call.
+  // Returns the sum of each column. This must be the last call.
   std::vector<Affine> finish();
 
  private:

@@ -38,7 +38,8 @@ class Trail {
   Trail& operator=(const Trail&) = delete;
 
   void reach(std::size_t offset) {
-    // With a page, the system maps its neighbours, also those that were released already.
+    // Releases memory every kStepBytes. The kAgainBytes before that are released again, because a
+    // page fault also maps the neighbouring pages, even those that were released already.
     constexpr std::size_t kStepBytes = std::size_t{512} << 10, kAgainBytes = std::size_t{2} << 20;
     if (offset < released_ + kStepBytes || !evict_) return;
     const std::size_t from = released_ - std::min(released_, kAgainBytes);
@@ -181,7 +182,7 @@ class FirstKeyWriter {
   }
 
   // Anybody can publish a ceremony file, so the points are checked completely. Returns the points
-  // that belong to a row.
+  // of the basis that the circuit's rows use.
   template <class Point>
   base::Result<ByteView> check_basis(std::uint32_t id, ByteView section,
                                      std::uint32_t domain_log2) {
@@ -323,7 +324,7 @@ class FirstKeyWriter {
   ceremony::Transcript hash_;
   ProgressMeter meter_{job_.progress, 1};
   std::array<std::uint64_t, 3> term_counts_{};  // The numbers of terms in A, B and C.
-  double lists_work_ = 0;                       // The unit is one term in G1.
+  double lists_work_ = 0;                       // The work for all lists; a term in G1 counts 1.
 };
 
 }  // namespace

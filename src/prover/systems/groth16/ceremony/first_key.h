@@ -15,14 +15,14 @@ struct SetupPieces {
   // calling TBB arena. REQUIRES: memory_bytes >= kMinSetupMemoryBytes.
   static SetupPieces within(std::uint64_t memory_bytes);
 
-  // The memory for points of the key. If a list is longer, the rows are read again.
+  // The memory for points of the key. A longer list takes several passes over the constraints.
   std::size_t sums_bytes;
   SumTasks tasks;
 };
 
 // Writes the first key of a ceremony with the same bytes as `snarkjs groth16 setup`, and returns
 // the circuit hash. The key's delta is the generator, so it is secure only after a contribution.
-// The powers must be enough, and ready for phase 2. tools/key_setup.h describes threads and errors.
+// The .ptau must be large enough, and prepared for phase 2. Threads and errors are as for KeySetup.
 base::Result<ceremony::TranscriptHash> write_first_key(const SetupFiles& files,
                                                        const SetupPieces& pieces,
                                                        const base::Append& out, const Job& job);

@@ -28,7 +28,8 @@ struct KeyContribution {
 struct KeyContributions {
   TranscriptHash circuit_hash{};
   std::vector<KeyContribution> list;
-  bool is_before_snarkjs_0_7 = false;  // verify_key() sets this from the circuit hash.
+  // Whether the circuit hash has the encoding of snarkjs before 0.7. Only verify_key() sets this.
+  bool is_before_snarkjs_0_7 = false;
 };
 
 // Returns the error for a key that must not be used, whose code is failed_precondition.

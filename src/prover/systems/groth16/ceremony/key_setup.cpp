@@ -112,7 +112,7 @@ class Groth16Setup final : public KeySetup {
   base::Result<SetupResult> write_key(const SetupFiles& files, std::uint64_t memory_bytes,
                                       const base::Append& out, const Job& job) const override {
     const auto pieces = SetupPieces::within(memory_bytes);
-    // Each thread takes memory, so the pieces limit their number.
+    // Each thread takes memory, so only as many run as memory_bytes has room for.
     const auto write = [&] { return write_first_key(files, pieces, out, job); };
     ZKP_TRY(const auto hash, parallel::run_on(static_cast<unsigned>(pieces.tasks.count), write));
     return SetupResult{.circuit_hash = hash};

@@ -7,7 +7,7 @@
 // Verifies phase 2 of a ceremony.
 namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
-// The first key of a ceremony has no contributions, so anyone can forge proofs with it.
+// Says whether a key without contributions passes. Anyone can forge proofs with such a key.
 enum class FirstKey { refuse, accept };
 
 // Checks that a key is the result of a ceremony for this circuit and these powers of tau:
@@ -33,7 +33,7 @@ base::Result<KeyContributions> verify_key(const groth16::ZkeyLayout& initial, ba
 // Checks what needs neither the circuit nor the powers: the chain of contributions, and delta.
 base::Result<KeyContributions> verify_contributions(base::ByteView zkey, std::stop_token stop,
                                                     const Progress& progress = {});
-// Does the same for a list whose contributions before the index `first` need no check.
+// Does the same for a parsed list, but checks only the contributions from the index `first` on.
 base::Status verify_chain(const KeyContributions& contributions, std::size_t first,
                           const Delta& delta, const std::stop_token& stop,
                           const Progress& progress = {});

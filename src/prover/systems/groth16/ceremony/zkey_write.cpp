@@ -1,4 +1,4 @@
-// Implements new_key.h.
+// Writes a proving key that is in memory as a .zkey.
 #include <array>
 
 #include "prover/formats/generic/zkey_protocol.h"

@@ -1,4 +1,4 @@
-// Implements solidity.h.
+// Writes a proof as the arguments of its Solidity verifier.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

@@ -264,7 +264,7 @@ base::Status check_sizes(const formats::R1csLayout& r1cs, const ZkeyLayout& zkey
   return check_domain(zkey, r1cs.constraint_count);
 }
 
-// Returns the number of constraints.
+// Checks the key's matrices, against the .r1cs if there is one. Returns the number of constraints.
 base::Result<std::uint32_t> check_matrices(const Checker& checker, const ZkeyLayout& zkey,
                                            const std::optional<base::ByteView>& r1cs_file) {
   if (!r1cs_file) {

@@ -1,6 +1,6 @@
 // Reads proofs and verification keys in the forms that snarkjs verifies. Like
 // snarkjs, ignores "protocol", "nPublic", "vk_alphabeta_12" and the "curve" of a proof: only the
-// points decide. The labels serve to explain why a file cannot be read.
+// points decide. These members serve only to explain why a file cannot be read.
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 

@@ -1,4 +1,4 @@
-// Implements the writers of json.h.
+// Writes Groth16's proofs and verification keys as JSON.
 #include <nlohmann/json.hpp>
 
 #include "prover/curve/pairing.h"

@@ -6,7 +6,7 @@
 #include "prover/systems/groth16/keys.h"
 #include "prover/systems/groth16/prove.h"
 
-// Reads a .zkey v1 for Groth16. Errors: see prover/formats/generic/container.h.
+// Reads a .zkey v1 for Groth16. A malformed file gives invalid_argument.
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // `checks` applies to sections 3 to 9. The points of the header are always checked completely.

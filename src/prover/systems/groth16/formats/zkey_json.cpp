@@ -15,7 +15,7 @@ void stream_coordinate(JsonStream& json, const field::Fq2& value) {
   json.end_list();
 }
 
-// Takes a point, and writes its projective coordinates.
+// Removes a point from the front of `bytes`, and writes its projective coordinates.
 template <class Point>
 base::Status stream_point(JsonStream& json, const ZkeyLayout& key, base::ByteView& bytes,
                           std::string_view name) {

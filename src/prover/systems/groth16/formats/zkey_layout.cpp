@@ -128,8 +128,7 @@ std::uint32_t ZkeyLayout::contribution_count() const {
   return base::load_le<std::uint32_t>(&contributions[kCircuitHashBytes]);
 }
 
-// Checks only that the records fill the section exactly.
-// verify_contributions() checks their content.
+// Checks only that the records fill the section exactly. verify_contributions() checks the rest.
 base::Status ZkeyLayout::check_contributions() const {
   if (contributions.size() < kCircuitHashBytes + 4) {
     return file.error(fmt::format("section 10 has {} bytes, want at least {}", contributions.size(),

@@ -11,9 +11,10 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace zkey_section {
 inline constexpr std::uint32_t kProtocol = 1, kHeader = 2, kIc = 3, kCoefficients = 4, kA = 5,
                                kB1 = 6, kB2 = 7, kC = 8, kH = 9, kContributions = 10;
-inline constexpr std::uint32_t kCount = 10;
+inline constexpr std::uint32_t kCount = 10;  // The number of sections.
 }  // namespace zkey_section
 
+// The header begins with the primes and three counts (wires, public signals, rows). Points follow.
 inline constexpr std::size_t kZkeyNumbersBytes = formats::kZkeyPrimesBytes + 3 * 4;
 inline constexpr std::size_t kZkeyHeaderBytes =
     kZkeyNumbersBytes + 3 * formats::kPointBytes<G1Affine> + 3 * formats::kPointBytes<G2Affine>;
@@ -36,7 +37,7 @@ struct ZkeyTerm {
 // the header implies, and allocates nothing else.
 struct ZkeyLayout {
   static base::Result<ZkeyLayout> parse(base::ByteView bytes);
-  // Reads only sections 1 to 3. It checks alpha and beta, which get paired, but no other point.
+  // Reads only sections 1 to 3. It checks only alpha and beta, whose pairing is in the JSON key.
   static base::Result<VerifyingKey> read_excerpt(base::ByteView bytes);
 
   formats::Container file;

@@ -1,4 +1,4 @@
-// Implements zkey.h.
+// Reads the .zkey files of Groth16.
 #include <fmt/format.h>
 
 #include "prover/curve/same_ratio.h"

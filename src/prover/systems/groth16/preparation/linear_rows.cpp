@@ -39,7 +39,7 @@ class WireEliminator {
   // The occurrences of one wire in the remaining linear rows.
   struct Uses {
     std::int64_t count = 0;
-    std::uint32_t rows = 0;  // The XOR of the row numbers, so it names a single row.
+    std::uint32_t rows = 0;  // The XOR of the row numbers. If count is 1, this is the row.
   };
 
   void count_uses(std::uint32_t row, int change) {

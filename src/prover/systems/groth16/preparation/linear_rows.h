@@ -11,10 +11,12 @@ struct Elimination {
   // Each round, in order, is an argument of curve::add_multiples() for the points of the wires.
   std::vector<std::vector<curve::Multiple>> rounds;
   std::vector<bool> is_removed;  // Each wire has one flag.
-  std::vector<Fr> check;         // The value for PreparedKey::linear_check.
+  // A weighted sum of the solved constraints, with a coefficient for each wire. Every valid witness
+  // is orthogonal to it.
+  std::vector<Fr> check;
 };
 
-// Removes only wires that are private and long (see Structure).
+// `c` is the matrix C. Removes only private wires that are expected to hold full-size values.
 Elimination eliminate_wires(const circuit::SparseMatrix& c, const Structure& structure,
                             std::uint32_t public_count);
 

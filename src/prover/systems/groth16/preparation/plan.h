@@ -18,13 +18,13 @@ struct PointCounts {
   }
 };
 
-// The sizes of a key from which the plan is chosen.
+// The sizes of a key from which the plan is chosen. `a` and `b` count the points for A and B.
 struct Census {
   PointCounts a, b;
   PointCounts wires_of_c;  // The key's own points for C.
   PointCounts products;    // The points V.
   std::size_t wire_count = 0, domain_size = 0;
-  std::size_t used_rows = 0;  // Each used row has a point U.
+  std::size_t used_rows = 0;  // The rows with terms in A or B. Each has a point U.
   // If the matrix C is known, this counts the long wires that it eliminates, and its terms.
   struct MatrixC {
     std::size_t removed_wires, term_count;
@@ -36,7 +36,8 @@ struct Census {
 struct Plan {
   Quotient quotient = Quotient::coset;
   std::size_t a_bits = 0, b_bits = 0, c_bits = 0;
-  std::uint64_t max_long_products = ~std::uint64_t{0};  // See PreparedKey.
+  // With Quotient::domain, proofs with more long scalars for V than this use the key's own points.
+  std::uint64_t max_long_products = ~std::uint64_t{0};
 
   friend bool operator==(const Plan&, const Plan&) = default;
 };
@@ -44,7 +45,7 @@ struct Plan {
 // The limit for all tables of a key together. Larger tables gain little and cost much memory.
 inline constexpr std::uint64_t kMaxTableBytes = std::uint64_t{256} << 20;
 
-// Returns the plan for the fastest proofs that fits in this memory, including a copy of its result.
+// Returns the fastest plan for which the preparation and a copy of its result fit into this memory.
 Plan choose_plan(const Census& census, std::uint64_t memory_bytes);
 
 // Returns the number of point multiplications in the plan, as curve::ScaleOptions reports them.

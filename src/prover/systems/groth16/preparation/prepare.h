@@ -14,7 +14,7 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 base::Result<NewPreparedKey> prepare(const ProvingKeyView& key, const circuit::SparseMatrix* c,
                                      std::uint64_t memory_bytes, const Job& job);
 
-// Lets tests choose the plan and the guess of the long wires.
+// Lets tests choose the plan and the guess of which wires hold full-size values.
 // REQUIRES: `c` is not null if the plan has Quotient::folded.
 base::Result<NewPreparedKey> prepare(const ProvingKeyView& key, const circuit::SparseMatrix* c,
                                      const Structure& structure, const Plan& plan, const Job& job);

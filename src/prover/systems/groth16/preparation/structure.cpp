@@ -72,8 +72,9 @@ class Components {
   }
   void mark_squared(std::uint32_t wire) { is_squared_[wire] = !is_bit_[wire]; }
 
-  // Hashes and curves square values, and circuits of bits have no reason to. So a wire is long if
-  // its component has a squared wire. Wires that occur in no known row follow the majority.
+  // Hashes and curves square values, and circuits of bits have no reason to. So a wire is long
+  // (holds full-size values) if its component has a squared wire. Wires in no known row follow the
+  // majority.
   std::vector<bool> long_wires() {
     std::vector<bool> is_long(parent_.size());
     for (std::uint32_t wire = 0; wire < parent_.size(); ++wire) {

@@ -19,6 +19,7 @@ namespace zkp::prover::private_proving::inline ZKP_CURVE {
 
 inline constexpr std::size_t kOperators = PrivateProving::kOperators;
 
+// One splitting of a witness, which serves for one try at a proof.
 struct Attempt {
   std::array<Share, kOperators> shares;  // Only operator x may get the share v_x.
   std::vector<Fr> public_signals;

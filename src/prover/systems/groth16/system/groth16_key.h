@@ -44,7 +44,7 @@ class Groth16Key final : public StepwiseKey {
   mutable std::mutex cache_mutex_;
   mutable std::shared_ptr<const Cached> cached_;
   mutable CacheState cache_state_ = CacheState::none;
-  // The verifying key is precomputed for the second proof, because one proof gains nothing.
+  // precomputed_ is made when the second proof is verified, because a single proof gains nothing.
   mutable std::atomic<bool> has_verified_ = false;
   mutable std::mutex precomputed_mutex_;
   mutable std::optional<PrecomputedVerifyingKey> precomputed_;
