@@ -12,8 +12,8 @@
 namespace zkp::network::store {
 
 // The accounts of projects in the store: who may act for a project, what it is allowed, and what it
-// has used. A function with an optional project covers all projects if it gets none. store.h has
-// the rules that hold for all calls.
+// has used. If an optional `project` is nullopt, the function returns the records of all projects.
+// store.h has the rules that hold for all calls.
 class AccountStore {
  public:
   virtual ~AccountStore() = default;
@@ -26,7 +26,7 @@ class AccountStore {
   virtual base::Status revoke_api_key(const std::string& id, const Author& author,
                                       base::Time now) = 0;
 
-  // Returns the allowances that have been set. Other projects have the default one.
+  // Returns the quotas of worker slots that have been set. Other projects have the default quota.
   virtual base::Result<std::map<ProjectId, Allowance>> allowances() = 0;
   // REQUIRES: the weight is not 0.
   virtual base::Status set_allowance(const ProjectId& project, const Allowance& allowance,

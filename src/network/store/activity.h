@@ -16,8 +16,8 @@ namespace zkp::network::store {
 // A histogram: it maps a duration in ms, rounded by to_three_digits(), to a number of tasks.
 using Durations = std::map<std::int64_t, std::uint64_t>;
 
-// Rounds down to three significant digits, but at most to thousands: 56789 becomes 56700, and
-// 1234567 becomes 1234000. Negative numbers, which differing clocks can cause, become 0.
+// Rounds down to three significant digits, or to whole seconds if that is finer: 56789 becomes
+// 56700, and 1234567 becomes 1234000. Negative numbers, which differing clocks can cause, become 0.
 std::int64_t to_three_digits(std::int64_t ms);
 
 // Returns the smallest duration that at least `percent` % of the tasks do not exceed (the
@@ -29,7 +29,7 @@ struct Interval {
   base::Time from;
   // The exclusive end. An interval without an end also includes the tasks that have not ended.
   std::optional<base::Time> until;
-  // The unit of Activity::left_queue. Steps are counted from 1970-01-01T00:00:00Z.
+  // The length of the time steps in Activity::left_queue. Step 0 begins at 1970-01-01T00:00:00Z.
   base::Duration step;
 
   // Returns `until` or, if there is no end, the latest time that a TaskId can contain.

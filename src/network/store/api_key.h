@@ -34,7 +34,7 @@ struct ApiKey {
   std::string id;  // The id has 16 hexadecimal digits.
   statement::ProjectId project;
   Role role = Role::read;
-  // A slow hash, as for passwords, is not needed, because the secret has 160 random bits.
+  // The SHA-256 of the secret. It has 160 random bits, so no slow password hash is needed.
   base::Sha256Digest secret_hash{};
   // The rate limit at each gateway, or 0 for no limit.
   std::uint64_t max_requests_per_second = 0;

@@ -13,8 +13,8 @@
 
 // Stores the files of circuits (.r1cs, .zkey, .wasm). A file is identified by its SHA-256 digest,
 // "sha256:..." (see base::digest_name), and never changes. A file is stored before the circuit that
-// refers to it; meanwhile, being new protects it from remove_unused(). The parts of clients'
-// uploads are stored here too, and stay until remove_parts().
+// refers to it; remove_unused() spares recent files for that reason. The parts of clients' uploads
+// (upload_store.h) are stored here too, and stay until remove_parts().
 //
 // All calls are thread-safe. With object storage, Upload, put_part() and read() can block for half
 // a minute and then fail with `unavailable`. The other calls need only the database.
@@ -24,8 +24,8 @@ class ArtifactStore {
  public:
   virtual ~ArtifactStore() = default;
 
-  // Receives a file in pieces. The file does not exist before finish(), and the destructor removes
-  // an unfinished upload. Only one thread at a time may use an Upload.
+  // Writes one file in pieces; it is not a client's upload. The file exists only after finish(),
+  // and the destructor discards an unfinished one. Only one thread at a time may use an Upload.
   class Upload {
    public:
     virtual ~Upload() = default;
@@ -50,7 +50,7 @@ class ArtifactStore {
   virtual base::Status put_part(const task::TaskId& upload, std::size_t number,
                                 base::ByteView bytes) = 0;
   virtual base::Result<std::set<std::size_t>> parts_of(const task::TaskId& upload) = 0;
-  // Includes the uploads with parts that a crash left unfinished, or whose removal failed.
+  // Lists the uploads that have parts, even parts that a crash or a failed removal left behind.
   virtual base::Result<std::set<task::TaskId>> uploads_with_parts() = 0;
   // Removes all parts of the upload, including unfinished ones. It is idempotent.
   virtual base::Status remove_parts(const task::TaskId& upload) = 0;
@@ -79,10 +79,10 @@ class ArtifactStore {
     std::string key;
     std::string signed_query;  // The query is a secret.
     std::uint64_t size_bytes = 0;
-    base::Bytes block_digests;  // network/s3/download.h describes them.
+    base::Bytes block_digests;  // The SHA-256 of each MiB of the object, concatenated.
   };
-  // Returns nullopt if the bytes are not in object storage. `url` is the address at which the
-  // reader reaches the bucket. If it is empty, the link is empty too.
+  // Makes a link to a file or part, or returns nullopt if it is not in object storage. `url` is the
+  // address at which the reader reaches the bucket. If it is empty, the link is empty too.
   virtual base::Result<std::optional<Link>> link(const std::string& name, const std::string& url);
 
   // Why a program could not use object storage.

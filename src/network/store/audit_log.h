@@ -22,7 +22,7 @@ struct Author {
   friend bool operator==(const Author&, const Author&) = default;
 };
 
-// The author of a change that nobody has asked for.
+// The author of automatic changes, such as the replacement of a circuit version that has failed.
 inline constexpr const char* kNetworkAsAuthor = "the network";
 
 struct AuditEntry {

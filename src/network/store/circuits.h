@@ -48,9 +48,9 @@ struct Circuit {
 // Returns the digests of the circuit's files.
 std::set<std::string> files_of(const Circuit& circuit);
 
-// Returns whether the failure of this task shows that its circuit does not work. Other causes are
-// ruled out first: a client's witness can be lost or wrong, a worker can be lost for many reasons,
-// and a visitor must not be able to change a circuit.
+// Returns whether the failure of this task shows that its circuit does not work: the task has used
+// up at least three attempts. It is false if the client sent a witness or share (which can be
+// wrong), if a worker was lost, or if a visitor sent the task (who must not affect a circuit).
 bool blames_circuit(const task::Task& task);
 
 // Returns whether `next` can become the current version in place of `current` without an explicit
@@ -74,7 +74,7 @@ struct Deletion {
   Author author = {};
   base::Time at{};
 
-  // A driver finds these facts, and check() turns them into the errors of delete_circuits().
+  // What the store knows about these versions. check() returns the error of delete_circuits().
   struct Facts {
     bool all_exist = false;
     bool leaves_no_current = false;  // The current version would go while others would stay.
@@ -106,7 +106,7 @@ class CircuitStore {
   virtual base::Result<Circuit> deleted_circuit(const ProjectId& project,
                                                 const std::string& id_or_digest) = 0;
 
-  // Lists the latest versions of a registered circuit, or the latest sizes of a built-in one,
+  // Lists the latest versions of a registered circuit, or the latest shapes of a built-in one,
   // oldest first.
   virtual base::Result<std::vector<Circuit>> circuits_of(const CircuitName& name,
                                                          std::size_t limit) = 0;
@@ -126,8 +126,8 @@ class CircuitStore {
   // Adds the circuit as the next version of this name, and returns it with its id. Fails if
   // VersionLimits::check() does. If a version with the same three files exists, returns that
   // version instead, clears its failure and sets its wire count. PostgreSQL's driver fails with
-  // not_found if a file of `limits` is not in the ArtifactStore, and otherwise protects the files
-  // from removal.
+  // not_found if a file in limits.file_bytes is not in the ArtifactStore, and otherwise protects
+  // these files from removal.
   virtual base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
                                                  const Author& author,
                                                  const VersionLimits& limits = {}) = 0;
@@ -137,8 +137,8 @@ class CircuitStore {
   // REQUIRES: version `to` is proven, and its key is not insecure.
   virtual base::Result<Outcome> set_current(const CircuitName& name,
                                             const VersionChange& change) = 0;
-  // Replaces the input signals of a registered circuit, unless has_final_names() holds for the
-  // stored ones. Fails with not_found if the circuit does not exist.
+  // Replaces the input signals of a registered circuit, unless their stored names come from a
+  // registration (has_final_names()). Fails with not_found if the circuit does not exist.
   virtual base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) = 0;
   // Deletes all of the versions or none. Their numbers are never used again, and only
   // deleted_circuit() and AccountStore::holdings() still find them. Their files and finished tasks
@@ -146,8 +146,8 @@ class CircuitStore {
   // `conflict` if unfinished tasks need one, or if the current version would go while others stay.
   virtual base::Status delete_circuits(const Deletion& deletion) = 0;
 
-  // Charges the future key of a built-in circuit to the project, unless the circuit exists or was
-  // charged before. Fails if BuiltInCharge::check() does.
+  // Counts the expected size of a built-in circuit's key against the project's storage limit,
+  // unless the circuit exists or was counted before. Fails if BuiltInCharge::check() does.
   virtual base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
                                        const BuiltInCharge& charge) = 0;
   // Lists the built-in circuits without a key that a pending task is waiting for.

@@ -11,7 +11,7 @@
 // the task.
 namespace zkp::network::store {
 
-// A held task is pending, with this as its not_before.
+// A task on hold is pending and has this not_before, so that no leader claims it.
 inline constexpr base::Time kHeldUntil{std::chrono::sys_days{std::chrono::year{2200} / 1 / 1}};
 
 // The work that remains after the first step. Only one thread at a time may use an object, but

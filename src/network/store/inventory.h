@@ -33,7 +33,7 @@ struct VersionLimits {
   std::map<std::string, std::uint64_t> file_bytes;
   std::uint64_t max_versions = kNoLimit, max_bytes = kNoLimit;
 
-  // Returns the size of the files that the project does not have yet.
+  // Returns the total size of the new version's files that the project does not have yet.
   [[nodiscard]] std::uint64_t more_bytes(const Inventory& inventory) const;
   // Fails with resource_exhausted unless a version with `more_bytes` of new files fits.
   [[nodiscard]] base::Status check(const Inventory& inventory, std::uint64_t more_bytes) const;

@@ -35,7 +35,7 @@ class Row {
 std::string read_text(const Row& row);
 base::Result<TaskId> read_id(const Row& row);
 
-// The table has the alias `t`.
+// The query must give the table `tasks` the alias `t`.
 #define ZKP_TASK_COLUMNS                                                                        \
   "CAST(t.id AS text), t.project, t.circuit_id, t.status, t.priority, t.max_attempts, "         \
   "t.attempt, t.failures, t.worker_id, t.progress, t.created_at, t.not_before, t.deadline_at, " \
@@ -46,13 +46,13 @@ base::Result<TaskId> read_id(const Row& row);
 // The number of these columns, which is the index of the next column.
 inline constexpr int kTaskColumns = 30;
 base::Result<task::Task> read_task(const Row& row);
-// After the task's columns, this reads the other fields of QueuedTask in their order.
+// Reads a task's columns, and then one column for each other field of QueuedTask, in their order.
 base::Result<task::QueuedTask> read_queued_task(const Row& row);
 
 #define ZKP_ATTEMPT_COLUMNS "attempt, worker_id, term, assigned_at, started_at, ended_at, outcome"
 task::AttemptRecord read_attempt(const Row& row);
 
-// The table has the alias `c`. Lists leave out the two columns that can be large.
+// The circuits' table must have the alias `c`. Lists leave out the two columns that can be large.
 #define ZKP_CIRCUIT_COLUMNS_WITH(verification_key, inputs)                               \
   "c.id, c.ready, c.proven, EXISTS (SELECT 1 FROM circuit_names n "                      \
   "WHERE n.project = c.project AND n.circuit_type = c.circuit_type "                     \

@@ -11,8 +11,8 @@
 #include "network/store/upload_store.h"
 
 // The store is the network's database. Store hands out one interface for each kind of record:
-// tasks, circuits, accounts and uploads. There are two drivers, for SQLite and for PostgreSQL, and
-// both pass the tests of testing/store/conformance.h. The following holds for all the interfaces.
+// tasks, circuits, accounts and uploads. Its two implementations ("drivers"), for SQLite and
+// PostgreSQL, pass the tests of testing/store/conformance.h. These rules hold for all interfaces.
 //
 // They are thread-safe, and their calls block. A write returns when it is on disk, and the writes
 // of concurrent callers are combined into one commit. After `unavailable`, a write may or may not

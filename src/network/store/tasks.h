@@ -28,16 +28,17 @@ struct Submission {
   // The public signals that the proof must have.
   statement::ExpectedSignals expected;
   task::Options options;
-  // If a task of the project has the same key, submit() returns that task if the digest is also the
-  // same, and fails with `conflict` if not. A key is kept as long as its task. It may be empty.
+  // If a task of the project has the same idempotency key, submit() returns that task if the digest
+  // is also the same, and fails with `conflict` if not. A key lasts as long as its task. An empty
+  // key matches no task.
   std::string idempotency_key, request_digest;
   // The project's quota of pending tasks, or 0 if it has none. Processes that submit at the same
   // time can exceed it by a few tasks.
   std::uint64_t max_pending_of_project = 0;
   base::Time now;
-  // task::Task describes is_from_visitor and has_upload. A Batch cannot contain uploads.
-  bool is_from_visitor = false;
-  bool has_upload = false;
+  // A Batch cannot contain submissions with has_upload.
+  bool is_from_visitor = false;  // An application's user has submitted the task with a token.
+  bool has_upload = false;       // The inputs are the upload that has the task's id.
 };
 // Returns the new task in its first state.
 task::Task accepted_task(const Submission& submission);
@@ -55,15 +56,15 @@ struct PendingLimits {
 // Fails with resource_exhausted if there is no room for another task.
 base::Status check_room(const Pending& pending, const PendingLimits& limits);
 
-// Inputs up to this size are limited only by the number of tasks.
+// Only inputs above this size count towards a project's limit of bytes (check_input_bytes()).
 inline constexpr std::size_t kMaxSmallInputBytes = 64 << 10;
 
 // Submissions that are stored with one commit.
-// REQUIRES: there is at least one submission. All have the same sender and quota, and no two have
-// the same id or idempotency key.
+// REQUIRES: there is at least one submission. All have the same project, is_from_visitor and quota,
+// and no two have the same id or idempotency key.
 struct Batch {
   std::vector<Submission> submissions;
-  // The limit for check_input_bytes(). If the large inputs do not fit, no task is created.
+  // The project's limit for uploads and large inputs. If the batch exceeds it, no task is created.
   std::uint64_t max_input_bytes = kNoLimit;
 
   // Returns the total size of the inputs that are larger than kMaxSmallInputBytes.
@@ -107,12 +108,13 @@ class TaskStore {
  public:
   virtual ~TaskStore() = default;
 
-  // Adds a task and, if its circuit has no key, marks the circuit as wanted. Fails if check_room()
-  // does. Fails with `conflict` if the id exists, if the circuit was deleted, or if another request
-  // has used the idempotency key, and with not_found if the task's upload does not exist.
+  // Adds a task and, if its circuit has no key, marks the circuit as wanted. `max_pending` limits
+  // the pending tasks of the whole network. Fails if check_room() does. Fails with `conflict` if
+  // the id exists, if the circuit was deleted, or if another request has used the idempotency key,
+  // and with not_found if the task's upload does not exist.
   virtual base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) = 0;
-  // Submits each task of the batch in turn, and returns the results in the same order. A batch
-  // delays no other project, so concurrent calls can exceed the limits by what they add meanwhile.
+  // Submits each task of the batch in turn, and returns the results in the same order. Other
+  // projects do not wait for a batch, so tasks that are added meanwhile can exceed the limits.
   virtual base::Result<std::vector<base::Result<Submitted>>> submit_all(
       const Batch& batch, std::size_t max_pending) = 0;
   virtual base::Result<AdmissionState> admission_state(
@@ -130,18 +132,18 @@ class TaskStore {
     task::Task task;
     statement::ExpectedSignals expected;
   };
-  // Leaves out the tasks that have ended or do not exist.
+  // Returns the tasks with their expected signals, except those that have ended or do not exist.
   virtual base::Result<std::map<TaskId, Unfinished>> find_unfinished(
       const std::vector<TaskId>& ids) = 0;
-  // Lists tasks, newest first. With both a status and a circuit in the filter, it reads the tasks
-  // that match one of the two until the page is full.
+  // Lists tasks, newest first. A filter with both a status and a circuit can be slow: the store
+  // reads the tasks that match one of the two until the page is full.
   virtual base::Result<std::vector<task::Task>> list(const TaskFilter& filter) = 0;
   // Returns all tasks that are assigned or running. A new leader takes them over.
   virtual base::Result<std::vector<task::Task>> in_flight() = 0;
-  // Returns the first `limit` claimable tasks of each queue, all sorted by task::place_of(). With
-  // `abilities`, a driver may save time by leaving out the queues that no worker can run. For a
-  // project with very many queues, it may then return only the first tasks that a worker can run
-  // (see QueuedTask::is_partial).
+  // Returns the first `limit` claimable tasks of each queue (task/queue.h), in the order in which
+  // they should run. If `abilities` describes the workers, a driver may save time by leaving out
+  // the queues that no worker can run. For a project with very many queues, it may then return only
+  // the first tasks that a worker can run (see QueuedTask::is_partial).
   virtual base::Result<std::vector<task::QueuedTask>> queue_heads(
       std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities = {}) = 0;
   // Returns the time of the leader's next timer, if any: the earliest deadline of an unfinished
@@ -151,14 +153,14 @@ class TaskStore {
   virtual base::Result<Counts> counts() = 0;
   // Returns when the oldest pending task was submitted, if there is one.
   virtual base::Result<std::optional<base::Time>> oldest_pending() = 0;
-  // Summarizes the project's tasks in an interval. It reads each task, so keep that short.
+  // Summarizes the project's tasks in an interval. It reads each task, so keep the interval short.
   virtual base::Result<Activity> activity(const ProjectId& project, const Interval& interval) = 0;
   // Returns the unfinished work, sorted by the memory that it needs. It reads each unfinished task.
   virtual base::Result<std::vector<Backlog>> backlog() = 0;
 
   // The leader's transitions follow. The functions of the same names in task/transitions.h define
-  // their effects. A transition of a task that does not exist is `superseded`. So is a repeated
-  // transition, except that a repeated claim returns the inputs again.
+  // their effects. A transition is `superseded`, and changes nothing, if the task does not exist or
+  // the call is repeated. Only a repeated claim succeeds again, and returns the inputs.
   //
   // After an error of a call for many tasks, any part of that call may have happened.
   // REQUIRES: no call names a task twice.
@@ -194,6 +196,7 @@ class TaskStore {
   virtual base::Result<std::set<TaskId>> complete_all(Term term,
                                                       const std::vector<Completion>& completions,
                                                       base::Time now) = 0;
+  // Ends an attempt without a result, and puts the task back into its queue.
   virtual base::Result<Outcome> release(Term term, const TaskId& id, Attempt attempt,
                                         const task::Release& release, base::Time now) = 0;
   virtual base::Result<Outcome> fail(Term term, const TaskId& id, Attempt attempt,

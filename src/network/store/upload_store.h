@@ -35,8 +35,9 @@ struct Upload {
   friend bool operator==(const Upload&, const Upload&) = default;
 };
 
-// The kind of the record that remains of a file after its registration, so that the request can be
-// repeated. It has the registered circuit, no parts and no fingerprint, and is not open.
+// The Upload::kind of an upload whose file has become part of a registered circuit. The record
+// stays so that the registration can be repeated. It names that circuit, has no parts and no
+// fingerprint, and is not open.
 inline constexpr const char* kUsedUpload = "used";
 
 struct UploadCounts {
@@ -68,17 +69,18 @@ class UploadStore {
   virtual base::Result<Upload> find(const task::TaskId& id) = 0;  // An unknown id gives not_found.
   // Returns the project's open uploads, oldest first, and without `expected`.
   virtual base::Result<std::vector<Upload>> list_open(const statement::ProjectId& project) = 0;
-  // Returns the uploads that may have parts.
+  // Returns the ids of all uploads, except those of the kind kUsedUpload.
   virtual base::Result<std::set<task::TaskId>> ids() = 0;
 
   // Raises the size and the expiry to the values in `upload`. Fails with not_found if the upload
   // has ended. If the size grows, it also fails if check_input_bytes() does.
   virtual base::Status extend(const Upload& upload, std::uint64_t max_bytes = kNoLimit) = 0;
-  // Stores the signals, unless the upload has some. Returns whether it exists and now has these.
+  // Stores the public signals that the proof must have, unless some are stored already. Returns
+  // false if other signals are stored, or if the upload does not exist.
   virtual base::Result<bool> set_expected(const task::TaskId& id,
                                           const statement::ExpectedSignals& expected) = 0;
 
-  // Turns the record into one of the kind kUsedUpload, if it still exists.
+  // Records that `circuit` was registered from this upload (kUsedUpload), if it still exists.
   virtual base::Status mark_used(const task::TaskId& id, const statement::CircuitId& circuit) = 0;
   // Ends an open upload. Returns whether there was one.
   virtual base::Result<bool> remove_open(const task::TaskId& id) = 0;

@@ -14,7 +14,7 @@ double seconds_per_task(const UnfinishedTasks& tasks) {
     const double ms = static_cast<double>(tasks.worker_ms) / static_cast<double>(tasks.proofs);
     return std::max(ms, 1.0) / 1000;
   }
-  // Orders of magnitude on two cores (docs/PERFORMANCE.md), for use until the first proof.
+  // Until the first proof, rough figures for two cores (docs/PERFORMANCE.md) give an estimate.
   constexpr double kMinSeconds = 0.1;
   const double seconds_per_constraint = tasks.proof_system == statement::kGroth16 ? 1e-5 : 1e-4;
   return kMinSeconds + seconds_per_constraint * static_cast<double>(tasks.constraint_count);

@@ -56,7 +56,7 @@ struct UsagePage {
   bool is_complete = true;
 };
 
-// A project's usage over all days, and over all versions or sizes of a circuit.
+// A project's usage over all days, and over all versions or shapes of a circuit.
 struct UsageTotal {
   statement::ProjectId project;
   std::string circuit_type;
@@ -79,14 +79,14 @@ struct Holding {
 // The unfinished tasks that need the same memory, and the time that they will take. The time is
 // predicted from the usage of their circuits or, for a circuit without any, from its constraints.
 struct Backlog {
-  std::uint64_t memory_bytes = 0;  // The result of task::min_memory_bytes().
+  std::uint64_t memory_bytes = 0;  // The minimum memory of a worker that can run these tasks.
   std::uint64_t tasks = 0;
-  double slot_seconds = 0;  // The time is always positive.
+  double slot_seconds = 0;  // The time that one slot needs for all of them; never 0.
 };
-// Unfinished tasks with the same circuit and memory floor, as drivers find them.
+// A group of unfinished tasks with the same circuit and the same Task::memory_floor_bytes.
 struct UnfinishedTasks {
   std::uint64_t count = 0, memory_floor_bytes = 0;
-  // The facts about the circuit. Its usage covers all days and all projects.
+  // These describe the circuit. `proofs` and `worker_ms` are sums over all days and all projects.
   std::uint64_t memory_bytes = 0, constraint_count = 0, proofs = 0, worker_ms = 0;
   std::string proof_system;
 };

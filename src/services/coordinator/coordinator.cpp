@@ -28,6 +28,7 @@ using base::ErrorCode;
 using network::task::Term;
 using network::task::WorkerId;
 
+// A worker is disconnected if its event arrives while this many events wait for the loop.
 constexpr std::size_t kMaxQueuedEvents = 100'000;
 constexpr std::size_t kMaxProposals = 256;  // The maximum number of proposals in flight.
 
@@ -146,6 +147,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
           done);
     });
   }
+  // Ends the worker's quarantine. It does not undo drain_worker().
   void release_worker(const std::string& id, Done done) override {
     loop_->post([this, worker = WorkerId{id}, done = std::move(done)] {
       change_worker(
@@ -489,7 +491,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   Term term_;    // The term in which this node leads or is taking over, or else 0.
   Term fenced_;  // The last term that the store refused because of a newer leader.
   std::optional<EventLoop::Moment> tick_at_;
-  consensus::State announced_;
+  consensus::State announced_;  // The leader and the term that were logged last.
   bool failed_ = false;         // on_failure has been called.
   std::string leader_address_;  // Workers are redirected to this address.
   std::size_t proposals_ = 0;   // The number of replicate_records() proposals in flight.

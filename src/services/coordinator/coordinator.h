@@ -24,7 +24,7 @@
 namespace zkp::services::coordinator {
 
 struct CoordinatorOptions {
-  network::scheduler::Options scheduler;  // Each term replaces the seed.
+  network::scheduler::Options scheduler;  // Its seed is ignored: each term draws a new one.
   // If no leader is known, a worker that connects waits this long for an election.
   base::Duration wait_for_leader = std::chrono::seconds(2);
   LeadershipWatch::Options watch = {};

@@ -18,7 +18,7 @@ class EndedTasks {
   // `task` holds the log fields that identify the task.
   void completed(const base::LogFields& task, const network::task::WorkerId& worker);
   void failed(const base::LogFields& task, const network::task::Failure& failure);
-  // Records tasks that the store has failed in one call. Reads their failures from the store.
+  // Records tasks that one call of the store has marked as failed. It reads why from the store.
   void failed(const std::vector<network::task::TaskId>& ids, network::store::TaskStore& store);
 
   [[nodiscard]] std::vector<prometheus::MetricFamily> collect() const { return counts_.Collect(); }

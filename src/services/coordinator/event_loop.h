@@ -25,7 +25,7 @@ class EventLoop {
     work,    // This lane calls the store.
     proofs,  // This lane verifies proofs. Concurrent verifications are batched.
     files,   // This lane removes files, one call at a time.
-    watch,   // This lane runs LeadershipWatch and MembershipWatch.
+    watch,   // This lane checks the store's and the cluster's health.
   };
   virtual void run_blocking(Lane lane, Task call) = 0;
   // Returns the time of a monotonic clock.

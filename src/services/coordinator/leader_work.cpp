@@ -21,7 +21,7 @@ using network::task::Term;
 namespace scheduler = network::scheduler;
 namespace store = network::store;
 
-// The retention is far longer than it takes to store a circuit's files and then the circuit itself.
+// An unused file is kept this long, far longer than it takes to store the circuit that will use it.
 constexpr base::Duration kUnusedFileRetention = std::chrono::days(1);
 
 Answers answer(scheduler::Event event) {

@@ -47,14 +47,15 @@ class LeaderWork {
   base::Result<Answers> carry_out(network::task::Term term,
                                   const network::scheduler::Effect& effect);
 
-  // These handle the effects that every task has, in batches. REQUIRES: no task occurs twice.
+  // These carry out the frequent effects, in batches. REQUIRES: no task occurs twice.
   base::Result<Answers> claim(network::task::Term term,
                               const std::vector<network::scheduler::Claim>& claims);
   base::Result<Answers> record_starts(network::task::Term term,
                                       const std::vector<network::scheduler::RecordStart>& starts);
   base::Result<Answers> report_progress(network::task::Term term,
                                         const std::vector<network::scheduler::Progress>& reports);
-  // The three steps of the effect Verify. Only the first and the last call the store.
+  // The three steps of the effect Verify: read the tasks and keys from the store, verify one proof
+  // without the store, and complete the tasks whose proofs are valid.
   base::Result<std::vector<ProofCheck>> begin_checks(
       const std::vector<network::scheduler::Verify>& proofs);
   CheckedProof check(const ProofCheck& proof);

@@ -30,11 +30,11 @@ class LeadershipWatch {
     Duration store_timeout{2'000};   // After this time, a silent store counts as unreachable.
     Duration transfer_after{1'000};  // A leader that cannot act for this long hands over.
     Duration transfer_retry{2'000};  // The search for another leader is retried after this time.
-    // MembershipWatch lets elections take this long. Its advice uses own_addresses and
-    // store_has_had_leader.
+    // The next three members are for MembershipWatch. It reports a problem if an election or
+    // catching up takes longer than election_grace, and uses the other two to advise the operator.
     Duration election_grace{5'000};
-    std::string own_addresses = "RAFT/WORKER/HTTP";
-    bool store_has_had_leader = false;
+    std::string own_addresses = "RAFT/WORKER/HTTP";  // As `zkp cluster add` takes them.
+    bool store_has_had_leader = false;  // The database has had a leader before this start.
     AskCoordinators ask_coordinators = ask_by_grpc(nullptr);
   };
   static AskCoordinators ask_by_grpc(const network::rpc::Certificates& certificates);
@@ -66,8 +66,8 @@ class LeadershipWatch {
   mutable std::mutex mutex_;
   Moment answered_at_;              // The store last answered at this moment.
   std::string error_;               // The last poll failed with this error, unless it is empty.
-  std::optional<Problem> refusal_;  // The problem dates from the first failed takeover.
-  Moment refused_at_;               // The latest such attempt failed at this moment.
+  std::optional<Problem> refusal_;  // Why takeovers in the store fail, and since when.
+  Moment refused_at_;               // The latest takeover failed at this moment.
 };
 
 }  // namespace zkp::services::coordinator

@@ -128,7 +128,7 @@ std::string MembershipWatch::why_no_vote(const network::consensus::State& state)
       state.node_id, add);
 }
 
-// A coordinator is not told that it was removed, so it asks the others.
+// A removed coordinator is not told of its removal, so this function asks the others.
 std::string MembershipWatch::explain() const {
   const network::consensus::State state = consensus_.state();
   if (!state.voter) return why_no_vote(state);

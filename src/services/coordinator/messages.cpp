@@ -18,7 +18,7 @@ namespace scheduler = network::scheduler;
 constexpr std::size_t kMaxNameBytes = 128;
 constexpr std::uint32_t kMaxSlots = 1024;
 constexpr int kMaxListed = 4096, kMaxProofSystems = 64;
-constexpr std::size_t kMaxMessageBytes = 500;
+constexpr std::size_t kMaxMessageBytes = 500;  // A worker's error message is cut to this size.
 
 Error invalid_message(std::string_view what) {
   return {ErrorCode::invalid_argument, fmt::format("a worker's message: {}", what)};
@@ -77,8 +77,8 @@ Result<scheduler::Event> read_heartbeat(const WorkerId& worker, const v1::Heartb
 
 Result<scheduler::Event> read_failed(const WorkerId& worker, v1::Failed& failed) {
   ZKP_TRY(const auto ref, read_ref(failed.ref()));
-  // By text: a worker of release 2 mistakes the beginning of a reference to uploaded parts
-  // (sealed_parts.h) for the id of a key.
+  // A worker of release 2 mistakes the beginning of a reference to uploaded parts (sealed_parts.h)
+  // for the id of a key. Only the text of its error shows that.
   if (failed.message().find("encrypted with the key 7a6b707365616c03") != std::string::npos) {
     return scheduler::Event(scheduler::AttemptFailed{
         worker,

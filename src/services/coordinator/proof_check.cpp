@@ -14,9 +14,9 @@ using Verdict = ProofCheckResult::Verdict;
 ProofCheckResult rejected(std::string reason) { return {Verdict::rejected, std::move(reason), {}}; }
 ProofCheckResult unusable(std::string reason) { return {Verdict::unusable, std::move(reason), {}}; }
 
-// Returns whether the receipt looks like a JSON Web Signature, and has room for no more than a
-// certificate, the proof and its public signals. Only clients check the signature. A worker without
-// a signing key sends an empty receipt.
+// Returns whether the receipt looks like a JSON Web Signature, and is no longer than a certificate,
+// the proof and its public signals need. Only clients check the signature. A worker without a
+// signing key sends an empty receipt.
 bool has_valid_receipt_form(const statement::Proof& proof) {
   constexpr std::size_t kMaxOtherBytes = 8 << 10;
   const std::string_view text = proof.receipt;

@@ -33,7 +33,7 @@ struct ProofCheck {
   statement::Proof proof;
   // The task and its expected signals, or nullopt if the proof is no longer needed.
   std::optional<network::store::TaskStore::Unfinished> requested;
-  // The circuit's verifier, or an error that CircuitLookup::Found describes.
+  // The circuit's verifier, or not_found if it has no key, or data_loss if its record is damaged.
   base::Result<std::shared_ptr<const prover::Verifier>> verifier = base::Error{};
 };
 

@@ -3,7 +3,7 @@
 namespace zkp::services::coordinator {
 namespace {
 
-// Smaller differences are ignored. Otherwise the time would jump with the latency of each answer.
+// The clock is not corrected by less than this, or it would jump with the latency of each answer.
 constexpr base::Duration kTolerance{100};
 
 using std::chrono::microseconds;

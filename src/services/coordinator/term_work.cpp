@@ -109,7 +109,7 @@ class BatchedWork final : public TermWork {
     });
   }
 
-  // Calls `again` after `pause`, with the doubled backoff, unless a newer leader has taken over.
+  // Waits for `pause`, and calls `again` with the next pause, unless a newer leader has taken over.
   void retry(const base::Error& error, const std::string& what, const base::LogFields& fields,
              base::Duration pause, const std::function<void(base::Duration)>& again) {
     if (error.code == base::ErrorCode::failed_precondition) {

@@ -15,8 +15,8 @@ namespace zkp::services::coordinator {
 // lanes, and their results are posted back to the loop. A call is retried until it succeeds, or
 // until the store refuses it because of a newer term ("fencing").
 //
-// The effects that every task has are batched: those that arrive during one call of the store go
-// into the next call. So an idle leader adds no delay, and a busy one works less per task.
+// Claims, starts, progress and proofs are batched: those that arrive during one call of the store
+// go into the next call. So an idle leader adds no delay, and a busy one works less per task.
 //
 // Only the loop may use this object. After its destruction, no call starts and results are ignored.
 class TermWork {
@@ -26,11 +26,11 @@ class TermWork {
     LeaderWork& work;
     EventLoop& loop;
     std::atomic<std::uint64_t>& retries;  // The number of calls that were retried.
-    // This function blocks. See LeaderWork::take_over().
+    // Records the term in the store, and returns the scheduler's first event. It runs in a lane.
     std::function<base::Result<network::scheduler::TookOver>()> take_over;
     std::function<void(network::scheduler::TookOver)> on_taken_over;
     std::function<void(network::scheduler::Event)> on_answer;
-    std::function<void()> on_fenced;
+    std::function<void()> on_fenced;  // The store has refused a call because of a newer term.
   };
   // Takes over in the store. From then on, it also removes unused files every hour.
   [[nodiscard]] static std::unique_ptr<TermWork> start(network::task::Term term, Dependencies deps);

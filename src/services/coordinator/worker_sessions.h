@@ -16,7 +16,7 @@ class WorkerSessions {
   using SessionPtr = std::shared_ptr<network::rpc::Session>;
   struct Connection {
     SessionPtr session;
-    std::string process_id;  // The worker has sent it in its Hello.
+    std::string process_id;  // A random id from the Hello; it differs after a restart.
   };
 
   // Adds the connection, and closes any older connection of the same worker.

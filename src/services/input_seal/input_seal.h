@@ -42,7 +42,7 @@ struct InputOwner {
 // In private proving, the client itself encrypts a secret share of the witness for the workers of
 // one operator (docs/PRIVATE_PROVING.md). This authenticated header precedes it in clear text.
 struct ShareHeader {
-  std::array<std::uint8_t, 16> attempt{};  // These random bytes identify the attempt.
+  std::array<std::uint8_t, 16> attempt{};  // A random id of the client's try, not a task's attempt.
   std::uint64_t expires_s = 0;             // The expiry as a Unix time.
   friend bool operator==(const ShareHeader&, const ShareHeader&) = default;
 };

@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::string_view kPartsFormat = "zkpseal\3";
 constexpr std::size_t kReferenceBytes = kPartsFormat.size() + 16;
-// A sanity limit for references, well above the 4 GiB that --max-witness-mib allows at most.
+// The largest input size that a reference may state. --max-witness-mib allows at most 4 GiB.
 constexpr std::uint64_t kMaxPartedBytes = std::uint64_t{8} << 30;
 
 }  // namespace

@@ -9,9 +9,9 @@
 // The encryption of inputs that are too large for one message. This is format 3 of input_seal.h.
 //
 // Each part is a separate HPKE message, so any gateway can encrypt any part, and none keeps a key
-// that decrypts it. Besides the owner, a part authenticates its number and whether it is the last,
-// as in STREAM (Hoang, Reyhanitabar, Rogaway and Vizár, 2015). So nobody can reorder or truncate
-// the parts.
+// that decrypts it. A part authenticates its task (InputOwner), its number and whether it is the
+// last, as in STREAM (Hoang, Reyhanitabar, Rogaway and Vizár, 2015). So nobody can reorder or
+// truncate the parts.
 //
 // Instead of its inputs, the task has only a reference: "zkpseal", the byte 3, and the sizes of the
 // inputs and of a part, each as 8 bytes in little-endian order.

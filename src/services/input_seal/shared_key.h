@@ -29,7 +29,7 @@ class SharedKey {
   // Returns the keyed hash of a request in format 1, as 64 hexadecimal digits.
   [[nodiscard]] std::string fingerprint(base::ByteView request) const;
 
-  // These derive the keys of workers and of gateways.
+  // These derive the workers' private key, and the key with which gateways hash requests.
   [[nodiscard]] InputKeys input_keys() const;
   [[nodiscard]] base::SecretBytes fingerprint_key() const;
 

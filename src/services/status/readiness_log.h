@@ -11,8 +11,8 @@ namespace zkp::services::status {
 // Logs why a program is not ready, once for each change and not for each probe. Thread-safe.
 class ReadinessLog {
  public:
-  // Returns the response to a probe with this result. `details` of an error are for the log only.
-  // An error with details or a Reason is logged as a warning, and any other as information.
+  // Returns the response to a readiness probe with this result. `details` of an error are logged
+  // but not sent. An error with details or a base::Reason is a warning, any other is information.
   network::http::Response answer(base::Result<network::http::Response> result,
                                  const network::http::Request& request,
                                  const std::string& details = "");

@@ -35,9 +35,9 @@ class ArtifactFiles {
   // with cancelled, with not_found, with data_loss if the content is unreadable or does not match
   // the digest, or with an error for which should_decline() is true.
   base::Result<base::MappedFile> get(const std::string& digest, std::stop_token stop);
-  // Returns the error of a recent failure of object storage for this file. The error is cached for
-  // twice the time that the failure took, and then while one caller retries. This keeps slots from
-  // waiting long for a storage that is down.
+  // Fails with the same error if object storage has recently failed for this file, so that slots do
+  // not wait for a storage that is down. The error is kept for twice the time that the failure took
+  // (at most a minute), and after that for as long as one caller's retry has received nothing.
   base::Status check_storage(const std::string& digest);
 
   // These handle files that the worker has derived from a fetched file. The name is a digest that

@@ -18,7 +18,8 @@ class CircuitCache {
  public:
   struct Options {
     std::filesystem::path folder;
-    // Keys in memory are mapped files, so they also get at most half of max_disk_bytes.
+    // Keys in memory are mapped files that hold disk space, so they are limited to the smaller of
+    // max_key_memory_bytes and half of max_disk_bytes.
     std::uint64_t max_disk_bytes, max_key_memory_bytes;
     KeyPreparer::Options preparing = {};
   };
@@ -33,7 +34,7 @@ class CircuitCache {
                                           std::stop_token stop,
                                           const KeyPreparer::Constraints& constraints = {});
 
-  // Returns the preparer of the keys in memory. Their caches count towards both limits.
+  // Returns the preparer of the loaded keys. Their caches count towards the memory and disk limits.
   KeyPreparer& preparer() { return preparer_; }
 
   // Returns the digests of the keys in memory.

@@ -15,13 +15,13 @@ class CoordinatorLink;
 // The worker's policy for retrying downloads, and for deciding who is to blame if they fail.
 namespace zkp::services::worker {
 
-// `Fetch` has the contract of CoordinatorLink::fetch().
+// A Fetch passes a file's bytes from `offset` on to `sink`. After `unavailable`, it can be resumed.
 using Sink = std::function<base::Status(base::ByteView piece)>;
 using Fetch = std::function<base::Status(const std::string& name, std::uint64_t offset,
                                          const Sink& sink, std::stop_token stop)>;
 
 // Fetches a file, and resumes interrupted transfers. Waits for a leader and its database until
-// `stop`. Gives up on object storage after three failures in a row, or 15 seconds, without a byte.
+// `stop` is requested. Gives up on object storage after three failures or 15 s without a new byte.
 base::Status fetch_with_retries(const Fetch& fetch, const std::string& name, std::uint64_t offset,
                                 const Sink& sink, const std::stop_token& stop);
 // Works like fetch_with_retries(), and returns the content in memory.

@@ -16,7 +16,7 @@ struct KeyPreparer::Key {
   Basis best;            // The best basis that has not failed.
   unsigned proofs_left;  // The key is prepared after this many further proofs.
   Basis in_use = Basis::none;
-  bool is_preparing = false, was_refuted = false;
+  bool is_preparing = false, was_refuted = false;  // A refuted cache gave an invalid proof.
 };
 
 std::string KeyPreparer::id_of(const std::string& digest, const Constraints& constraints) const {

@@ -22,22 +22,22 @@ class KeyPreparer {
  public:
   struct Options {
     unsigned after_proofs = 0;  // A key is prepared after this many proofs. 0 disables caches.
-    // The preparation pauses while this many computations run, because they leave no core free. A
-    // low priority is not enough, because all threads of a container have one CPU quota.
+    // The preparation pauses while this many proofs or setups run, because they leave no core free.
+    // A low priority is not enough, because all threads of a container have one CPU quota.
     unsigned pausing_computations = 1;
-    std::uint64_t memory_bytes = 0;  // The limit for all computations and the preparation together.
+    std::uint64_t memory_bytes = 0;  // The limit for proofs, setups and the preparation together.
   };
   struct Dependencies {
     const prover::Prover& prover;
     ArtifactFiles& files;
-    std::function<void()> on_key_grown;
+    std::function<void()> on_key_grown;  // It runs when a key has got a cache, which takes memory.
   };
   // A key may use `max_key_bytes` together with its cache, or with its preparation.
   // REQUIRES: the objects in `deps` outlive this object.
   KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Dependencies deps)
       : options_(options), max_key_bytes_(max_key_bytes), deps_(std::move(deps)) {}
 
-  // The source of the constraints of a task's circuit. Both members can be empty.
+  // Where the circuit's constraints come from: a built-in circuit, an .r1cs file, or neither.
   struct Constraints {
     std::optional<statement::Shape> built_in = {};
     std::string r1cs_digest = {};
@@ -54,10 +54,10 @@ class KeyPreparer {
   void add(const std::string& id, prover::LoadedFileRef file);
   // Unregisters a key that is evicted from memory, and stops its preparation.
   void drop(const std::string& id);
-  // Call this after each proof. It does not wait for a preparation.
+  // Counts a finished proof, and queues the key's preparation if it is due. It does not wait.
   void count_proof(const std::string& digest, const Constraints& constraints);
 
-  // Marks a running proof or setup for its lifetime. It stops a preparation whose memory it needs.
+  // Exists while a proof or setup runs. A preparation is stopped if there is no memory for both.
   class Computation {
    public:
     Computation(KeyPreparer& preparer, std::uint64_t memory_bytes);
@@ -73,12 +73,12 @@ class KeyPreparer {
   struct Counts {
     // The numbers of keys in memory. `preparing` includes keys that are queued or paused.
     std::size_t prepared = 0, preparing = 0;
-    std::size_t discarded = 0;  // The number of damaged, foreign or wrong caches.
+    std::size_t discarded = 0;  // The number of caches that were damaged or otherwise unusable.
   };
   [[nodiscard]] Counts counts() const;
 
  private:
-  // What a cache is made from. Later values give better caches.
+  // What a cache is made from: the key alone, or also the constraints, which gives a better cache.
   enum class Basis : std::uint8_t { none, key, constraints };
   struct Key;
   struct Running {

@@ -31,7 +31,8 @@ using network::rpc::CoordinatorLink;
 using statement::CircuitId;
 namespace machine = network::worker;
 
-// A gateway of release 3 accepts a witness of any size, so the worker checks larger sizes.
+// An upload above this size is refused if it also exceeds the proof's predicted memory. The worker
+// checks that, because a gateway of release 3 accepts a witness of any size.
 constexpr std::uint64_t kHarmlessWitnessBytes = 16 << 20;
 constexpr std::chrono::milliseconds kPublishRetryDelay{200}, kStorageRetryDelay{3000};
 
@@ -118,7 +119,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
     threads_.clear();
     circuits_.reset();  // A preparation may use link_.
-    disk_thread_ = {};  // The assignment waits until all results are written.
+    disk_thread_ = {};  // This joins the thread, which first writes all results.
   }
 
   bool drain(std::chrono::milliseconds grace) override {
@@ -189,7 +190,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 
   void on_disconnected(const std::string& reason) override {
     if (ending_) return;
-    // By text: gRPC does not know why a coordinator has ended the handshake.
+    // Only the text shows a refusal: gRPC does not know why a coordinator has ended the handshake.
     const bool is_refused =
         reason.starts_with("failed to connect") && reason.ends_with("Socket closed");
     base::log_info("There is no connection to a leader{}{}{}. Attempts continue.",

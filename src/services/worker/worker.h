@@ -27,7 +27,7 @@ struct WorkerOptions {
   unsigned threads = 1;            // Each proof uses this many threads.
   unsigned cores = 1;              // The machine has this many cores for all slots.
   std::filesystem::path data_dir;  // The folder holds circuit files and unacknowledged results.
-  std::uint64_t memory_bytes = 0;  // The leader gives larger proofs to other workers.
+  std::uint64_t memory_bytes = 0;  // The worker gets no proof that needs more memory.
   // The limits of the caches for keys in memory and for circuit files on disk.
   std::uint64_t key_memory_bytes = 0, key_disk_bytes = 0;
   unsigned prepare_after_proofs = 0;  // A key is prepared after this many proofs, or never if 0.
@@ -75,7 +75,7 @@ class Worker {
   // false if that takes longer than `grace`.
   virtual bool drain(std::chrono::milliseconds grace) = 0;
 
-  // This call is thread-safe.
+  // Returns a snapshot of the worker's activity. It is thread-safe.
   [[nodiscard]] virtual WorkerState state() const = 0;
 };
 

@@ -6,7 +6,7 @@
 
 namespace zkp::network::store::postgres {
 
-// Implements TaskStore::activity() with one query, so that the server does the counting.
+// Summarizes a project's tasks in an interval, with one query so that the server does the counting.
 base::Result<Activity> activity(Connection& connection, const statement::ProjectId& project,
                                 const Interval& interval);
 

@@ -35,7 +35,7 @@ constexpr std::string_view kFenced = "ZK001";
 constexpr std::string_view kDiskFull = "53100", kReadOnly = "25006";
 
 constexpr std::chrono::milliseconds kStopCheckInterval{100};
-constexpr int kPoolerProbes = 8;
+constexpr int kPoolerProbes = 8;  // The number of queries that check_pooler() makes.
 
 Error sessions_are_shared() {
   return {

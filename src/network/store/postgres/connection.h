@@ -56,7 +56,7 @@ class Connection {
     std::int64_t process = 0;
   };
   [[nodiscard]] const Session& session() const { return session_; }
-  // After a stop request, the connection is not alive, and a running call fails.
+  // Makes the connection break when `stop` is requested. A running call then fails.
   void break_on(std::stop_token stop) { stop_ = std::move(stop); }
 
   // Returns false if the server has closed the connection or has not responded in time. It sends
@@ -117,6 +117,7 @@ class Connection {
   void receive(const std::vector<Sent>& sent, Deadline deadline, Outcome& outcome);
   Rows::Handle next_result(Deadline deadline);
   bool wait_until_ready(Deadline deadline);
+  // Marks the connection as broken, and returns an `unavailable` error.
   base::Error give_up(std::string_view why);
 
   std::unique_ptr<PGconn, Finish> handle_;

@@ -46,14 +46,16 @@ constexpr Query kFinishObject{
     "finish_object",
     "UPDATE artifact_objects SET block_digests = $2, "
     "unsettled_at = CASE WHEN $3::bigint > 0 THEN now() END WHERE key = $1 RETURNING key"};
-// A copy that has replaced its original has no copy_of, even while that commit is running.
+// Deletes a content that no file or part uses. $2 is 1 for a copy, which is spared once it has lost
+// its copy_of. That protects it even while the commit that replaces its original is running.
 constexpr Query kDropContent{
     "drop_content",
     "DELETE FROM artifact_uploads u WHERE u.id = $1 AND (u.copy_of IS NOT NULL) = ($2::bigint = 1) "
     "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id) "
     "AND NOT EXISTS (SELECT FROM artifact_parts p WHERE p.upload_id = u.id)"};
 
-// Replaces the content $1 of a file or part with the content $2, and retires $1.
+// Replaces the content $1 of a file or part with the content $2, and "retires" $1: a begun_at of
+// -infinity marks it for deletion.
 constexpr Query kReplaceContent{
     "replace_content",
     "WITH file AS (UPDATE artifacts SET upload_id = $2, chunk_bytes = $3 "
@@ -72,8 +74,8 @@ constexpr Query kDropSomeChunks{"drop_some_chunks",
                                 "artifact_chunks c ON c.upload_id = u.id "
                                 "WHERE u.id = $1 OR u.copy_of = $1 LIMIT 64) RETURNING number"};
 
-// A request that timed out can still arrive. So the row of an object with such a request stays for
-// a while, and the object is deleted again: after growing pauses, and once more at the end.
+// A request that timed out can still arrive. So the row of such an "unsettled" object stays for 15
+// minutes, and the object is deleted again: after growing pauses, and once more at the end.
 constexpr Query kListDeleted{"deleted_objects",
                              "SELECT key, block_digests IS NOT NULL, "
                              "coalesce(unsettled_at < now() - interval '15 minutes', true) "

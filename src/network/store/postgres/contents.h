@@ -13,8 +13,8 @@
 #include "network/store/postgres/ownership.h"
 #include "network/store/postgres/pool.h"
 
-// Reads and writes the bytes of files and parts, in the database or in object storage. A "content"
-// is one stored copy of these bytes: a row of `artifact_uploads`, with its chunks or its object.
+// Reads and writes the bytes of circuits' files and uploads' parts. A "content" is one stored copy
+// of these bytes: a row of `artifact_uploads`, with its chunks in the database or its S3 object.
 // api/sql/postgres/0009_object_storage.sql has the rules.
 namespace zkp::network::store::postgres {
 
@@ -23,7 +23,7 @@ inline constexpr std::size_t kChunkBytes = 256 * 1024;
 // A file or a part, and where its current content is.
 struct Stored {
   std::string name;
-  std::int64_t content = 0;
+  std::int64_t content = 0;  // The id of the row in `artifact_uploads`.
   std::uint64_t size_bytes = 0, chunk_bytes = 0;
   // The key of its object, or empty if the content is in the database.
   std::string key;
@@ -47,7 +47,7 @@ class Contents {
   // Returns how often a program probes its bucket and deletes objects.
   [[nodiscard]] std::chrono::milliseconds upkeep_interval() const;
 
-  base::Result<Stored> find(const std::string& name);  // One possible error is not_found.
+  base::Result<Stored> find(const std::string& name);  // An unknown name gives not_found.
   // Reads like ArtifactStore::read(), but fails if the content is replaced meanwhile.
   base::Result<base::Bytes> read(const Stored& stored, std::uint64_t offset, std::size_t max);
   // Returns the digests of the blocks that hold the bytes from `begin` to `end`.
@@ -90,9 +90,9 @@ class Contents {
 class NewContent {
  public:
   struct Options {
-    bool as_object = false;
-    std::optional<task::TaskId> part_of = {};
-    std::optional<std::int64_t> copy_of = {};
+    bool as_object = false;                    // The bytes go to object storage.
+    std::optional<task::TaskId> part_of = {};  // The client's upload, if the content is a part.
+    std::optional<std::int64_t> copy_of = {};  // The content that this one will replace.
   };
   static base::Result<std::unique_ptr<NewContent>> begin(std::shared_ptr<Contents> contents,
                                                          const Options& options);
@@ -101,7 +101,7 @@ class NewContent {
   ~NewContent();
 
   base::Status append(base::ByteView piece);
-  // Appends the last piece. The result has no name.
+  // Appends the last piece, and completes the content. Stored::name is empty in the result.
   base::Result<Stored> finish(base::ByteView last = {});
 
  private:

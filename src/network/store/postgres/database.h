@@ -44,7 +44,7 @@ struct Database {
   Pool pool;
   // Calls that can wait for a project's lock have their own connections, so that reads do not wait.
   Pool lock_pool;
-  // The turns of each project's batches and deletions of circuits.
+  // Lets each project run only one batch of submissions or one deletion of circuits at a time.
   Turns turns;
   Writer writer;
   UsageCounter usage_counter{pool};

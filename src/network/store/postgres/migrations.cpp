@@ -20,7 +20,7 @@ constexpr std::chrono::hours kConversionTimeout{24};
 constexpr std::size_t kFormat1Version = 4, kFormat2Version = 5;
 constexpr std::size_t kArtifactsMigration = 2;  // The index of 0003_artifacts.sql.
 
-// 0002_transitions.sql lists the advisory locks.
+// Takes the advisory lock that lets one program migrate at a time (see 0002_transitions.sql).
 constexpr const char* kBeginMigration =
     "BEGIN ISOLATION LEVEL READ COMMITTED; "
     "SET LOCAL statement_timeout = '55s'; SET LOCAL lock_timeout = '55s'; "

@@ -15,7 +15,8 @@
 // therefore only add: a table, a column with a default, an index, or a new version of a function
 // that accepts the old calls. A later migration can remove what programs no longer use. It then
 // sets schema_version.least_known to the number of migrations that a program must know, and
-// programs that know fewer reject the database. So far, only converted databases have that column.
+// programs that know fewer reject the database. So far, only databases converted from release 1
+// have that column.
 //
 // A migration may alter only the tables that kLockTables in migrations.cpp names.
 namespace zkp::network::store::postgres {

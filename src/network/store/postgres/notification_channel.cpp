@@ -13,7 +13,9 @@ namespace {
 
 using task::Status;
 
+// The minimum time between two NOTIFYs, and how long an is_progress() notification may wait.
 constexpr std::chrono::milliseconds kInterval{10}, kProgressDelay{100};
+// The pause before a reconnection doubles from the first value to the second.
 constexpr std::chrono::milliseconds kFirstPause{50}, kLongestPause{1000};
 constexpr std::size_t kMaxOutgoing = 16'384;
 constexpr std::size_t kIdLength = 36;

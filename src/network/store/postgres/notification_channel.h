@@ -17,7 +17,7 @@ namespace zkp::network::store::postgres {
 // The maximum number of notifications in the payload of one NOTIFY.
 inline constexpr std::size_t kMaxInPayload = 200;
 std::string encode_notifications(std::span<const Notification> notifications);
-// Skips unknown kinds: a newer version of the program may have sent them.
+// Parses a payload. It skips unknown kinds, which a newer version of the program may have sent.
 std::vector<Notification> decode_notifications(std::string_view payload);
 
 // Exchanges notifications with other processes through PostgreSQL's LISTEN and NOTIFY. It has its

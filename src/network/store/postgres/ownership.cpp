@@ -75,6 +75,7 @@ base::Error is_copy(const std::string& original) {
       original));
 }
 
+// Returns the part of a database's name that it has in common with its copies.
 std::string lineage_of(const std::string& name) { return name.substr(0, name.find('/')); }
 
 }  // namespace
@@ -86,8 +87,8 @@ bool is_our_key(std::string_view key) {
 
 // What the marker and the database say at one moment.
 struct Ownership::Observation {
-  std::string self, place;
-  std::string lost_claim;
+  std::string self, place;  // This database's name in markers, and this program's place.
+  std::string lost_claim;   // The own_marker() of a claim that the owner has removed, if any.
   bool is_restored = false;
   // The three words of the marker, each of which may be empty. In a copy of a bucket, the marker
   // still names the original's place.
@@ -165,7 +166,8 @@ base::Status Ownership::observe_coordinators(Observation& seen) {
   return {};
 }
 
-// The outer error means that nothing was decided.
+// Returns whether this database owns the bucket as the inner Status. An outer error means that
+// nothing was decided.
 base::Result<base::Status> Ownership::decide(const Observation& seen) {
   const auto conclude = [&](base::Status verdict,
                             std::optional<Clock::time_point> claimed_at = {}) {

@@ -11,7 +11,7 @@
 namespace zkp::network::store::postgres {
 
 inline constexpr std::string_view kKeyPrefix = "zkp-";
-// Returns whether this object key has the form of the keys that a network makes.
+// Returns whether an object's key is kKeyPrefix and 32 hexadecimal digits, as in any zkp network.
 bool is_our_key(std::string_view key);
 
 // Makes sure that only one database writes and deletes objects in a "place", which is a bucket with
@@ -21,9 +21,10 @@ bool is_our_key(std::string_view key);
 // thread-safe.
 class Ownership {
  public:
-  // Each program may take a bucket whose objects or marker its database knows. Gateways and
-  // coordinators also take an unused one, and an adoption takes any. But only a coordinator may
-  // choose a bucket that the running coordinators do not use.
+  // Which buckets a program may take for its database. A `command` (`zkp storage`) takes only one
+  // whose objects or marker the database knows. Gateways and coordinators also take an unused one,
+  // and `adoption` (`zkp storage adopt`) takes any. But only a coordinator may choose a bucket that
+  // the running coordinators do not use.
   enum class Role { command, adoption, gateway, coordinator };
 
   // REQUIRES: the pool and the bucket outlive this object.
@@ -33,8 +34,8 @@ class Ownership {
   // Reads the marker. Removes another database's claim, or takes the next step towards owning the
   // bucket. Fails with a storage_error() unless this database now owns the bucket.
   base::Status refresh();
-  // Returns the result of the last refresh() that could read the marker, and calls it if there was
-  // none.
+  // Returns the result of the last refresh() that could read the marker. If there was none, it
+  // calls refresh().
   base::Status check();
 
   [[nodiscard]] bool is_owner() const;

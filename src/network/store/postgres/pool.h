@@ -37,7 +37,8 @@ class Pool {
     }
   }
 
-  // Works like use(), for a function that may write. Fails at once while commits hang.
+  // Works like use(), for a function that may write. Fails at once while commits wait for a
+  // synchronous standby that is gone.
   template <class Use>
   auto write(Use change) -> std::invoke_result_t<Use, Connection&> {
     ZKP_CHECK(primary_->check_commits());
@@ -67,7 +68,7 @@ class Pool {
  private:
   struct Lease {
     std::unique_ptr<Connection> connection;
-    bool was_kept;
+    bool was_kept;  // The connection is reused, and was not opened for this lease.
   };
   base::Result<Lease> take();
   void give_back(Lease lease);

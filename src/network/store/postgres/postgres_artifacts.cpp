@@ -20,7 +20,7 @@ using postgres::Rows;
 using postgres::StorageWatch;
 using postgres::Stored;
 
-// If the storage does not answer, it blocks at most this many of the callers' threads.
+// The limit of concurrent reads of objects, so that a storage that hangs blocks few threads.
 constexpr int kMaxObjectReads = 8;
 constexpr const char* kWriting = "writing";
 constexpr const char* kLinking = "linking";
@@ -28,7 +28,7 @@ constexpr const char* kLinking = "linking";
 constexpr Query kRemoveOld{"remove_old_uploads",
                            "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
                            "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
-// If the artifact exists, after a faster upload or in a retry, its content remains.
+// If a concurrent upload or an earlier try has stored the file, that file keeps its content.
 constexpr Query kFinish{"finish_upload",
                         "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
                         "VALUES ($1, $2, $3, $4) "

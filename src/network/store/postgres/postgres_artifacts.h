@@ -10,7 +10,7 @@ namespace zkp::network::s3 {
 class Bucket;
 }
 
-// The ArtifactStore of a cluster.
+// Where the ArtifactStore of a cluster puts new bytes, and which program uses it.
 namespace zkp::network::store {
 
 struct ObjectStorage {

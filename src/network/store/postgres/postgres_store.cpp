@@ -10,7 +10,7 @@ namespace zkp::network::store {
 namespace postgres {
 namespace {
 
-constexpr int kMaxTakeovers = 3;
+constexpr int kMaxTakeovers = 3;  // The number of tries in one take_leadership().
 
 constexpr Query kTakeLeadership{"begin_term", "SELECT begin_term($1)"};
 // Terminates the connections of a previous leader that block a new one.

@@ -22,8 +22,8 @@ constexpr Query kUnfinishedOf{
     ", u.expected_signals FROM unfinished_of($1) u, LATERAL (SELECT (u.task).*) t"};
 
 // Each combination of filters has its own statement. With `column = value`, the planner could read
-// all tasks in the order of their ids, hoping to find enough. Only one index has the order of this
-// form.
+// all tasks in the order of their ids, hoping to find enough. With a range and ORDER BY column, id
+// instead, only that column's index fits.
 #define LIST(column, value, conditions)                                         \
   "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE (" column ", t.id) < (" value \
   ", $2) AND " column " >= " value conditions " ORDER BY " column " DESC, t.id DESC LIMIT $3"
@@ -283,7 +283,7 @@ class PostgresTasks final : public TaskStore {
   }
 
  private:
-  // Leaves out the tasks that have ended.
+  // Returns the encrypted inputs of the tasks, except of those that have ended.
   base::Result<std::map<TaskId, base::Bytes>> inputs_of(const std::vector<TaskId>& ids) {
     ZKP_TRY(const Rows rows, database_.pool.read(kInputsOf, Params().ids(ids)));
     std::map<TaskId, base::Bytes> inputs;

@@ -30,7 +30,7 @@ constexpr Query kRemoveOpenUpload{
     "remove_open_upload",
     "DELETE FROM uploads u WHERE id = $1 AND kind <> 'used' AND " STATUS_OF_TASK
     " IS NULL RETURNING 1"};
-// The task takes over the size of its upload; see input_bytes_of() in 0011_uploads.sql.
+// Copies each removed upload's size to its task's input_bytes, where the usage counts it.
 constexpr Query kRemoveEndedUploads{
     "remove_ended_uploads",
     "WITH ended AS (DELETE FROM uploads u WHERE coalesce(" STATUS_OF_TASK
@@ -109,7 +109,7 @@ class PostgresUploads final : public UploadStore {
   }
 
   Database& database_;
-  // Uploads take another lock than batches, so they have their own turns.
+  // Uploads take another lock in the database than batches, so they do not use Database::turns.
   Turns turns_;
 };
 

@@ -13,13 +13,14 @@ constexpr std::chrono::milliseconds kPollInterval{500};
 // After this many polls, the watcher reconnects, so that the server's name is resolved again.
 constexpr int kPollsPerConnection = 60;
 
-// A commit counts as hanging shortly before its caller gives up and sends the next one.
+// Asks whether the server is a standby, whether it is read-only, and whether a commit hangs. A
+// commit counts as hanging after 3 s, shortly before its caller gives up and sends the next one.
 constexpr Query kRole{"role",
                       "SELECT pg_is_in_recovery(), "
                       "current_setting('transaction_read_only')::boolean OR " ZKP_MADE_READ_ONLY
                       ", EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
                       "AND query_start < now() - interval '3 s')"};
-// Some managed services lack these functions. Their one address always leads to the primary.
+// Reads the timeline. Some managed services lack these functions, but have only one address.
 constexpr Query kTimeline{
     "timeline", "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint"};
 
@@ -124,8 +125,7 @@ bool Primary::poll(std::size_t index, Connection* connection, bool is_new) {
   const base::Time started_at = connection->session().server_started_at;
   if (takes_writes && is_new) note_start_time(started_at);
   if (!takes_writes && started_at == started_at_) break_connections();
-  // If any of these fails, the address may lead to another server by now, so the watcher
-  // reconnects.
+  // Unless all of this holds, the address may lead to another server by now, so watch() reconnects.
   return takes_writes && !server.commits_hang && started_at == started_at_;
 }
 

@@ -58,7 +58,7 @@ class Primary {
   std::size_t chosen_ = 0;
   // The start time of the chosen server. It distinguishes servers that take turns at one address.
   base::Time started_at_{};
-  std::stop_source in_use_;
+  std::stop_source in_use_;  // A stop request breaks all connections to the chosen server.
   std::vector<std::jthread> threads_;  // The threads use the other members, so they come last.
 };
 

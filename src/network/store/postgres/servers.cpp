@@ -115,7 +115,7 @@ base::Result<PostgresServers> servers_of(const std::string& connection) {
     return list.size() > 1 && std::ranges::count(list, "") > 0;
   };
   const std::size_t count = std::max(hosts.size(), addresses.size());
-  // An empty value overrides nothing, so a list with one stays whole, and libpq chooses the server.
+  // An empty setting overrides nothing, so a list with an empty host is not split; libpq chooses.
   const bool splits = count > 1 && !has_gap(hosts) && !has_gap(addresses);
   hosts.resize(count);
   addresses.resize(count);

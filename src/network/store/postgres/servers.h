@@ -19,7 +19,7 @@ struct PostgresServers {
   std::vector<std::string> hosts;
   // The sslmode of libpq, such as "prefer".
   std::string ssl_mode;
-  // The settings that reach each server. The list is never empty.
+  // For each server, the settings that select it. The list is never empty.
   std::vector<PostgresSettings> each;
 };
 

@@ -24,10 +24,10 @@ class StorageWatch {
   StorageWatch& operator=(const StorageWatch&) = delete;
   ~StorageWatch();  // The destructor also stops the bucket's requests.
 
-  // Tells the thread that contents were deleted.
+  // Tells the thread that files or parts were deleted, so that it deletes their objects.
   void wake();
-  // Tells the thread that a link has failed for a worker. If the session that signed the link has
-  // ended early, a probe soon renews the credentials. Links that are made before that fail too.
+  // Tells the thread that a presigned link has failed for a worker. The thread then probes the
+  // bucket, which renews credentials that have expired early. Links made before that fail too.
   void check_credentials();
 
   // Records whether a use of object storage has failed, and passes on its result. Errors of the
@@ -38,7 +38,7 @@ class StorageWatch {
     return result;
   }
 
-  // These implement the functions of ArtifactStore with the same names.
+  // report() stores or ends a problem. problems() lists those of the last minute, newest first.
   base::Status report(const ArtifactStore::Problem& problem);
   base::Result<std::vector<ArtifactStore::Problem>> problems();
 

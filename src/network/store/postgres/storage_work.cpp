@@ -56,7 +56,7 @@ base::Status StorageWork::take_bucket() {
   return owned;
 }
 
-// Coordinators hand out the files, so they must find them.
+// Fails unless all coordinators use this bucket. They hand out the files, so they must find them.
 base::Status StorageWork::check_coordinators() {
   ZKP_TRY(const postgres::Rows rows, contents_->query(kCoordinators));
   std::string problem = rows.empty() ? "no coordinator has said which bucket it uses" : "";
@@ -242,7 +242,7 @@ base::Status StorageWork::find_unknown(Checked& checked) {
 }
 
 base::Status StorageWork::remove_unknown(bool is_forced, Checked& checked) {
-  // Even a good backup can lack the part of an upload.
+  // A missing file suggests a wrong bucket, but even a good backup can lack a part of an upload.
   const auto is_file = [](const Damage& damage) { return !parse_part_name(damage.name); };
   const bool looks_wrong = checked.unknown_bytes > checked.bytes_in_objects ||
                            std::ranges::any_of(checked.missing, is_file);

@@ -23,12 +23,12 @@ struct Stored;
 // ownership.h).
 class StorageWork {
  public:
-  // With `adopts`, the object may take any bucket that no running network uses.
+  // With `adopts`, take_bucket() may take any bucket that no running network uses.
   // REQUIRES: the database has the current schema.
   StorageWork(const PostgresOptions& options, std::shared_ptr<s3::Bucket> bucket,
               std::stop_token stop, bool adopts = false);
 
-  // Returns when the bucket belongs to the database. If it belonged to another, that takes a while.
+  // Makes this database the bucket's owner. If another one owns it, that takes the claim_time.
   base::Status take_bucket();
 
   enum class Place { database, objects };
@@ -39,18 +39,19 @@ class StorageWork {
 
   struct Moved {
     std::uint64_t files = 0, bytes = 0;
-    // The files that could not be read.
+    // The files that could not be read, and were therefore not moved.
     std::vector<Damage> left;
   };
-  // Moves all files to one place. Each file is copied, read back and compared before its original
-  // is deleted. Fails with failed_precondition if a coordinator could not read the files there.
+  // Moves all files to one place. Each file is copied and read back before its original is deleted.
+  // Fails with failed_precondition if a coordinator would be unable to read the files there.
   using OnMoved = std::function<void(const std::string& name, std::uint64_t size_bytes)>;
   base::Result<Moved> move(Place to, const OnMoved& on_moved);
 
   struct CheckOptions {
     // Whether to read all bytes. Otherwise only the sizes of objects are compared.
     bool reads = true;
-    // Whether to remove the unknown objects and uploads whose keys a network has made.
+    // Whether to remove the objects and uploads in Checked::unknown and Checked::unfinished that
+    // have the form of key that zkp makes.
     bool removes = false;
     // Whether to remove them even if they are most of the bucket, or if files are missing.
     bool is_forced = false;
@@ -60,11 +61,11 @@ class StorageWork {
     std::vector<Damage> missing, damaged;
     // The keys of the objects, and of the multipart uploads, that the database does not know.
     std::vector<std::string> unknown, unfinished;
-    std::uint64_t being_written = 0;
-    // The sizes include only the objects that a network has made.
+    std::uint64_t being_written = 0;  // The number of multipart uploads that are in progress.
+    // The total sizes of the known objects, and of the unknown ones whose keys begin with "zkp-".
     std::uint64_t bytes_in_objects = 0, unknown_bytes = 0;
     std::vector<std::string> removed;
-    bool is_removal_refused = false;
+    bool is_removal_refused = false;  // Nothing was removed, because that needs is_forced.
     // An error here means that this database must not delete the unknown objects.
     base::Status relation;
   };

@@ -2,7 +2,7 @@
 
 #include "network/store/postgres/database.h"
 
-// The submission of tasks in PostgreSQL. TaskStore describes the functions.
+// The submission of tasks in PostgreSQL. The functions are those of TaskStore (../tasks.h).
 namespace zkp::network::store::postgres {
 
 // Stores a task. A single submission shares its commit with the writes of other projects, so it

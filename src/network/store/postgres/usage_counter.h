@@ -14,8 +14,8 @@ class UsageCounter {
   // REQUIRES: the pool outlives this object.
   explicit UsageCounter(Pool& pool) : pool_(pool) {}
 
-  // Counts some tasks before the usage is read, and returns whether all are counted now. An error
-  // only makes it return false, because a database that takes no writes can still be read.
+  // Counts a limited number of tasks, and returns whether all are counted now. Call it before
+  // reading the usage. After an error it returns false, so that a read-only database can be read.
   bool catch_up();
   // Starts a thread that counts every few seconds, so that catch_up() finds little to do.
   void keep_counting();

@@ -12,19 +12,20 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::size_t kMaxWaiting = 4096;
-constexpr std::size_t kMaxInBatch = 256;  // enter_queue in api/sql/postgres relies on this limit.
+// enter_queue() in api/sql/postgres assumes that a transaction has at most this many calls.
+constexpr std::size_t kMaxInBatch = 256;
 constexpr std::size_t kMaxBytesInBatch = 8 << 20;
 constexpr int kMaxTries = 3;
 constexpr std::chrono::milliseconds kFirstReconnect{50}, kLongestReconnect{1000};
 
-// Each transaction ends with kObeyReadOnly and the query after it. kObeyReadOnly makes the commit
-// fail if the operator has made the database read-only.
+// Each transaction ends with kObeyReadOnly and kAwaitStandby. kObeyReadOnly makes the commit fail
+// if the operator has made the database read-only.
 constexpr Query kObeyReadOnly{
     "obey_read_only",
     "SELECT set_config('transaction_read_only', 'on', true) WHERE " ZKP_MADE_READ_ONLY};
-// A repeated call writes nothing, but it acknowledges the first call, which the standby may still
-// lack. A row lock is written to the log, so the commit then waits until the standby has everything
-// before it.
+// Makes the commit wait for the standby even if the transaction wrote nothing, by writing a row
+// lock to the log. A repeated call writes nothing, but its success tells the caller that the first
+// call is durable, and the standby may still lack that one.
 constexpr Query kAwaitStandby{
     "await_standby",
     "SELECT FROM leadership WHERE pg_current_xact_id_if_assigned() IS NULL FOR KEY SHARE"};

@@ -11,7 +11,7 @@ namespace zkp::network::store::sqlite {
 
 // Fails with failed_precondition if a term newer than `term` has taken over.
 base::Status fence(Connection& connection, Term term);
-base::Result<Term> last_term(Connection& connection);
+base::Result<Term> last_term(Connection& connection);  // The latest term that took over.
 
 // Gives the parts of the store access to one SQLite database. The network's database is a file
 // (sqlite_store.cpp), and tests keep theirs in memory (testing/memory_store). It is thread-safe.

@@ -15,7 +15,7 @@ base::Status check_not_deleted(Connection& connection, const CircuitId& id);
 // Marks a circuit as proven or as failed, if the task that has just ended shows either.
 base::Status rate_circuit(Connection& connection, const task::Task& task);
 
-// Stores the file sizes that a migration could not know. `artifacts` is the folder of the files.
+// Fills in the sizes of circuits' files that a migration left NULL, from the folder `artifacts`.
 base::Status fill_in_file_sizes(Connection& connection, const std::filesystem::path& artifacts);
 
 }  // namespace zkp::network::store::sqlite

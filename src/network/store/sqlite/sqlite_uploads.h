@@ -10,7 +10,7 @@ std::unique_ptr<UploadStore> make_uploads(Database& database);
 
 // Fails with not_found if the upload does not exist.
 base::Result<Upload> find_upload(Connection& connection, const TaskId& id);
-// Returns the project's UploadCounts::held_bytes.
+// Sums the sizes of the project's open uploads, and its unfinished tasks' uploads and large inputs.
 base::Result<std::uint64_t> held_input_bytes(Connection& connection, const ProjectId& project);
 
 }  // namespace zkp::network::store::sqlite

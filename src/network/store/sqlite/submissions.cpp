@@ -51,8 +51,8 @@ base::Status insert_task(Connection& connection, const task::Task& task,
       submission.sealed_inputs, submission.expected.json);
 }
 
-// Changes nothing if it refuses the task. `inputs_fit` is the result of check_input_bytes() for its
-// batch.
+// Stores a task, or refuses it and changes nothing. `inputs_fit` is the result of
+// check_input_bytes() for its batch.
 base::Result<Submitted> submit_one(Connection& connection, Notifications& notifications,
                                    const Submission& submission, std::size_t max_pending,
                                    const base::Status& inputs_fit) {

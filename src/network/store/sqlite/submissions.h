@@ -2,7 +2,7 @@
 
 #include "network/store/sqlite/database.h"
 
-// The submission of tasks in SQLite. TaskStore describes the functions.
+// The submission of tasks in SQLite. The functions are those of TaskStore (../tasks.h).
 namespace zkp::network::store::sqlite {
 
 base::Result<Submitted> submit(Connection& connection, Notifications& notifications,

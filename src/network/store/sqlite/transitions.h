@@ -14,7 +14,7 @@ base::Result<std::vector<task::AttemptRecord>> attempts_of(Connection& connectio
                                                            const TaskId& id);
 
 // Applies a transition to a task, and adds a notification. If the task ends, this also counts its
-// usage and rates its circuit. The outcome is `superseded` if the task does not exist.
+// usage, and may mark its circuit as proven or failed. A missing task gives `superseded`.
 using Transition = std::function<base::Result<Outcome>(task::TaskRecord&)>;
 base::Result<Outcome> change_task(Connection& connection, Notifications& notifications,
                                   const TaskId& id, const Transition& transition);

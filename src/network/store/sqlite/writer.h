@@ -24,8 +24,8 @@ class Writer {
  public:
   // The callback that runs on the writer's thread after each commit.
   using OnCommit = std::function<void(const Notifications&)>;
-  // The write-ahead log can contain deleted inputs, so it is emptied when there was nothing to
-  // write for this time.
+  // After this time without a write, the writer empties the write-ahead log, because the log can
+  // still contain deleted inputs.
   static constexpr std::chrono::milliseconds kIdle{500};
 
   Writer(std::unique_ptr<Connection> connection, OnCommit on_commit,
