@@ -36,16 +36,16 @@ struct CircuitFiles {
   std::optional<base::ByteView> constraints;  // A registered circuit may lack its .r1cs.
   base::ByteView key;                         // The .zkey file.
   std::optional<base::ByteView> program;      // Only a registered circuit has a .wasm.
-  // The .sym file and example inputs as JSON, which can tell the names of the program's inputs.
+  // The .sym file and example inputs as JSON. They supply the names of the program's inputs.
   std::optional<base::ByteView> symbols = {};
   std::optional<base::ByteView> example = {};
 };
 
-// What check_key() found out about a registered circuit. A family's circuit has no key or inputs.
+// What check_key() found out about a circuit. For a family's circuit, only wire_count is set.
 struct RegisteredKey {
   std::string_view verification_key_json = {};
   std::span<const statement::InputSignal> inputs = {};
-  // A family's circuit has this number too. If it is 0, witnesses are not compared with it.
+  // The number of values that a witness must have. If it is 0, a witness's size is not checked.
   std::uint64_t wire_count = 0;
 };
 
@@ -70,14 +70,14 @@ struct CheckedInputs {
 
 struct CheckOptions {
   std::stop_token stop = {};
-  // An optional callback for each part of a file that has been read, to release its memory.
+  // If set, this is called with each part of a file once it has been read, to release its memory.
   std::function<void(base::ByteView part)> evict = {};
 };
 
 // A family of circuits that comes with the network.
 struct Family {
   statement::CatalogueEntry entry;
-  std::uint64_t example_constraint_count = 0;  // The size of entry.example_shape.
+  std::uint64_t example_constraint_count = 0;  // The count is for entry.example_shape.
 };
 
 // The files that a worker makes for a circuit of a family.
@@ -91,7 +91,7 @@ struct FamilySize {
   std::uint64_t file_bytes = 0;  // The estimated size of the .r1cs and the .zkey together.
 };
 
-// A request for a circuit of a family. `inputs` are of kind `signals`.
+// A request for a circuit of a family. `inputs` is JSON with the values of the input signals.
 struct FamilyRequest {
   Shape circuit;
   base::SecretBytes inputs;
@@ -107,18 +107,18 @@ class Checker {
   // there is no such family. size_of() and files_of() fail in the same way.
   virtual base::Status check_shape(const Shape& shape) const = 0;
   virtual base::Result<FamilyFiles> files_of(const Shape& shape) const = 0;
-  // Returns a circuit's size, in about the time of calculating a witness, far less than files_of().
+  // Returns a circuit's size. This costs about one witness calculation, far less than files_of().
   virtual base::Result<FamilySize> size_of(const Shape& shape) const = 0;
 
   // Finds out which circuit of the family the inputs are for. `body` has either the members
   // "public_inputs" and "private_inputs", or "inputs". Other members are ignored. Fails with
-  // invalid_argument and a pointer for each error that shows without computing the witness.
+  // invalid_argument and a JSON pointer for each error that is found without computing a witness.
   virtual base::Result<FamilyRequest> read_request(std::string_view family,
                                                    const nlohmann::json& body) const = 0;
-  // Returns a program's inputs without their names. Fails with invalid_argument for another file.
+  // Returns a witness program's inputs, without names. Other files fail with invalid_argument.
   virtual base::Result<statement::InputSignals> inputs_of(base::ByteView program) const = 0;
   // Checks inputs for a registered circuit, as far as possible without running its program.
-  // `signals` comes from CheckedKey. Fails with invalid_argument and pointers into the inputs.
+  // `signals` is CheckedKey::inputs. Fails with invalid_argument and JSON pointers into the inputs.
   virtual base::Result<CheckedInputs> check_inputs(
       base::ByteView inputs, const statement::InputSignals& signals) const = 0;
   // Finds out which public signals a proof for these inputs has. For a registered circuit and
@@ -129,29 +129,30 @@ class Checker {
   virtual base::Result<statement::ExpectedSignals> expected_signals(
       const statement::Statement& statement, base::ByteView inputs,
       const RegisteredKey& key) const = 0;
-  // Does the same with only the beginning of a witness or a share. `file_bytes` is at least the
-  // size of the file. It also fails with invalid_argument if the public signals are not in the
-  // beginning.
+  // Works like expected_signals(), given only the beginning of a witness or a share. `file_bytes`
+  // is an upper bound for the size of the whole file. It also fails with invalid_argument if the
+  // public signals are not in the beginning.
   virtual base::Result<statement::ExpectedSignals> expected_of_beginning(
       const statement::Statement& statement, base::ByteView beginning, std::uint64_t file_bytes,
       const RegisteredKey& key) const = 0;
 
-  // Checks that the files are complete and belong together. The network uses no other keys. Without
-  // the constraint system, nobody can tell whether the key belongs to the circuit's source, so the
-  // key is never `verified`. This may block for minutes, and can be cancelled. It fails with
-  // invalid_argument and the pointer /r1cs, /wasm, /zkey, /sym or /input.
+  // Checks that the files are complete and belong together. The network uses only keys that pass.
+  // Without the .r1cs, nobody can tell whether the key belongs to the circuit's source, so its
+  // setup_kind is never `verified`. This may block for minutes, and can be cancelled. It fails with
+  // invalid_argument and a pointer that names the wrong file: /r1cs, /wasm, /zkey, /sym or /input.
   virtual base::Result<CheckedKey> check_key(const CircuitFiles& files,
                                              const CheckOptions& options) const = 0;
   // Returns a verifier, or data_loss for a malformed key. REQUIRES: the checker outlives it.
   virtual base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json) const = 0;
-  // Returns the flaws of a key that check_key() has accepted.
+  // Returns a text for each flaw of a key that check_key() has accepted. A flaw lets somebody forge
+  // proofs or learn witnesses.
   virtual base::Result<std::vector<std::string>> key_warnings(base::ByteView zkey) const = 0;
-  // Returns the flaws that a verification key shows, or else those that its label implies. Fails
-  // like verifier().
+  // Does the same for a verification key. If that shows no flaw, but `label` is `insecure` or
+  // `development`, the result is a warning about that kind of setup. Fails like verifier().
   virtual base::Result<std::vector<std::string>> key_warnings(
       std::string_view verification_key_json, statement::SetupKind label) const = 0;
-  // Returns a contract that verifies the same proofs as verifier(), and begins with those warnings.
+  // Returns a contract that verifies the same proofs as verifier(), headed by the key_warnings().
   virtual base::Result<std::string> solidity_contract(std::string_view verification_key_json,
                                                       statement::SetupKind label) const = 0;
   // Returns the arguments for that contract's function, as snarkjs prints them. REQUIRES: verify()

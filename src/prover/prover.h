@@ -29,11 +29,11 @@ enum class FileKind : std::uint8_t {
 class LoadedFile {
  public:
   virtual ~LoadedFile() = default;
-  // Returns the memory in use, with a key's cache and mapped pages, which the kernel can reclaim.
+  // Returns the memory in use, including a key's cache and mapped pages that the OS can reclaim.
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
-  // Returns whether the proof system of this key has caches.
+  // Returns whether the key's proof system supports caches of precomputed points (see make_cache).
   [[nodiscard]] virtual bool can_have_cache() const { return true; }
-  // Returns whether this key has dropped its cache because of an invalid proof, which no task got.
+  // Returns whether the key dropped its cache after an invalid proof. No such proof is returned.
   [[nodiscard]] virtual bool has_refuted_cache() const { return false; }
 };
 using LoadedFileRef = std::shared_ptr<const LoadedFile>;
@@ -41,7 +41,7 @@ using LoadedFileRef = std::shared_ptr<const LoadedFile>;
 // Provides the files of one circuit. A proof asks only for those that it needs.
 using GetFile = std::function<base::Result<LoadedFileRef>(FileKind kind, std::stop_token stop)>;
 
-// The steps of a proof, in order.
+// The steps of a proof, in order. `key` and `program` are the fetching and loading of those files.
 enum class Stage : std::uint8_t { queued, key, program, witness, proof };
 const char* name_of(Stage stage);
 
@@ -66,13 +66,13 @@ struct NewKey {
   base::Bytes constraints, key;
 };
 
-// What the cache of a key is made from (docs/PREPARED_KEYS.md). Most keys gain more with their
-// constraints, which come from the shape of a built-in circuit or from an .r1cs.
+// What the cache of a key is made from (docs/PREPARED_KEYS.md). For most keys, the cache saves more
+// time if the constraints are given, as the shape of a built-in circuit or as an .r1cs.
 struct CacheTask {
   const LoadedFile& key;
   std::optional<statement::Shape> built_in = {};
   std::optional<base::ByteView> constraints = {};
-  // The work may allocate this much, and the cache has at most half of it.
+  // The limit for the memory that make_cache() allocates. The cache takes at most half of it.
   std::uint64_t memory_bytes = 0;
 };
 
@@ -86,7 +86,7 @@ class Prover {
   // Returns the proof systems whose keys it can load.
   [[nodiscard]] virtual statement::ProofSystems proof_systems() const = 0;
 
-  // Loads a file. The result may keep `file`, and use it in place. Fails with invalid_argument or
+  // Loads a file. The result may keep `file` instead of copying it. Fails with invalid_argument or
   // failed_precondition for an unusable file, and with resource_exhausted if memory is short.
   virtual base::Result<LoadedFileRef> load(FileKind kind, base::MappedFile file) const = 0;
 
@@ -101,9 +101,9 @@ class Prover {
   virtual base::Result<statement::Proof> prove(const ProofTask& task, const GetFile& get_file,
                                                const ProveOptions& options) const = 0;
 
-  // Does the same computation for a secret share of a witness (docs/PRIVATE_PROVING.md), with the
-  // same errors. The answer is not a proof, and only the client can tell whether it is right. Only
-  // Groth16 supports this, and other proof systems fail with invalid_argument.
+  // Does the computation of prove() on a secret share of a witness (docs/PRIVATE_PROVING.md), with
+  // the same errors. The answer is not a proof, and only the client can tell whether it is right.
+  // Only Groth16 supports this, and other proof systems fail with invalid_argument.
   virtual base::Result<base::SecretBytes> prove_share(
       const std::function<base::Result<base::SecretBytes>()>& /*open_share*/,
       const GetFile& /*get_file*/, const ProveOptions& /*options*/) const {
@@ -115,7 +115,7 @@ class Prover {
                                         const ProveOptions& options) const = 0;
 
   // Makes a cache with which the key's proofs are faster. options.progress is called often, and may
-  // block without taking threads away from proofs. The errors are:
+  // block to pause the work, which takes no threads away from proofs. The errors are:
   //   conflict, invalid_argument  The constraints do not belong to the key.
   //   failed_precondition         The proof system has no caches.
   //   cancelled                   A stop was requested.

@@ -10,9 +10,9 @@ class Verifier {
  public:
   virtual ~Verifier() = default;
 
-  // Returns the proof as snarkjs writes it, and blocks for about a millisecond. Proofs that several
-  // threads verify at the same time may be verified as one batch. The errors are:
-  //   invalid_argument     A text is malformed. Pointers begin with /proof or /public_signals.
+  // Verifies a proof, and returns it in the formatting of snarkjs. This takes about a millisecond.
+  // Proofs that several threads pass at the same time may be verified as one batch. The errors are:
+  //   invalid_argument     The JSON is malformed. Pointers begin with /proof or /public_signals.
   //   failed_precondition  The proof is invalid, and the message says why.
   virtual base::Result<statement::Proof> verify(const statement::Proof& proof) const = 0;
 };

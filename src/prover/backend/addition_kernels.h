@@ -6,7 +6,7 @@
 #include "prover/curves/curve_constants.h"
 
 // These kernels add batches of affine points, with one field inversion for each batch. This header
-// defines no inline functions; field_kernels.h explains why.
+// defines no inline functions, so that files for specific CPUs can include it.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 
 // The number of 64-bit words in a coordinate of G1 and of G2.

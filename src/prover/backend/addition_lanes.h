@@ -19,7 +19,7 @@ ZKP_LANES void set_half(const FqLanes<1>& value, std::size_t half, Vector (&word
   for (std::size_t k = 0; k < kWords; ++k) word[4 * half + k] = part[k];
 }
 
-// The upper bounds, in multiples of p, of a product of two values below 3 p and of a slope.
+// Upper bounds in multiples of p: for a product of two values below 3 p, and for a slope.
 constexpr unsigned kProduct = kReduced<9>;
 constexpr unsigned kSlope = kProduct + 1;
 
@@ -147,7 +147,7 @@ struct alignas(64) Work {
 
   typename Group::template Factor<2> run;
   [[no_unique_address]] typename Group::Divisor divisor;
-  // The product of all previous divisors. The second pass replaces it by 1/4 of the inverse.
+  // The product of the earlier divisors. The second pass replaces it by 1 / (4 * this divisor).
   FqFactor<kProduct> product_before;
   typename Group::Slope rise;  // The second pass replaces this by 1/4 of the slope.
   Uncarried<2> x_sum;
@@ -219,7 +219,7 @@ struct Adder {
   }
 
  private:
-  // This many groups of kLanes additions fit into the L1 cache.
+  // The second pass takes this many groups of kLanes additions at once, which fit the L1 cache.
   static constexpr std::size_t kBlock = kLanes == 8 ? 4 : 16;
 
   // Points are prefetched this many groups before they are needed.
@@ -243,7 +243,7 @@ struct Adder {
     product_before = factor_of(product(product_before, work.divisor.of(work.run)));
   }
 
-  // Doublings have a fast path, because they are most of the steps of a scalar multiplication.
+  // Returns whether all lanes add a point to itself, as most steps of a scalar multiplication do.
   ZKP_LANES static bool are_doublings(const Additions<Point>& at) {
     for (std::size_t i = 0; i < kLanes; ++i) {
       if (at.a[i] != at.b[i] || at.negate[i] != 0) return false;
@@ -251,7 +251,7 @@ struct Adder {
     return true;
   }
 
-  // Does nothing and returns false if any of the points is infinity.
+  // Sets up `work` for doublings. Does nothing and returns false if any of the points is infinity.
   [[gnu::noinline]] static bool set_doublings(const Additions<Point>& at, Work<Group>& work) {
     Coordinate<1> x, y;
     Group::load(at.a, x, y);

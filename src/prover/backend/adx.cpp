@@ -121,7 +121,7 @@ template <class Modulus>
 
 // clang-format on
 
-// Computes *out = *a * *b / 2^256 mod p by the CIOS method, like montgomery_multiply() in field.h.
+// Computes *out = *a * *b / 2^256 mod p by the CIOS method, like PrimeField::montgomery_multiply().
 // `out` may equal an input. The code is a single assembly block, because it needs 13 registers and
 // leaves none for the compiler's values.
 template <class Modulus>

@@ -131,7 +131,7 @@ template <class Modulus>
   "adcs %[t2], %[t2], %[l2]\n\t"    \
   "adc %[t3], %[t3], %[l3]\n\t"
 
-// Multiplies by the CIOS method, like montgomery_multiply() in field.h.
+// Computes *out = *a * *b / 2^256 mod p by the CIOS method, like PrimeField::montgomery_multiply().
 template <class Modulus>
 [[gnu::always_inline]] inline void product(Value* out, const Value* a, const Value* b) {
   const Loaded<Modulus> modulus;

@@ -3,7 +3,7 @@
 #include "prover/backend/field_kernels.h"
 #include "prover/backend/lanes.h"
 
-// This header implements FieldKernels with lanes.h, whose include restriction applies here too.
+// This header implements FieldKernels with lanes.h. Only the files of SIMD backends may include it.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 

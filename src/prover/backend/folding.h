@@ -6,8 +6,8 @@
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
-// The reduction folds the four lowest limbs at once, by multiplying limb i by 2^(52 (i - 4)) mod p.
-// The four factors add up to less than 1.584 p. One Montgomery step follows.
+// It "folds" the four lowest limbs into the others, by multiplying limb i by 2^(52 (i - 4)) mod p.
+// These factors, kFold0 to kFold3, add up to less than 1.584 p. One Montgomery step follows.
 template <class Modulus>
 struct Folding {
   static constexpr std::size_t kCount = kLimbs - 1;

@@ -2,7 +2,7 @@
 
 #include "prover/backend/lanes.h"
 
-// This header implements Fq and Fq2 with lanes.h, whose include restriction applies here too.
+// This header implements Fq and Fq2 with lanes.h. Only the files of SIMD backends may include it.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
@@ -87,7 +87,7 @@ ZKP_LANES FqLanes<1> power_of_two() {
   return broadcast<Fq, 1>(kPower);
 }
 ZKP_LANES FqLanes<2> one() { return power_of_two<260>(); }
-ZKP_LANES FqLanes<1> nothing() { return broadcast<Fq, 1>(Constant{}); }
+ZKP_LANES FqLanes<1> nothing() { return broadcast<Fq, 1>(Constant{}); }  // Returns 0.
 
 }  // namespace
 }  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -75,7 +75,7 @@ ZKP_LANES Halves halves(FactorLimb a, FactorLimb b) {
 
 // A lower half is at most this many times 2^51.
 constexpr unsigned kMaxLow = 2;
-// Adding a lower or an upper half to a column also adds these biases, the exponents of the doubles.
+// A column is a sum of halves of equal weight. Each half also adds its exponent bits, these biases.
 constexpr std::uint64_t kLowBias = std::uint64_t{1023 + 52} << 52;
 constexpr std::uint64_t kHighBias = std::uint64_t{1023 + 104} << 52;
 

@@ -59,7 +59,7 @@ ZKP_LANES Halves halves(FactorLimb a, FactorLimb b) {
 
 // A lower half is at most this many times 2^51.
 constexpr unsigned kMaxLow = 3;
-// Adding a lower or an upper half to a column also adds these biases.
+// A column is a sum of halves of equal weight. Adding a half to it also adds one of these biases.
 constexpr std::uint64_t kLowBias =
     0 - __builtin_bit_cast(std::uint64_t, -1.5 * kLowUnit) - (std::uint64_t{1} << 52);
 constexpr std::uint64_t kHighBias = __builtin_bit_cast(std::uint64_t, kHighUnit) + 1;

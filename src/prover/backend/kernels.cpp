@@ -23,7 +23,7 @@ using base::ErrorCode;
 struct Candidate {
   Kernels kernels;
   bool (*runs_on)(const CpuFeatures& cpu);
-  const char* needs;
+  const char* needs;  // The required CPU features, for the error message.
   // Returns whether the backend, on a CPU that supports it, is faster than those listed before it.
   bool (*is_fast_on)(const CpuFeatures& cpu) = [](const CpuFeatures&) { return true; };
 };
@@ -65,10 +65,10 @@ std::string names() {
 }
 
 #if defined(__x86_64__)
-// Times both backends in turn and compares their shortest runs. A run takes about 1 us, so other
-// programs do not disturb the result. `candidate` may take a quarter longer than `baseline`: where
-// both take the same time, as on Skylake, a proof with vectors is 1.3 times as fast, as it converts
-// less.
+// Returns whether `candidate` multiplies in less than 1.25 times the time of `baseline`. It may be
+// slower because a proof with vectors converts less: where both take the same time, as on Skylake,
+// such a proof is 1.3 times as fast. The shortest of many runs of about 1 us are compared, so other
+// programs do not disturb the result.
 bool multiplies_fast_enough(const FieldKernels<field::Fq>& candidate,
                             const FieldKernels<field::Fq>& baseline) {
   using Clock = std::chrono::steady_clock;

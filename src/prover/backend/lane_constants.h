@@ -21,11 +21,11 @@ constexpr std::size_t kLimbs = 5;  // An element in registers has this many limb
 constexpr std::size_t kWords = 4;  // An element in memory has this many words of 64 bits.
 constexpr std::uint64_t kLimbMask = (std::uint64_t{1} << 52) - 1;
 
-struct Constant {
+struct Constant {  // An integer in limbs of 52 bits, least significant first.
   std::uint64_t limb[kLimbs];
 };
 
-struct Table {
+struct Table {  // A lookup table that a vector of 4-bit indices can read.
   alignas(64) std::uint64_t entry[16];
 };
 constexpr Constant split(const std::uint64_t (&words)[kWords]) {
@@ -100,7 +100,7 @@ struct Modulus {
     result.limb[kLimbs - 1] = static_cast<std::uint64_t>(carry);
     return result;
   }
-  // The value 2^-52 mod p. To remove the lowest limb, a reduction adds this multiple of it.
+  // The value 2^-52 mod p. A reduction drops the lowest limb, and adds it times kFold to the rest.
   static constexpr Constant kFold = divided_by_limb({{1, 0, 0, 0, 0}});
   // Entry i is the greatest multiple of p that is at most i * 2^254, except that entry 15 is 0.
   // Each limb of the entries has its own table.
@@ -127,8 +127,8 @@ struct Modulus {
   }
 };
 
-// The largest N with N * p <= 2^260. It also limits the product of the bounds of two factors, so
-// that a * b / 2^260 is at most p.
+// The largest N with N * p <= 2^260. Factors a < A p and b < B p must also have A * B <= N, so that
+// a * b / 2^260 is at most p.
 constexpr unsigned kMaxBound = 84;
 
 }  // namespace

@@ -14,15 +14,15 @@
 
 // This header computes with several field elements at once, one in each 64-bit lane of a vector.
 // Only files that are compiled for one vector instruction set may include it, and everything in it
-// has internal linkage. An ArithmeticMode must exist while its functions run.
+// has internal linkage. Callers must hold an ArithmeticMode, which sets the CPU's rounding mode.
 //
 // An element has five limbs of 52 bits, in Montgomery form with the factor 2^260. Elements in
-// memory have the factor 2^256 (field.h), so a freshly loaded vector represents 1/16 of the
+// memory have the factor 2^256 (prime_field.h), so a freshly loaded vector represents 1/16 of the
 // element. Homogeneous formulas give the right result anyway; others multiply by a power of two.
 //
 // Every value in a Lanes<Modulus, N> is less than N * p. The bound is part of the type, so a
 // formula that could overflow does not compile. test/bounds proves that the functions here keep
-// these bounds, and states how long the limbs of their arguments and results can be.
+// these bounds, and states how many bits the limbs of their arguments and results can have.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
@@ -113,9 +113,9 @@ ZKP_LANES Uncarried<Modulus, A + B> sum(const FormA<Modulus, A>& a, const FormB<
   return result;
 }
 
-// Returns (a - b + k p) * 2^Shift, where k p makes it positive. No unsigned limb underflows.
-// REQUIRES: neither a nor b is itself such a difference, whose limbs could exceed the loan. If
-// Shift > 2, the carries of both have been propagated.
+// Returns (a - b + B p) * 2^Shift. No unsigned limb underflows, because kLoan, a form of 0 with
+// large limbs, is added too. REQUIRES: neither a nor b is itself such a difference, whose limbs
+// could exceed kLoan's. If Shift > 2, the carries of both have been propagated.
 template <unsigned Shift = 0, class Modulus, unsigned A, unsigned B,
           template <class, unsigned> class FormA, template <class, unsigned> class FormB>
 ZKP_LANES Uncarried<Modulus, (A + B) << Shift> difference(const FormA<Modulus, A>& a,
@@ -230,6 +230,7 @@ ZKP_LANES Lanes<Modulus, 1> canonical(const Uncarried<Modulus, Bound>& value) {
   }
 }
 
+// wide_product() and wide_square() return the full product, before its Montgomery reduction.
 template <class Modulus, unsigned A, unsigned B, template <class, unsigned> class FormA,
           template <class, unsigned> class FormB>
 ZKP_LANES Columns wide_product(const FormA<Modulus, A>& a, const FormB<Modulus, B>& b) {

@@ -8,9 +8,9 @@
 // Fq2. `curve` runs them on one pair at a time, and the SIMD backend on one pair per lane.
 namespace zkp::prover::backend {
 
-// The multiple of a point Q on the twist that the loop has reached, in homogeneous coordinates (x /
-// z, y / z). Each step updates it and returns the line function, up to a factor in Fq2. The caller
-// multiplies `constant` by the y coordinate of the G1 point, and `slope` by its x coordinate.
+// The multiple of a point Q on the twist that the loop has reached: the point (x / z, y / z). Each
+// step updates it and returns the line function, up to a factor in Fq2. The caller multiplies the
+// line's `constant` by the y coordinate of the G1 point, and its `slope` by the x coordinate.
 // The formulas are from Costello, Lange, Naehrig 2010, section 5. The doubling omits their
 // divisions by 2, so its coordinates are 4 times as large as in the paper. add_step() does not work
 // for equal or opposite points: z becomes 0 and stays 0.
@@ -47,13 +47,13 @@ struct MultipleOf {
   }
 };
 
-// The loop adds these points to the multiple of Q: Q or -Q, and finally psi(Q) and -psi^2(Q), with
-// psi from curve/frobenius.h.
+// The loop adds these points to the multiple of Q: Q or -Q, and finally psi(Q) and -psi^2(Q), where
+// psi is the Frobenius endomorphism of the twist (curve/frobenius.h).
 enum class Addend { point, opposite, frobenius, opposite_frobenius_twice };
 inline constexpr std::size_t kAddends = 4;
 
 // Returns the product of the Miller loops of all pairs (Vercauteren 2010, section IV.B, for BN
-// curves). `digits` are the signed digits of 6 x + 2, least significant first.
+// curves). `digits` are the signed digits of 6 * curve_constants::kParameter + 2, lowest first.
 // steps.double_all(value) and steps.add_all(value, addend) do one step of every pair, and multiply
 // `value` by the line functions. REQUIRES: the last digit is 1.
 template <class Fq12, class Steps>

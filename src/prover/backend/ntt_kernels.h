@@ -4,7 +4,7 @@
 #include <cstdint>
 
 // These kernels run the steps of a number-theoretic transform (NTT) over Fr, on eight columns or
-// rows at once. This header defines no inline functions; field_kernels.h explains why.
+// rows at once. This header has no inline functions, so files for specific CPUs can include it.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 
 inline constexpr std::size_t kNttLanes = 8;
@@ -27,13 +27,13 @@ struct alignas(64) LaneTwiddle {
 
 // Describes an NTT of n = rows * columns values, viewed as a matrix in row-major order. It
 // transforms all columns, multiplies by twiddle factors, and transforms all rows (Bailey 1990,
-// without the transpositions). All sizes are powers of two. Below, w_k is the root of unity of
-// order k, s is the root of order 2 n, and rev(i) is i with its bits reversed.
+// without the transpositions). All sizes are powers of two. Below, w_m is the root of unity of
+// order m, s is the root of order 2 n, and rev(i) is i with its bits reversed.
 struct NttPlan {
   std::size_t rows, columns;  // Each is between 8 and 2^14.
   std::size_t coarse, fine;   // columns = coarse * fine
   const Twiddle* dif;         // dif[i] = w_columns^rev(i) for i < columns / 2
-  const Twiddle* dit;         // dit[k + i] = w_(2k)^-i for i < k, for every k < columns
+  const Twiddle* dit;         // dit[h + i] = w_(2h)^-i for i < h, for each power of two h < columns
   const Twiddle* coset;       // coset[i] = s^(-rows * rev(i)) for i < columns
   const Twiddle* degree;      // degree[i] = -rows * rev(i) for i < columns
   // Each block of eight rows has these factors, with one row in each lane and k = rev(row):

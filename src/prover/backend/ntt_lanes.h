@@ -2,8 +2,8 @@
 
 #include "prover/backend/ntt_layers.h"
 
-// This header implements NttKernel with lanes.h, whose include restriction applies here too. Each
-// lane holds one column or one row of the matrix.
+// This header implements NttKernel with lanes.h. Only the files of SIMD backends may include it.
+// Each lane holds one column or one row of the matrix that NttPlan describes.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
@@ -65,6 +65,7 @@ void load_rows(const NttPlan& plan, const LaneTwiddle* coarse, const LaneTwiddle
     }
   }
 }
+// Stores kLanes rows, whose column i is twisted(i). They are below p if Canonical, else below 2 p.
 template <bool Canonical, class Twisted>
 ZKP_LANES void store_rows(const NttPlan& plan, const Twisted& twisted, ElementWords* to) {
   for (std::size_t i = 0; i < plan.columns; i += 2) {
@@ -216,7 +217,7 @@ void coset_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void
                  static_cast<Value*>(scratch), multiply);
 }
 
-// Column i of row k holds the coefficient of degree n - k - rows * rev(i), mod n.
+// With k = rev(row), column i of a row holds the coefficient of degree n - k - rows * rev(i) mod n.
 void derivative_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void* scratch) {
   const LaneTwiddle* const twiddles =
       plan.rows_of_eight + row / kNttLanes * plan.twiddles_per_block();

@@ -2,7 +2,7 @@
 
 #include "prover/backend/ntt_values.h"
 
-// This header has the butterfly layers of an NTT. The include restriction of lanes.h applies.
+// This header has the butterfly layers of an NTT. Only the files of SIMD backends may include it.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
@@ -19,6 +19,8 @@ ZKP_LANES void layer(Value& x0, Value& x1, const Factor& factor) {
   x1 = a1;
 }
 
+// Applies two layers. The first has the twiddle factor `both`. The second has `low` for x0 and x1,
+// and `high` for x2 and x3.
 template <bool Reduce, class Factor>
 ZKP_LANES void two_layers(Value& x0, Value& x1, Value& x2, Value& x3, const Factor& both,
                           const Factor& low, const Twiddle& high) {
@@ -57,9 +59,9 @@ static_assert(kSteps<kLaneProductBound> + 4 >= 7);  // 2^14 values take 7 steps.
 static_assert(kReducedBound + 4 * 2 * kProductBound <= kMaxBound);
 static_assert(2 * (kSteps<1> + 1) < ~std::uint64_t{0} / kMaxGrowth);  // Limbs stay below 2^64.
 
-// Runs one NTT in each lane, with radix 4 and one radix-2 layer if log2(size) is odd. The recursion
-// keeps small blocks in the cache. Step number `steps` reduces the values, which leaves room for
-// the four steps that can follow.
+// Runs one NTT in each lane, in steps of two layers, plus a single layer if log2(size) is odd. The
+// recursion keeps small blocks in the cache. The first `steps` steps do not reduce the values. The
+// next one does, which keeps them within kMaxBound for the rest of the transform.
 struct LaneNtts {
   Value* values;
   const Twiddle* twiddles;

@@ -3,8 +3,8 @@
 #include "prover/backend/lanes.h"
 #include "prover/backend/ntt_kernels.h"
 
-// This header has the arithmetic of an NTT's values and twiddle factors. The include restriction of
-// lanes.h applies. test/bounds proves the bounds of the products, reduced() and cross().
+// This header has the arithmetic of an NTT's values and twiddle factors modulo p, the prime of Fr.
+// Only SIMD backends include it. test/bounds proves the bounds of product(), reduced() and cross().
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
@@ -74,7 +74,7 @@ ZKP_LANES void add_lower_half(Vector (&sum)[kLimbs], const FactorLimb (&a)[kLimb
     add_low_half(sum[kLimbs - 1], a[i], b(kLimbs - 1 - i));
   }
 }
-// The initial value of `sum` that cancels the biases of this many calls of add_lower_half().
+// The initial `sum` that cancels the biases (products_fma.h) of `Products` add_lower_half() calls.
 template <std::size_t Products>
 constexpr Exponents kLowerHalf = [] {
   Exponents exponents{};
@@ -203,12 +203,12 @@ ZKP_LANES Lanes<Fr, kReducedBound> carried(Value value) {
   return lanes;
 }
 
-// The limbs of a product are sums of at most 18 halves. Without signed carries, the loan must be
-// larger than the limbs of two products. cross() adds less than kMaxGrowth to a limb.
+// A limb of a product is a sum of at most 18 halves of limb products. If limbs are unsigned, those
+// of kLoan must exceed the limbs of two products. cross() adds less than kMaxGrowth to a limb.
 constexpr std::uint64_t kMaxGrowth = kLoan.limb[0] + (std::uint64_t{1} << 52);
 static_assert(kSignedCarries || kLoan.limb[1] > 2 * 18 * (std::uint64_t{kMaxLow} << 51));
 
-// Computes (a, b) <- (a + b, a - b + Bound * p).
+// Computes the sum and the difference of a butterfly: (a, b) <- (a + b, a - b + Bound * p).
 // REQUIRES: b is less than Bound * p, and is a product or the sum of two products.
 template <unsigned Bound>
 ZKP_LANES void cross(Value& a, Value& b) {

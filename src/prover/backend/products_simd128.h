@@ -76,7 +76,7 @@ struct StoredConstant {
 class Products {
  public:
   ZKP_LANES void add(FactorLimb a, FactorLimb b) { add(a, b.halves, sum_of_halves(b)); }
-  // Adds `a` times a limb of a constant, which is loaded for each use: see broadcast_entry().
+  // Adds `a` times a limb of a constant. Loading the limb for each use is faster than keeping it.
   template <Constant Value>
   ZKP_LANES void add(FactorLimb a, std::size_t limb) {
     static constexpr StoredConstant kStored(Value);

@@ -14,8 +14,8 @@ constexpr std::size_t kLanes = 4;
 
 // AVX2 has no arithmetic shift of 64-bit integers, so no limb but the last may be negative.
 // Subtractions therefore add kLoan, a form of 0 in which each limb borrows from the next one.
-// Subtrahends have limbs below 2^58 in columns, and below 2^59 in difference(), which borrows
-// twice.
+// The limbs that are subtracted must be below 2^58 in subtract() of lanes.h, and below 2^59 in
+// difference(), which adds kLoan twice.
 constexpr bool kSignedCarries = false;
 constexpr Constant kLoan = {{std::uint64_t{1} << 58, (std::uint64_t{1} << 58) - 64,
                              (std::uint64_t{1} << 58) - 64, (std::uint64_t{1} << 58) - 64,

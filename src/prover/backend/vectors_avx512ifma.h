@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t kLanes = 8;
 
-// Limbs may be negative, so subtractions need no loan, unlike in vectors_avx2fma.h.
+// Limbs may be negative, so kLoan, which other backends add to prevent negative limbs, is 0.
 constexpr bool kSignedCarries = true;
 constexpr Constant kLoan{};
 
@@ -118,7 +118,7 @@ ZKP_LANES void add_product(Vector& low, Vector& high, FactorLimb a, FactorLimb b
   add_low_half(low, a, b);
   add_high_half(high, a, b);
 }
-// An NTT reduces a product when all columns are complete; see products_fma.h.
+// An NTT starts to reduce a product once this many columns are complete, which here is all of them.
 constexpr std::size_t kEarlyColumns = kLimbs;
 
 // Integer products have no exponent bits to cancel, unlike the doubles of products_fma.h.

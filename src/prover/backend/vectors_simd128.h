@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t kLanes = 2;
 
 // On x86-64, an arithmetic shift of 64-bit integers becomes several instructions. So limbs are kept
-// non-negative with a loan, as in vectors_avx2fma.h.
+// non-negative: subtractions add kLoan, a form of 0 in which each limb borrows from the next one.
 constexpr bool kSignedCarries = false;
 constexpr Constant kLoan = {{std::uint64_t{1} << 58, (std::uint64_t{1} << 58) - 64,
                              (std::uint64_t{1} << 58) - 64, (std::uint64_t{1} << 58) - 64,

@@ -44,7 +44,7 @@ struct ConstraintSystem {
   std::uint32_t public_output_count = 0;
   std::uint32_t public_input_count = 0;
   std::uint32_t private_input_count = 0;
-  // The size of circom's symbol table. Built-in circuits use wire_count.
+  // The number of labels, which are circom's numbers for signals. Built-in circuits use wire_count.
   std::uint64_t label_count = 0;
   std::vector<std::uint64_t> wire_labels;  // The label of each wire. If empty, wire i has label i.
   SparseMatrix a, b, c;                    // All three matrices have the same number of rows.

@@ -37,7 +37,7 @@ class AffineAdder {
   }
 
  private:
-  static constexpr std::size_t kCapacity = 512;
+  static constexpr std::size_t kCapacity = 512;  // A batch has at most this many additions.
 
   std::unique_ptr<BatchAdder<Params>> batch_adder_;
   std::size_t count_ = 0;

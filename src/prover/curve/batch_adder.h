@@ -17,7 +17,7 @@ template <class Params>
 class BatchAdder {
  public:
   virtual ~BatchAdder() = default;
-  // REQUIRES: batch.count <= capacity.
+  // REQUIRES: batch.count is at most the `capacity` with which the adder was made.
   virtual void add(const Additions<AffinePoint<Params>>& batch) = 0;
 };
 

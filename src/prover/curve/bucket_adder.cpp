@@ -7,7 +7,8 @@
 namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
-// Grows the buffer in large steps, because new memory must be cleared and old memory wiped.
+// Returns room for `count` elements, and discards the contents if the buffer must grow. It grows in
+// large steps, because new memory must be cleared and old memory wiped.
 template <class T>
 T* grow_to(std::size_t count, base::SecretVector<T>& buffer) {
   if (buffer.size() < count) buffer = base::SecretVector<T>(std::bit_ceil(count));

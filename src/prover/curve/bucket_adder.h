@@ -13,8 +13,8 @@ class BucketAdder {
 
   explicit BucketAdder(const backend::Kernels& kernels) : adder_(kernels) {}
 
-  // Adds the points of entries[start[i]] through entries[start[i + 1] - 1] to buckets[i]. Setting
-  // `empty` promises that all buckets are infinity, which saves additions.
+  // Adds to buckets[i] the signed points that entries[start[i]] through entries[start[i + 1] - 1]
+  // name. Setting `empty` promises that all buckets are infinity, which saves additions.
   // REQUIRES: start.size() == buckets.size() + 1.
   void add_entries(std::span<const std::uint32_t> start, std::span<const Entry> entries,
                    std::span<const Affine> points, std::span<Affine> buckets, bool empty);

@@ -28,13 +28,13 @@ struct HalfScalars {
   HalfScalar first, second;
 };
 
-// Returns halves with scalar = first + second * lambda. If unusually short halves exist, it finds
-// them. On BN254, the halves of a fourth root of 1 have 64 bits.
+// Returns halves with scalar = first + second * lambda. If halves with far fewer than 127 bits
+// exist, it finds them. On BN254, the halves of a fourth root of 1 have 64 bits.
 HalfScalars split(const Fr& scalar);
 
-// Returns (a, b, c, d) with scalar = a + b * lambda + (c + d * lambda) * q. This suits G2, where
-// multiplying by q is cheap too (frobenius.h; Galbraith, Lin, Scott 2009, "GLS"). On BN254, each
-// magnitude is below 2^65, and the parts of a fourth root of 1 have one bit.
+// Returns (a, b, c, d) with scalar = a + b * lambda + (c + d * lambda) * q, for the modulus q of
+// Fq. In G2, multiplying by q is cheap too (frobenius.h; Galbraith, Lin, Scott 2009, "GLS"). On
+// BN254, each magnitude is below 2^65, and the parts of a fourth root of 1 have one bit.
 std::array<HalfScalar, 4> split_in_four(const Fr& scalar);
 
 }  // namespace zkp::prover::curve::inline ZKP_CURVE

@@ -7,14 +7,14 @@
 // The parallel step of Pippenger's method that msm() and table_msm() have in common.
 namespace zkp::prover::curve::inline ZKP_CURVE {
 
-// One task adds at most this many entries: they fill batches, and their points fit in the L2 cache.
+// One task adds at most this many points. That is enough for full batches, and fits the L2 cache.
 inline constexpr std::size_t kMaxGroupEntries = 16384;
 
 struct FillOptions {
   MsmBuffers& buffers;
   const std::stop_token& stop;
-  bool empty;  // All buckets are infinity at the start.
-  std::size_t group_entries = kMaxGroupEntries;
+  bool empty;                                    // All buckets are infinity at the start.
+  std::size_t group_entries = kMaxGroupEntries;  // One task adds at most this many points.
 };
 
 // Adds the points of the sorted entries to their buckets, on the threads of the calling oneTBB

@@ -13,7 +13,7 @@ using field::Line;
 using field::MonicLine;
 
 // The precomputed line functions of a fixed point of G2. Each is divided by its constant term, so
-// that its value at a point (x, y) of G1 is 1 + slope * x / y * w + offset / y * w^3.
+// its value at a point (x, y) of G1 is 1 + slope * x / y * w + offset / y * w^3 in Fq12 = Fq6[w].
 struct PrecomputedG2 {
   std::vector<MonicLine> lines;
 };
@@ -33,7 +33,7 @@ struct MillerLoop {
 };
 
 // Returns the product of the Miller loops of all pairs, squaring once for all of them. A pair that
-// contains infinity contributes 1. The subgroup check of `pairs` is a by-product.
+// contains infinity contributes 1. It also finds out whether each g2 of `pairs` is in G2.
 // REQUIRES: all points are on their curves.
 MillerLoop miller_loop(std::span<const PointPair> pairs,
                        std::span<const PrecomputedPair> precomputed = {});

@@ -10,14 +10,14 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-// Windows are processed in blocks of about this many entries, so that the batches are full.
+// Consecutive windows form blocks with about this many digits in all, so that the batches are full.
 constexpr std::size_t kBlockEntries = 32768;
 
-// The points are copied in chunks of this size.
+// The points are copied and processed in chunks of this many, which take 8 MiB.
 template <class Affine>
 constexpr std::size_t kChunkPoints = (std::size_t{8} << 20) / sizeof(Affine);
 
-// With fewer points the batches are so small that inversions dominate.
+// An MSM with fewer points uses straus(), because inversions would dominate its small batches.
 constexpr std::size_t kFewPoints = 64;
 
 // Runs double-and-add with one chain of doublings for all points (Straus 1964).

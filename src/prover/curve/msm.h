@@ -20,7 +20,7 @@ struct MsmOptions {
   // Benchmarks may set the window width, from 2 to 20. With 0, the cost model chooses it.
   std::size_t window_bits = 0;
   MsmBuffers* buffers = nullptr;  // If this is null, the MSM allocates its own buffers.
-  // This callback receives the number of points in each finished chunk except the last.
+  // Points are processed in chunks. After each chunk but the last, this receives the chunk's size.
   std::function<void(std::size_t)> progress = {};
 };
 
@@ -38,17 +38,17 @@ base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field
 base::Result<bool> all_in_subgroup(std::span<const G2Affine> points, base::Random& random,
                                    const backend::Kernels& kernels, std::stop_token stop = {});
 
-// The window width that the cost model chooses and its predictions, which benchmarks report.
+// The window width that the cost model chooses, and its predictions. Benchmarks report these.
 struct MsmPlan {
   std::size_t window_bits;
   double additions;  // The number of point additions.
-  double cost;       // The total time is in units of one addition.
+  double cost;       // The total time, in units of one point addition.
 };
 MsmPlan plan_msm(std::span<const field::Uint256> scalars, std::size_t window_bits = 0);
-// Returns the predicted cost of an MSM with this many random scalars.
+// Returns the predicted time of an MSM with this many random scalars, in units of one addition.
 double msm_cost(std::size_t count);
 
-// Returns the memory of msm() for this many full-length scalars, excluding inputs and MsmBuffers.
+// Returns the memory of msm() for this many random scalars, excluding inputs and MsmBuffers.
 template <class Params>
 std::uint64_t msm_memory_bytes(std::size_t point_count);
 // Returns the memory that each thread keeps in MsmBuffers after MSMs of this size in both groups.

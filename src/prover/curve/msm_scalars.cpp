@@ -57,10 +57,10 @@ struct Length {
   bool negative;
 };
 
-// The totals over the scalars of one task. Units are the scalars 1 and -1; longs are longer.
+// The totals over the scalars of one task. Units are 1 and -1, and longs all other nonzero scalars.
 struct TaskTotals {
   std::size_t longs = 0, units = 0, total_bits = 0, max_bits = 0;
-  std::size_t first_long = 0, first_unit = 0;  // Earlier tasks' terms precede these offsets.
+  std::size_t first_long = 0, first_unit = 0;  // The numbers of longs and units in earlier tasks.
 
   void add(std::size_t bits) {
     if (bits == 1) ++units;

@@ -16,7 +16,8 @@ namespace zkp::prover::curve::inline ZKP_CURVE {
 using Entry = std::uint32_t;
 inline constexpr Entry kNegative = 0x8000'0000;
 
-// Window i has the digits of weight 2^(i * bits), which are between -2^(bits-1) and 2^(bits-1).
+// A split of scalars into `count` windows of `bits` bits. Window i has the digit of weight
+// 2^(i * bits), which is between -2^(bits-1) and 2^(bits-1).
 struct Windows {
   std::size_t bits = 0, count = 0;
   field::Uint256 offset{};  // The offset has the digit 2^(bits-1) in every window but the last.
@@ -44,7 +45,7 @@ inline std::int32_t digit_of(const field::Uint256& recoded, const Windows& windo
 }
 
 // A scalar as an integer between -(r - 1) / 2 and (r - 1) / 2, so that r - 1 becomes -1. `bits` is
-// the length of the magnitude. signed_of() requires a scalar less than r.
+// the bit length of the magnitude. signed_of() requires a scalar less than r.
 struct SignedScalar {
   field::Uint256 magnitude;
   std::size_t bits;
@@ -70,8 +71,8 @@ inline constexpr std::size_t kMaxScalarBits = field::Fr::kBits - 1;
 
 // The predicted cost of an MSM, from which the window width is chosen.
 struct MsmCost {
-  double additions = 0;  // The number of additions to buckets and of buckets.
-  double total = 0;      // The total time is in units of one addition.
+  double additions = 0;  // The additions that fill the buckets and that sum them.
+  double total = 0;      // The total time, in units of one point addition.
 };
 
 // Sorts the digits of the scalars, one chunk at a time. Its memory is wiped when it is freed,
@@ -90,11 +91,11 @@ class MsmScalars {
 
   [[nodiscard]] const Windows& windows() const { return windows_; }
   [[nodiscard]] MsmCost cost() const { return cost_; }
-  // Returns the indices and signs of the remaining scalars. Those that are 1 or -1 come last.
+  // Returns the terms: the index and sign of each scalar that is not omitted. 1 and -1 come last.
   [[nodiscard]] std::span<const Entry> terms() const { return terms_.reveal(); }
   // Returns the number of long terms, which are the terms other than 1 and -1.
   [[nodiscard]] std::size_t long_term_count() const { return long_count_; }
-  // Returns the total length of the long terms.
+  // Returns the sum of the bit lengths of the long terms' magnitudes.
   [[nodiscard]] std::size_t total_bits() const { return total_bits_; }
 
   // Computes the digits of the next chunk of terms. REQUIRES: first_term + count <= terms().size().
@@ -110,7 +111,7 @@ class MsmScalars {
   base::SecretVector<Entry> terms_;
   std::size_t long_count_ = 0, unit_count_ = 0;  // A unit is a term that is 1 or -1.
   std::size_t chunk_long_count_ = 0, chunk_unit_count_ = 0;
-  base::SecretVector<std::int32_t> digits_;  // The chunk's long terms, window by window.
+  base::SecretVector<std::int32_t> digits_;  // The digits of the chunk's long terms, by window.
   std::size_t max_bits_ = 1, total_bits_ = 0;
   Windows windows_;
   MsmCost cost_;

@@ -21,7 +21,7 @@ struct Parts<G1Params> {
     const HalfScalars halves = split(factor);
     return {halves.first, halves.second};
   }
-  // Derives the base point of `part` from the part whose number lacks the lowest set bit.
+  // Returns the point that `part` multiplies, given the one for the part number part & (part - 1).
   static G1Affine base(std::size_t /*part*/, const G1Affine& first) { return times_lambda(first); }
 };
 template <>
@@ -38,7 +38,7 @@ struct Parts<G2Params> {
 
 template <class Params>
 constexpr std::size_t kMultiples = 1 << (Parts<Params>::kDigitWidth - 2);  // P, 3 P, 5 P ...
-constexpr std::size_t kTablePoints = 16;
+constexpr std::size_t kTablePoints = 16;  // The table of one point has this many multiples.
 
 constexpr std::uint8_t kAdd = 0x20;
 constexpr std::uint8_t kSubtract = 0x40;
@@ -107,7 +107,7 @@ void Multiplier<Params>::multiply(std::span<Affine> points, std::span<const Fr> 
   run_chains(points);
 }
 
-// Uses `points` as scratch space.
+// Computes the multiples of each point that its chain needs. Uses `points` as scratch space.
 template <class Params>
 void Multiplier<Params>::fill_tables(std::span<Affine> points) {
   const std::span<const Chain> chains = chains_.reveal();

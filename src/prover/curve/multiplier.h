@@ -29,12 +29,12 @@ class Multiplier {
   void multiply(std::span<Affine> points, std::span<const Fr> factors);
 
  private:
-  // The double-and-add steps for one factor. They follow the non-adjacent forms of all parts of the
-  // factor (endomorphism.h), starting from the highest digit.
+  // The double-and-add steps for one factor of a point P. The factor is split into two or four
+  // parts (endomorphism.h), and the steps follow their non-adjacent forms from the highest digit.
   struct Chain {
     // A step is kDouble, or kAdd plus a table index, plus kSubtract if the digit is negative.
     std::array<std::uint8_t, 192> steps;
-    std::uint8_t length;     // The factor 0 has no steps.
+    std::uint8_t length;     // The number of steps, which is 0 for the factor 0.
     std::uint8_t multiples;  // The steps use this many of P, 3 P, 5 P ...
     std::uint8_t parts;      // The steps use this many of P, lambda P, q P, lambda q P.
   };

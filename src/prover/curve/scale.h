@@ -31,7 +31,7 @@ base::Status scale_each(std::span<G1Affine> points, const std::function<Fr(std::
 base::Status scale_each(std::span<G2Affine> points, const std::function<Fr(std::size_t)>& factor_of,
                         const ScaleOptions& options);
 
-// An entry of a sparse matrix.
+// One term of add_multiples(). `sum` and `point` are indices into its `sums` and `points`.
 struct Multiple {
   std::uint32_t sum, point;
   Fr factor;

@@ -11,7 +11,8 @@ namespace {
 
 using field::Uint256;
 
-// Works like cost_of() in msm_scalars.cpp. An addition costs more, as its points are not cached.
+// Predicts the time of an MSM with a table, in the point additions of msm_cost(). A digit costs
+// more than one of those, because the table's points are not in the CPU's cache.
 double table_cost(std::size_t window_bits, std::size_t terms, std::size_t total_bits) {
   constexpr double kDigitCost = 1.1;
   constexpr double kBucketCost = 2.2;
@@ -107,7 +108,7 @@ JacobianPoint<Params> sum_of_buckets(std::span<const AffinePoint<Params>> bucket
         buffers.adder<Params>().sum_by_bits(buckets.subspan(begin, end - begin), row_log2);
   });
   Point rows = Point::infinity(), total = Point::infinity();
-  // After an exception in another part of a proof, oneTBB skips tasks.
+  // A row has no sums if oneTBB skipped its task, after an exception in another part of the proof.
   if (std::ranges::any_of(by_bit, [](const auto& sums) { return sums.empty(); })) return total;
   for (std::size_t row = by_bit.size(); row-- > 0;) {
     total = total + rows;
@@ -120,8 +121,8 @@ JacobianPoint<Params> sum_of_buckets(std::span<const AffinePoint<Params>> bucket
   return total + rows;
 }
 
-// Each point of a table is read once, so larger groups than these only need more memory. With many
-// threads, small groups let all threads finish at about the same time.
+// Returns how many of the entries one task adds. Each point of a table is read once, so larger
+// tasks would only need more memory. Small tasks let many threads finish at about the same time.
 std::size_t group_entries(std::size_t entries) {
   constexpr std::size_t kMin = 4096, kMax = 8192, kGroupsPerThread = 8;
   return std::clamp(entries / (kGroupsPerThread * parallel::thread_count()), kMin, kMax);

@@ -7,25 +7,25 @@
 // McCurley, Wilson 1992). All windows use one set of buckets, so the windows can be wider.
 namespace zkp::prover::curve::inline ZKP_CURVE {
 
-// Row i has 2^(i * window_bits) times each point, for i < table_rows(window_bits).
+// A table whose row i has 2^(i * window_bits) times each point, for i < table_rows(window_bits).
 template <class Params>
 struct PointTable {
   std::span<const AffinePoint<Params>> points;  // The table is in row-major order.
   std::size_t window_bits = 0;
 };
 
-inline constexpr std::size_t kMinTableBits = 4, kMaxTableBits = 18;
+inline constexpr std::size_t kMinTableBits = 4, kMaxTableBits = 18;  // The range of window_bits.
 std::size_t table_rows(std::size_t window_bits);
 
-// The cheapest table for a number of random scalars. `cost` has the same unit as msm_cost().
+// The fastest table for `count` random scalars. `cost` is the time of an MSM, in point additions.
 struct TablePlan {
   std::size_t window_bits;
   double cost;
 };
 TablePlan plan_table(std::size_t count);
 
-// Treats `points` as the first row, and appends the other rows. Progress counts one multiplication
-// for each point of the first row. See scale.h for threads and errors.
+// Treats `points` as the first row of a table, and appends the other rows, on the threads of the
+// calling oneTBB arena. The progress counts add up to one row. A stop request gives `cancelled`.
 template <class Params>
 base::Status extend_to_table(std::vector<AffinePoint<Params>>& points, std::size_t window_bits,
                              const ScaleOptions& options);

@@ -11,7 +11,7 @@ namespace zkp::prover {
 // cryptographic.
 using Digest = std::array<std::uint8_t, 16>;
 
-// Returns the XXH3-128 of the XXH3-128 of each MiB. Runs on the threads of the calling TBB arena.
+// Hashes each MiB with XXH3-128, on the threads of the calling TBB arena, then hashes those hashes.
 Digest digest_of(base::ByteView bytes);
 
 }  // namespace zkp::prover

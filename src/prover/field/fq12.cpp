@@ -63,7 +63,7 @@ Fq12 frobenius(const Fq12& a) {
 }
 
 // Granger, Scott 2010, section 3.2: a = x + y w + z w^2 with x, y, z in Fq4 and s = w^3; then
-// a^2 = (3 x^2 - 2 x') + (3 s z^2 + 2 y') w + (3 y^2 - 2 z') w^2, where (p + q s)' = p - q s.
+// a^2 = (3 x^2 - 2 x') + (3 s z^2 + 2 y') w + (3 y^2 - 2 z') w^2, where (c + d s)' = c - d s.
 Fq12 cyclotomic_squared(const Fq12& a) {
   const Fq4 x = squared(Fq4{a.c0.c0, a.c1.c1});
   const Fq4 y = squared(Fq4{a.c1.c0, a.c0.c2});

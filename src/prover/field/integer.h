@@ -33,9 +33,9 @@ std::optional<Integer> integer_of_digits(std::string_view digits, std::uint64_t 
 // after 0x, 0o or 0b in either case, with white space around them. But an empty text is an error.
 base::Result<Integer> integer_of_text(std::string_view text);
 
-// Converts a number that was written with a point or an exponent, such as 7.0 or 1e18. If it is
-// not less than kMinUnsafeInteger, it must be a round number that a double holds exactly. Any other
-// such number has most likely lost digits.
+// Converts a number that was written with a point or an exponent, such as 7.0 or 1e18. If its
+// magnitude is not less than kMinUnsafeInteger, the double's exact value must have at most 12
+// digits before its trailing zeros. Any other such number has most likely lost digits.
 base::Result<Integer> integer_of_double(double value);
 
 }  // namespace zkp::prover::field::inline ZKP_CURVE

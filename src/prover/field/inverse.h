@@ -130,7 +130,7 @@ struct Approximation {
 // can be small and negative. REQUIRES: b is odd.
 constexpr void halve_62_times(Approximation approximation, Combination& for_a, Combination& for_b) {
   auto [a_low, a_high, b_low, b_high] = approximation;
-  // xy is the factor of the original y in the current x.
+  // ab is the factor of the original b in the current a, and likewise for the other three.
   std::int64_t aa = 1, ab = 0, ba = 0, bb = 1;
   int left = 62;
   for (int zeros = std::countr_zero(a_low); zeros < left;) {
@@ -142,7 +142,7 @@ constexpr void halve_62_times(Approximation approximation, Combination& for_a, C
 
     const bool less = a_high < b_high;
     const std::uint64_t difference = a_low - b_low;
-    zeros = std::countr_zero(difference);  // b - a has as many.
+    zeros = std::countr_zero(difference);  // b - a has as many trailing zeros.
     b_low = less ? a_low : b_low;
     a_low = less ? 0 - difference : difference;
     const std::uint64_t larger = less ? b_high : a_high;

@@ -39,7 +39,7 @@ template <std::size_t N>
   return value;
 }
 
-// Has the contract of PrimeField::montgomery_multiply(). b is shifted up, because the short limbs
+// Returns a * b / 2^(64 N) mod p, for a < p and any b. b is shifted up, because the short limbs
 // together have more bits than the words. The empty assembly statements fix the order of the sums:
 // the compiler's own order runs out of registers, and takes 1.5 times as long.
 template <class Params, std::size_t N>

@@ -19,12 +19,12 @@ namespace zkp::prover::formats::inline ZKP_CURVE {
 base::Result<std::vector<field::Fr>> read_public_json(std::string_view text);
 std::string write_public_json(std::span<const field::Fr> public_signals);
 
-// What a reader expects. Its errors are about `subject`.
+// Describes the document that parse_document() expects. Errors name `subject` as the wrong file.
 struct DocumentKind {
   base::Subject subject;
   // A member that such an object must have. If it is null, the document is a list.
   const char* member = nullptr;
-  std::string_view protocol = {};
+  std::string_view protocol = {};  // The expected proof system, such as "groth16".
 };
 // Parses JSON. If the text is another kind of document, the error says which kind it is.
 base::Result<nlohmann::json> parse_document(std::string_view text, const DocumentKind& kind);
@@ -36,14 +36,14 @@ base::Status check_curve(const nlohmann::json& document, base::Subject subject);
 // Reads the members of a JSON document, and collects all errors. A wrong value is read as zero.
 class JsonReader {
  public:
-  enum class Check : std::uint8_t { none, group };
+  enum class Check : std::uint8_t { none, group };  // `group` requires points to be in G1 or G2.
 
   void wrong(std::string pointer, std::string detail) {
     errors_.add(std::move(pointer), std::move(detail));
   }
 
-  // Never reduces a number, because a contract would refuse it, or a nullifier could be spent
-  // twice.
+  // Reads a field element. A number that is not below the modulus is an error and is not reduced,
+  // because a contract would refuse it, or a nullifier could be spent twice.
   template <class Field>
   Field element(const nlohmann::json& value, const std::string& pointer);
   // Reads (x, y), or (x, y, z) in Jacobian coordinates. Infinity is (0, 0), or has z = 0.

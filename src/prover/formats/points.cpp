@@ -17,6 +17,7 @@ using curve::Fq;
 using curve::Fq2;
 
 constexpr std::size_t kPointsPerTask = 512;
+// With at least this many points of G2, one subgroup check is done for all of them together.
 constexpr std::size_t kManyPoints = 256;
 
 bool is_reduced(const Fq& value) { return field::less_than(value.limb, Fq::kModulus); }
@@ -55,13 +56,13 @@ template <class Params, class Arithmetic = curve::ArrayArithmetic<typename Param
 }
 
 const backend::Kernels& kernels_for_checks() {
-  // Other threads may outlive main().
+  // The object is never destroyed, because other threads may outlive main().
   static const auto& chosen = *new auto(backend::choose_kernels());
   return chosen.ok() ? **chosen : backend::portable_kernels();
 }
 
-// Returns whether find_error() would find nothing with PointChecks::curve. In WebAssembly, the
-// kernels for arrays take less than half of its time.
+// Returns whether find_error() would find nothing with PointChecks::curve. In WebAssembly, this
+// takes less than half the time of find_error(), because it uses the kernels for arrays.
 template <class Params>
 bool are_on_curve(base::UnalignedSpan<curve::AffinePoint<Params>> points) {
   using Arithmetic = curve::ArrayArithmetic<typename Params::Coordinate>;

@@ -17,8 +17,8 @@ namespace zkp::prover::formats::inline ZKP_CURVE {
 using curve::G1Affine;
 using curve::G2Affine;
 
-// How much to check of the points of a file.
-// Use `none` only for a file whose digest has been verified.
+// What to check of each point: only that its coordinates are below the prime, also that it is on
+// its curve, or also that it is in G1 or G2. Use `none` only if the file's digest was verified.
 enum class PointChecks { none, curve, subgroup };
 
 template <class Point>
@@ -38,9 +38,9 @@ template <class Point>
 base::Status check_points(const Container& file, base::UnalignedSpan<Point> points,
                           PointChecks checks, std::string_view name, std::size_t first_index = 0);
 
-// Copies and checks points in the same way. The subgroup check for many points of G2 uses random
-// linear combinations. A point outside the subgroup passes it with probability 2^-130. REQUIRES:
-// bytes.size() is a multiple of the point size.
+// Copies the points, and checks them like check_points(). Many points of G2 are checked together,
+// and one outside the subgroup passes with a probability of at most 2^-130.
+// REQUIRES: bytes.size() is a multiple of the point size.
 template <class Point>
 base::Result<std::vector<Point>> read_points(
     const Container& file, base::ByteView bytes, PointChecks checks, std::string_view name,

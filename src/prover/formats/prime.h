@@ -29,7 +29,7 @@ base::ByteView bytes_of(const field::Limbs<N>& limbs) {
   return {reinterpret_cast<const std::uint8_t*>(limbs.data()), sizeof(limbs)};
 }
 
-// Checks the field with which `bytes` begin.
+// Checks that `bytes` begin with the element size and the modulus of Field.
 template <class Field>
 base::Status check_prime(const Container& file, base::ByteView bytes) {
   constexpr std::size_t kMaxBytes = 128;  // No prime in use is longer.
@@ -42,7 +42,7 @@ base::Status check_prime(const Container& file, base::ByteView bytes) {
                     base::Reason::unsupported_curve);
 }
 
-// Returns a section that begins with a field, which is checked first because it decides the size.
+// Returns a section of this size that begins with Field's prime. A wrong prime is reported first.
 template <class Field>
 base::Result<base::ByteView> header_section(const Container& file, std::uint32_t id,
                                             std::uint64_t size_bytes) {

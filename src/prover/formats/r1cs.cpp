@@ -17,7 +17,7 @@ using circuit::SparseMatrix;
 using circuit::Term;
 using field::Fr;
 
-// Skips a matrix that is null.
+// Appends the rows of A, B and C to the three matrices. A null pointer skips that matrix.
 base::Status read_constraints(const R1csLayout& layout, std::array<SparseMatrix*, 3> matrices) {
   R1csRows rows(layout);
   for (std::uint32_t i = 0; i < layout.constraint_count; ++i) {

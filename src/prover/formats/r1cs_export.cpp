@@ -11,8 +11,8 @@
 namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
 
-// Returns the coefficients of a row in decimal, by wire. As in snarkjs, a repeated wire's last
-// wins.
+// Returns the coefficients of a row in decimal, by wire. If a wire occurs more than once, its last
+// coefficient is used, as in snarkjs.
 base::Result<std::map<std::uint32_t, std::string>> next_row(R1csRows& rows) {
   std::map<std::uint32_t, std::string> row;
   ZKP_CHECK(rows.next([&row](const R1csTerm& term) {

@@ -50,7 +50,7 @@ base::Status R1csLayout::parse_header() {
   return {};
 }
 
-// The size of the file limits wire_count, before anything is allocated for each wire.
+// Also refuses a wire_count that is too large for the file, since callers allocate for each wire.
 base::Status R1csLayout::find_sections() {
   constexpr std::uint64_t kMaxUnusedWires = 1 << 20;
   ZKP_TRY(constraints, file.section(r1cs_section::kConstraints));

@@ -21,15 +21,15 @@ inline constexpr std::size_t kMinConstraintBytes = 3 * 4;  // That is three rows
 // The sections of an .r1cs, as views into its bytes. Parsing allocates nothing that depends on the
 // file's numbers.
 struct R1csLayout : R1csHeader {
-  // Refuses a circuit that uses custom gates, because its constraints prove less than it states.
+  // Refuses a circuit that uses custom gates, because its constraints do not enforce those gates.
   static base::Result<R1csLayout> parse(base::ByteView bytes);
-  // Parses a file for display. Its constraints may name the wire `wire_count`: see
-  // kHeaderOneWireShort.
+  // Parses a file for display. Its constraints may use one wire more than the header counts, the
+  // wire number `wire_count`, as they do in some files of circom 2.0.0 to 2.0.4.
   static base::Result<R1csLayout> parse_with_custom_gates(base::ByteView bytes);
 
   Container file;
   base::ByteView constraints, labels;  // `labels` is empty unless each label has 8 bytes.
-  bool may_name_extra_wire = true;
+  bool may_name_extra_wire = true;     // Whether constraints may use the wire number `wire_count`.
 
  private:
   explicit R1csLayout(Container container) : file(std::move(container)) {}
@@ -75,7 +75,7 @@ class R1csRows {
   std::uint64_t rows_ = 0;
 };
 
-// Reads all rows to find their errors. Returns whether a row names the wire `wire_count`.
+// Checks all rows. Returns true if one uses the wire number `wire_count`, which the header omits.
 base::Result<bool> check_rows(const R1csLayout& layout);
 
 }  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -28,7 +28,7 @@ base::Result<circuit::Witness> read_wtns(base::ByteView bytes, bool* was_reduced
   for (std::size_t i = 0; i < count; ++i) {
     out[i] = load_limbs(&values[i * sizeof(Uint256)]);
     if (!field::less_than(out[i], Fr::kModulus)) {
-      out[i] = Fr::montgomery_multiply(Fr::kR, out[i]);
+      out[i] = Fr::montgomery_multiply(Fr::kR, out[i]);  // This reduces modulo r.
       if (was_reduced != nullptr) *was_reduced = true;
     }
   }

@@ -16,7 +16,7 @@ namespace {
 
 struct BegunSection {
   std::uint64_t size_bytes = 0;
-  base::ByteView known;
+  base::ByteView known;  // The part of the section that has arrived.
 };
 
 base::Error wtns_error(const std::string& message) {
@@ -59,7 +59,7 @@ base::Result<std::map<std::uint32_t, BegunSection>> sections_in(base::ByteView b
 
 }  // namespace
 
-// Cuts a shorter file out of the beginning, and leaves the rest to read_wtns().
+// Builds a complete .wtns that has only the first values, and lets read_wtns() check and read it.
 base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint64_t file_bytes,
                                             std::size_t count) {
   ZKP_TRY(auto sections, sections_in(beginning, file_bytes));

@@ -43,7 +43,7 @@ struct Loop {
   std::atomic<std::uint64_t> next = 0;
   std::atomic<bool> has_failed = false;
   std::exception_ptr failure = nullptr;
-  std::size_t other_threads = 0;  // The pool's mutex guards this count.
+  std::size_t other_threads = 0;  // The threads that are helping. The pool's mutex guards it.
 
   // Runs tasks until all of them have been started.
   void work() {

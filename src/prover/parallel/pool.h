@@ -23,7 +23,7 @@ std::size_t thread_count();
 
 // Returns the number of the calling thread, which is less than size().
 std::size_t this_thread();
-std::size_t size();
+std::size_t size();  // Returns the number of usable cores, which limits the threads.
 
 // Holds one T for each thread that calls local(). `source` is a factory or a constructor argument.
 template <class T>

@@ -6,6 +6,7 @@
 namespace zkp::prover::parallel {
 
 // The work and span of a computation in CPU seconds, which predict its time on any number of cores.
+// A piece is a stretch of the computation in which no parallel task starts or ends.
 struct Scaling {
   double work = 0;  // The total time of all pieces.
   double span = 0;  // The time of the longest chain of dependent pieces.
@@ -18,7 +19,7 @@ struct Scaling {
   }
 };
 
-double thread_seconds();
+double thread_seconds();  // Returns the CPU time that the calling thread has used.
 
 // Runs the computation on the calling thread only, and times each piece between the starts and ends
 // of the tasks in loops.h. `clock` returns the CPU time of the calling thread in seconds.

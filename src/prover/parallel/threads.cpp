@@ -14,7 +14,7 @@ namespace {
 struct Cores {
   std::mutex mutex;
   std::size_t total = 0;  // The total is 0 until limit_total_threads() is called.
-  std::size_t users = 0;
+  std::size_t users = 0;  // The number of running computations that share the cores.
   std::optional<tbb::global_control> limit;  // The limit includes one calling thread.
 
   // REQUIRES: callers of allow() and update_limit() hold `mutex`.
@@ -45,7 +45,7 @@ Threads::Threads(unsigned max) {
   const std::scoped_lock lock(cores().mutex);
   is_counted_ = cores().total != 0 && uncounted_scopes == 0;
   if (is_counted_) cores().allow(cores().total);
-  // oneTBB warns if an arena has more threads than its limit, which a host program may have set.
+  // oneTBB warns if an arena has more threads than its limit, which the application may have set.
   std::size_t count =
       tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
   if (!is_counted_) count = std::min<std::size_t>(count, base::usable_resources().cores);

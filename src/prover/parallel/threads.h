@@ -23,7 +23,7 @@ class Threads {
 
  private:
   runtime::Arena arena_;
-  [[maybe_unused]] bool is_counted_ = false;
+  [[maybe_unused]] bool is_counted_ = false;  // Whether limit_total_threads() counts this object.
 };
 
 // Runs `work` on up to this many threads.
@@ -34,9 +34,9 @@ auto run_on(unsigned max_threads, const Work& work) -> decltype(work()) {
   return *std::move(result);
 }
 
-// Limits all later computations together to this many threads, or to one each if there are more
-// computations. Without this, oneTBB adds its own threads to the threads that call it. The limit
-// affects every user of oneTBB in the process, so only main() may set it.
+// Limits all later computations together to this many threads, but each keeps at least its calling
+// thread. Without this, oneTBB adds its own threads to the threads that call it. The limit affects
+// every user of oneTBB in the process, so only main() may set it.
 void limit_total_threads(std::size_t cores_of_process);
 
 // Exempts the calling thread's computations from the count of limit_total_threads() for the

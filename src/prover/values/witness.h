@@ -53,9 +53,10 @@ struct CalculateOptions {
   Limits limits = {};
   std::stop_token stop = {};
   // The callback for each line that the circuit logs with log(). Lines may contain private inputs.
-  // If the callback is set, a program that may log is always interpreted.
+  // If it is set, a program that may log runs in the interpreter, and not as faster unrolled steps.
   std::function<void(std::string_view line)> log = {};
-  // Whether the caller will verify the witness's proof, and call refute() if the proof is invalid.
+  // Whether the caller will verify the witness's proof, and call the program's refute() if it is
+  // invalid. Only then may the program use unrolled steps that come from an untrusted source.
   bool is_verified = false;
 };
 

@@ -29,7 +29,7 @@ Builder::Builder(Purpose purpose) : purpose_(purpose), kinds_(1, WireKind::inner
   }
 }
 
-// std::vector would leave copies of the values in freed memory when it grows.
+// Doubles the capacity of values_. std::vector would leave copies of the values in freed memory.
 void Builder::grow() {
   base::SecretVector<Fr> larger(2 * values_.size());
   std::ranges::copy(values_.reveal(), larger.reveal_mutable().begin());

@@ -39,6 +39,7 @@ using statement::Shape;
 std::span<const CatalogueEntry> catalogue();
 const CatalogueEntry* find_entry(std::string_view name);
 
+// The maximum number of leaves of a Merkle tree, and of inputs of the family `test`.
 inline constexpr std::size_t kMaxLeaves = 1024;
 
 // Returns the shape that these inputs need. Validates the number of inputs, their names and their

@@ -13,7 +13,7 @@
 // The interface between the catalogue and the circuit families, each in its own file x_family.cpp.
 namespace zkp::prover::circuit::inline ZKP_CURVE {
 
-using Sizes = std::span<const std::uint32_t>;
+using Sizes = std::span<const std::uint32_t>;  // A shape's numbers: {3, 2} for merkle_tree/3,2.
 
 // A parsed request: the shape that it needs, and the values of the circuit's inputs.
 struct Request {

@@ -17,7 +17,7 @@ namespace zkp::prover::circuit::inline ZKP_CURVE {
 // reader is not thread-safe. REQUIRES: `entry` and `inputs` outlive the reader.
 class InputReader {
  public:
-  // With `shape`, only the circuit's sizes are needed, so a family can skip expensive computations.
+  // Says whether the caller needs the values, or only the shape, which saves expensive work.
   enum class Purpose : std::uint8_t { shape, values };
 
   InputReader(const CatalogueEntry& entry, const Inputs& inputs, Purpose purpose);
@@ -53,6 +53,7 @@ class InputReader {
   // Lists the names of the private or the public fields, or of all fields (nullopt).
   [[nodiscard]] std::string names_of(std::optional<bool> is_private) const;
   Fr element_at(const Given& given, std::size_t index);
+  // Returns the field's only value, or else null. Records an error if the field is missing.
   const std::string* single(const Given& given);
 
   const CatalogueEntry& entry_;

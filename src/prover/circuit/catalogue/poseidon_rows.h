@@ -18,24 +18,24 @@
 // the number of constraints stay the same.
 namespace zkp::prover::circuit::inline ZKP_CURVE {
 
-// The wires of an S-box. See has_input_wire() and has_output_wire() for x and x5.
+// The wires of an S-box. x is set only if has_input_wire(), and x5 only if has_output_wire().
 struct SboxWires {
   Wire x, x2, x4, x5;
 };
 
-// The constraints for one width t. S-boxes are numbered in order of execution: t in each full
-// round, and one in each partial round. S-box 0 has no wires, because its input is a constant. The
-// object is immutable and thread-safe.
+// The constraints for a state of t elements. S-boxes are numbered in order of execution: t in each
+// full round, and one in each partial round. S-box 0 has no wires, because its input is a constant.
+// The object is immutable and thread-safe.
 class PoseidonRows {
  public:
   explicit PoseidonRows(const PoseidonParameters& parameters);
 
   [[nodiscard]] std::size_t sbox_count() const { return last_round_ + width_; }
-  // Returns false in the first round, where x is a linear combination of the hash's inputs. Also
-  // returns false for S-box t, whose input follows from the others because S-box 0 is constant.
+  // Returns whether x has a wire. It has none in the first round, where it is a linear combination
+  // of the hash's inputs, and in S-box t, where it follows from the others as S-box 0 is constant.
   [[nodiscard]] bool has_input_wire(std::size_t sbox) const { return sbox > width_; }
-  // Returns true in the last round, which has no later x. The exception is that round's first
-  // S-box, whose output follows from the wire of the hash.
+  // Returns whether x5 has a wire. It has one only in the last round, which has no later x, except
+  // in that round's first S-box, whose output follows from the wire of the hash.
   [[nodiscard]] bool has_output_wire(std::size_t sbox) const { return sbox > last_round_; }
 
   // REQUIRES: wires.size() == sbox_count() and inputs.size() == width - 1.

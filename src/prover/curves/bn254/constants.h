@@ -37,7 +37,7 @@ struct FqParams {
                                                0xb85045b68181585d, 0x30644e72e131a029};
 };
 
-// The parameter x of the BN family. q, r and the trace of Frobenius are polynomials in x.
+// The BN family's parameter x (not a coordinate). q, r and the Frobenius trace depend on it.
 inline constexpr std::uint64_t kParameter = 4965661367192848881;
 // The curve is y^2 = x^3 + kB.
 inline constexpr std::uint64_t kB = 3;
@@ -52,7 +52,7 @@ inline constexpr std::uint64_t kG2Generator[4][4] = {
     {0x4ce6cc0166fa7daa, 0xe3d1e7690c43d37b, 0x4aab71808dcb408f, 0x12c85ea5db8c6deb},
     {0x55acdadcd122975b, 0xbc4b313370b38ef3, 0xec9e99ad690c3395, 0x090689d0585ff075}};
 
-// The twist has r times this many points: 2 q - r.
+// The cofactor 2 q - r of G2: the twist has r times this many points.
 inline constexpr std::uint64_t kG2Cofactor[4] = {0x345f2299c0f9fa8d, 0x06ceecda572a2489,
                                                  0xb85045b68181585e, 0x30644e72e131a029};
 

@@ -8,7 +8,8 @@
 namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
-// Returns base^x. REQUIRES: `base` is in the cyclotomic subgroup, where conjugation inverts.
+// Returns base^x for the curve's parameter x.
+// REQUIRES: `base` is in the cyclotomic subgroup, where conjugation inverts.
 Fq12 power_of_parameter(const Fq12& base) {
   constexpr auto kDigits = non_adjacent_form<63, 4>(curve_constants::kParameter);
   static_assert(kDigits.back() == 1);

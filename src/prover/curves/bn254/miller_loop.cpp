@@ -21,7 +21,7 @@ using backend::LanePair;
 using backend::MultipleOf;
 using backend::PointWords;
 
-// The signed digits of 6 x + 2.
+// The signed digits of 6 x + 2, where x is the parameter of the curve.
 constexpr auto kLoopDigits =
     non_adjacent_form<66>(field::Wide{6} * curve_constants::kParameter + 2);
 static_assert(kLoopDigits.back() == 1);

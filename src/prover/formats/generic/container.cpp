@@ -49,7 +49,7 @@ base::Result<Container> Container::parse(base::ByteView file, const FileKind& ki
   base::ByteView rest = file.subspan(kFileHeaderBytes);
   Container container(kind);
   for (std::uint32_t i = 0; i < count; ++i) {
-    // The compiler noname counts the labels of an .r1cs, but does not write them.
+    // The compiler called "noname" counts an .r1cs's section of labels, but does not write it.
     const bool lacks_labels =
         kind.magic == kR1csFile.magic && count == 3 && container.has(1) && container.has(2);
     if (rest.empty() && lacks_labels) break;

@@ -16,11 +16,11 @@
 // section's number, the expected value and the actual value.
 namespace zkp::prover::formats {
 
-// The magic bytes of a format, and the only version that is supported.
+// The magic bytes of a format, and the version that is written. Earlier versions are read too.
 struct FileKind {
   std::string_view magic;  // The magic has 4 characters.
   std::uint32_t version;
-  base::Subject subject;
+  base::Subject subject;  // Errors name this kind of file.
 };
 inline constexpr FileKind kR1csFile = {"r1cs", 1, base::Subject::r1cs};
 inline constexpr FileKind kWtnsFile = {"wtns", 2, base::Subject::wtns};

@@ -30,7 +30,7 @@ class JsonStream {
 
   // Returns the first error of `out`.
   [[nodiscard]] base::Status status() const { return status_; }
-  // This must be the last call.
+  // Writes the buffered text, and returns the first error of `out`. This must be the last call.
   base::Status finish();
 
  private:

@@ -22,11 +22,11 @@ base::Result<std::vector<std::string>> read_wire_names(std::string_view sym,
 struct Symbol {
   std::string_view name;
   std::optional<std::uint32_t> wire = {};  // A signal that circom has removed has no wire.
-  // circom 2 has a number for each template with its parameters, and circom 0.5 for each instance.
+  // The number of the signal's template with its parameters (circom 2), or its instance (0.5).
   std::uint32_t component = 0;
 };
 
-// The names of real circuits have up to a few hundred bytes.
+// The limit for the length of a signal's name. Real names have up to a few hundred bytes.
 inline constexpr std::size_t kMaxSymbolBytes = 16 << 10;
 
 // Returns all signals, each at the index of its label. The first is the constant "one". The names
