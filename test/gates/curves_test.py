@@ -1,5 +1,6 @@
 """The curve is a parameter: a second one needs its folder and two lines, and shares no code with the first by accident."""
 
+import contextlib
 import json
 import shutil
 
@@ -16,15 +17,15 @@ def two_curves(copy):
     """The copy, with zkp built for BN254 and for the same curve under the name `twin`."""
     curves = copy.folder / "src/prover/curves"
     shutil.copytree(curves / "bn254", curves / "twin")
-    constants = curves / "twin/constants.h"
-    constants.write_text(constants.read_text().replace("bn254", "twin").replace('"bn128"', '"twin"').replace('"BN128"', '"TWIN"'))
-    with (
-        copy.planted("CMakeLists.txt", "set(ZKP_CURVES bn254 twin)", instead_of="set(ZKP_CURVES bn254)"),
-        copy.planted("src/prover/curves/curve_constants.h", f"{INCLUDE}\n{INCLUDE.replace('bn254', 'twin')}", instead_of=INCLUDE),
-    ):
+    for header in (curves / "twin").glob("*.h"):
+        header.write_text(header.read_text().replace("bn254", "twin").replace('"bn128"', '"twin"').replace('"BN128"', '"TWIN"'))
+    with contextlib.ExitStack() as stack:
+        stack.callback(shutil.rmtree, curves / "twin")
+        stack.enter_context(copy.planted("CMakeLists.txt", "set(ZKP_CURVES bn254 twin)", instead_of="set(ZKP_CURVES bn254)"))
+        both = f"{INCLUDE}\n{INCLUDE.replace('bn254', 'twin')}"
+        stack.enter_context(copy.planted("src/prover/curves/curve_constants.h", both, instead_of=INCLUDE))
         copy.passes("scripts/ci", "build", "release", "zkp")
         yield copy
-    shutil.rmtree(curves / "twin")
 
 
 def test_the_second_curve_begins_a_ceremony(two_curves, tmp_path):

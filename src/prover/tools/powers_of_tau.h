@@ -12,7 +12,7 @@
 // with the power p serves circuits of up to 2^p constraints.
 namespace zkp::prover::ceremony {
 
-inline constexpr std::uint32_t kMaxPower = 28;
+inline constexpr std::uint32_t kMaxPower = 28;  // snarkjs has this limit on every curve.
 
 struct PowersHeader {
   std::uint32_t power = 0;

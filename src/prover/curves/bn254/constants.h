@@ -3,6 +3,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "prover/curves/bn254/ceremony_constants.h"
+
 // The constants of BN254 (Barreto, Naehrig 2005), which snarkjs calls bn128 and Ethereum alt_bn128:
 //   Fr   r = 21888242871839275222246405745257275088548364400416034343698204186575808495617
 //   Fq   q = 21888242871839275222246405745257275088696311157297823662689037894645226208583

@@ -1,7 +1,6 @@
 #include "prover/safety/rules/guessing.h"
 
 #include <algorithm>
-#include <array>
 #include <vector>
 
 #include "prover/curve/msm.h"
@@ -115,15 +114,9 @@ bool is_twelfth_root_of_unity(const curve::G1Affine& point) {
   return false;
 }
 
-// Each line has the fingerprints of a beacon's first secret (tau or delta) and its third (beta),
-// for a value that was hashed 2^10 times.
 bool comes_from_known_beacon(const G2Affine& tau_beta_or_delta) {
-  constexpr std::array<std::uint64_t, 6> kFingerprints = {
-      0xe6678922eff2fc43, 0xdfaf6ed8db6a2840,  // 0102...1f, in snarkjs' tutorial
-      0x07911a7d01d7383d, 0xb81284261365f20f,  // 0102...1f20
-      0x3bbe37bf00695e7e, 0x16a86834fd42e38c,  // 32 zeros, in hardhat-circom
-  };
-  return std::ranges::count(kFingerprints, fingerprint_of(tau_beta_or_delta)) > 0;
+  const std::uint64_t fingerprint = fingerprint_of(tau_beta_or_delta);
+  return std::ranges::count(curve_constants::kKnownBeaconFingerprints, fingerprint) > 0;
 }
 
 }  // namespace zkp::prover::safety::inline ZKP_CURVE
