@@ -229,6 +229,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
         std::uint64_t* const free = r + i.to;
         ZKP_CHECK(
             import(static_cast<Import>(i.detail), {address(0), address(1), address(2)}, free));
+        memory = memory_.data();  // Those functions may have grown the memory, which can move it.
         break;
       }
       case Kind::leave: {
