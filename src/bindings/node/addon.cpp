@@ -211,7 +211,8 @@ napi_value check_safety(Arguments& arguments) {
   const auto key = arguments.resource<zkp_key>(0);
   if (!arguments.ok()) return nullptr;
   const Error error(zkp_key_check_safety(key.get()), zkp_error_free);
-  if (zkp_error_code(error.get()) != ZKP_UNSAFE_KEY) return to_javascript(arguments.env(), true);
+  if (error == nullptr || zkp_error_code(error.get()) == ZKP_DEVELOPMENT_KEY)
+    return to_javascript(arguments.env(), true);
   return to_javascript(arguments.env(), failure_of(error));
 }
 

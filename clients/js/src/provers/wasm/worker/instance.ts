@@ -4,7 +4,7 @@ import { megabytes, NO_RANDOMNESS, refusalOf, type Failure } from "../messages.j
 import { discard } from "./discard.js";
 
 /** Of zkp_code. */
-export const [INVALID_ARGUMENT, NOT_FOUND, INVALID_PROOF, OUT_OF_MEMORY, UNSAFE_KEY] = [1, 2, 5, 8, 10];
+export const [INVALID_ARGUMENT, NOT_FOUND, INVALID_PROOF, OUT_OF_MEMORY, DEVELOPMENT_KEY] = [1, 2, 5, 8, 11];
 
 /** A part of the instance's memory. */
 export interface Block {

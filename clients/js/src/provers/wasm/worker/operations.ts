@@ -1,7 +1,7 @@
 import { ZkpError } from "../../../base/errors.js";
 import type { LibraryFunction, NativeProof } from "../../../base/platform.js";
 import { transferOf, type Held, type RemoteFile, type TeamMessage } from "../messages.js";
-import { INVALID_ARGUMENT, INVALID_PROOF, LibraryError, NOT_FOUND, UNSAFE_KEY, type Block, type Instance } from "./instance.js";
+import { DEVELOPMENT_KEY, INVALID_ARGUMENT, INVALID_PROOF, LibraryError, NOT_FOUND, type Block, type Instance } from "./instance.js";
 import { isSame, receive, type Read } from "./pieces.js";
 
 // By text: the library has one name for all caches, and the caller puts the right one in its place.
@@ -159,7 +159,7 @@ export class Operations {
       return {};
     } catch (error) {
       if (!(error instanceof LibraryError)) throw error;
-      return error.number === UNSAFE_KEY ? { flaws: error.message } : {};
+      return error.number === DEVELOPMENT_KEY ? {} : { flaws: error.message };
     }
   }
 
