@@ -77,8 +77,8 @@ Result<scheduler::Event> read_heartbeat(const WorkerId& worker, const v1::Heartb
 
 Result<scheduler::Event> read_failed(const WorkerId& worker, v1::Failed& failed) {
   ZKP_TRY(const auto ref, read_ref(failed.ref()));
-  // A worker of release 2 mistakes the beginning of a reference to uploaded parts (sealed_parts.h)
-  // for the id of a key. Only the text of its error shows that.
+  // By text: a worker of release 2 mistakes the beginning of a reference to uploaded parts
+  // (sealed_parts.h) for the id of a key, and only the message of its error shows that.
   if (failed.message().find("encrypted with the key 7a6b707365616c03") != std::string::npos) {
     return scheduler::Event(scheduler::AttemptFailed{
         worker,

@@ -190,7 +190,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 
   void on_disconnected(const std::string& reason) override {
     if (ending_) return;
-    // Only the text shows a refusal: gRPC does not know why a coordinator has ended the handshake.
+    // By text: gRPC has no code that says why a coordinator has ended the handshake.
     const bool is_refused =
         reason.starts_with("failed to connect") && reason.ends_with("Socket closed");
     base::log_info("There is no connection to a leader{}{}{}. Attempts continue.",
