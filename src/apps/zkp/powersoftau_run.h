@@ -9,7 +9,8 @@
 // What the commands of `zkp powersoftau` share.
 namespace zkp::apps {
 
-// The options --memory-mb and --threads, which each of these commands has.
+// The options --memory-mb and --threads, which each of these commands has. A value of 0 selects the
+// default: half of the machine's memory but at most 4 GiB, and all cores.
 struct PowersLimits {
   std::uint64_t memory_mb = 0;
   unsigned threads = 0;
@@ -25,7 +26,8 @@ struct PowersRun {
   ProgressLine& progress;
 };
 
-// Works like add_command(), and runs action(arguments, PowersRun) within the user's limits.
+// Works like add_command(), and runs action(arguments, PowersRun) within the user's limits. It sets
+// Pieces::inputs_are_mapped to true, so the action's inputs must be memory-mapped files.
 template <class Arguments, class Declare, class Action>
 void add_powers_command(CLI::App& parent, Chosen& chosen, const std::string& name,
                         const std::string& description, Declare declare, Action action) {

@@ -20,7 +20,8 @@ using HpkePublicKey = std::array<std::uint8_t, kHpkeKeyBytes>;
 // REQUIRES: private_key.size() == kHpkeKeyBytes.
 HpkePublicKey hpke_public_key(const SecretBytes& private_key);
 
-// Sender and recipient must use the same context. It is authenticated, but is not transmitted.
+// Sender and recipient must use the same context, which is not transmitted. A message authenticates
+// `info` and `associated`. If only `reply` differs, the message opens, but its replies do not.
 struct HpkeContext {
   std::string_view info;        // The name of the application.
   std::string_view associated;  // The AEAD's associated data, which names the message's owner.
@@ -39,8 +40,8 @@ struct HpkeReplyKey {
 Result<Bytes> hpke_seal(const HpkePublicKey& recipient, ByteView plain, const HpkeContext& context,
                         Random& random, HpkeReplyKey* reply_key = nullptr);
 
-// Decrypts the result of hpke_seal(), and sets `reply_key` unless it is null. Fails with data_loss
-// if the key, the context or the bytes differ. REQUIRES: private_key.size() == kHpkeKeyBytes.
+// Decrypts hpke_seal()'s result, and sets `reply_key` unless it is null. Fails with data_loss if
+// the key, the bytes, `info` or `associated` differ. REQUIRES: private_key.size() == kHpkeKeyBytes.
 Result<SecretBytes> hpke_open(const SecretBytes& private_key, ByteView sealed,
                               const HpkeContext& context, HpkeReplyKey* reply_key = nullptr);
 

@@ -11,8 +11,8 @@
 namespace zkp::base {
 
 // Holds a zeroed array in its own memory mapping. The system provides each page on first use, so
-// the threads that fill the array share the cost of zeroing it. The constructor can throw
-// std::bad_alloc. REQUIRES: all bytes of T() are zero.
+// the threads that fill the array share the cost of zeroing it, and takes all pages back at once.
+// The constructor can throw std::bad_alloc. REQUIRES: all bytes of T() are zero.
 template <class T>
   requires std::is_trivially_copyable_v<T>
 class LargeArray {

@@ -21,6 +21,7 @@ struct Output {
 files::Kind kind_by_name(const std::filesystem::path& path);
 
 // Fails with conflict if the output would replace a file of another kind that is hard to recreate.
+// REQUIRES: output.path is an existing regular file.
 base::Status check_replaceable(const Output& output);
 
 }  // namespace zkp::apps

@@ -86,7 +86,7 @@ struct Response {
   std::vector<std::pair<std::string, std::string>> headers;
   std::string body;
   std::string log_error;   // A description of what went wrong, for the log only.
-  bool is_logged = false;  // If true, the server logs the request only at the debug level.
+  bool is_logged = false;  // The handler has logged it, so the server uses the debug level.
   // If set, this writes the body and ends the response by returning. It must not use the request.
   std::function<Awaitable<void>(StreamWriter&)> stream;
 };

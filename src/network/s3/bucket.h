@@ -75,7 +75,8 @@ class Bucket {
   // Returns the unfinished multipart uploads whose key begins with `key_start`.
   base::Result<std::vector<Multipart>> unfinished(const std::string& key_start);
 
-  // Calls `use` for each page of keys. Keys with a further '/' are left out.
+  // Calls `use` for each page of keys. Keys with a further '/' are left out, because they belong to
+  // other addresses.
   base::Status list(const std::function<base::Status(const std::vector<std::string>&)>& use);
   // Returns the first thousand keys that begin with this text.
   base::Result<std::vector<std::string>> first_keys(const std::string& key_start);

@@ -38,7 +38,8 @@ void Scheduler::read_queues() {
       std::max(kMaxRead, kMaxReadOfFewQueues / std::max<std::size_t>(queues_.count(), 1));
   const std::size_t free = workers_.free_slots(max, lease_now_);
   if (free == 0) return;
-  // Reads extra tasks, because those being claimed or released may be pending in the store too.
+  // Reads extra tasks, because those being claimed or released may be pending in the store too,
+  // where they would hide the tasks behind them.
   const auto unsettled = std::ranges::count_if(flights_, [](const auto& entry) {
     return is_being_claimed(entry.second.phase) || entry.second.phase == Phase::ending;
   });

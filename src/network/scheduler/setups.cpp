@@ -73,7 +73,8 @@ void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects
     const WorkerId* worker = workers.choose_for_setup(avoided, lease_now);
     const std::vector<WorkerId> tried(job.failed_on.begin(), job.failed_on.end());
     if (worker == nullptr && workers.choose_for_setup(tried, lease_now) != nullptr) {
-      job.not_before = lease_now + options_.lease;  // Waits for a worker that has not failed it.
+      // Waits for a busy worker that has not failed this setup, and may have more memory.
+      job.not_before = lease_now + options_.lease;
       continue;
     }
     if (worker == nullptr) worker = any;

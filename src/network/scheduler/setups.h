@@ -43,7 +43,8 @@ class Setups {
   void on_succeeded(const SetupSucceeded& event, Effects& effects);
   void on_failed(const SetupFailed& event, Effects& effects);
 
-  // Handles the check of a new key's files. Returns true if the circuit now has a key.
+  // Handles the check of a new key's files. Returns true if the circuit now has a key. A survey
+  // that began earlier may still say otherwise.
   bool on_checked(const SetupChecked& event, Effects& effects);
   void on_circuit_failed(const CircuitFailed& event) { jobs_.erase(event.circuit); }
 

@@ -19,7 +19,7 @@ enum class Health {
   active,       // The worker gets tasks.
   suspect,      // The worker is disconnected or silent, but its lease has not ended.
   draining,     // The worker finishes its attempts, and gets no more.
-  quarantined,  // The worker sent a wrong proof or key, and gets no tasks.
+  quarantined,  // After a wrong proof or key, it gets no tasks for a time or until its release.
   dead,         // The worker's lease has ended. It is removed after a while.
 };
 const char* name_of(Health health);

@@ -160,7 +160,8 @@ class TaskStore {
 
   // The leader's transitions follow. The functions of the same names in task/transitions.h define
   // their effects. A transition is `superseded`, and changes nothing, if the task does not exist or
-  // the call is repeated. Only a repeated claim succeeds again, and returns the inputs.
+  // the call is repeated. But a repeated claim succeeds again and returns the inputs, and a
+  // repeated report of progress is stored again.
   //
   // After an error of a call for many tasks, any part of that call may have happened.
   // REQUIRES: no call names a task twice.

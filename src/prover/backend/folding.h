@@ -6,8 +6,9 @@
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
-// It "folds" the four lowest limbs into the others, by multiplying limb i by 2^(52 (i - 4)) mod p.
-// These factors, kFold0 to kFold3, add up to less than 1.584 p. One Montgomery step follows.
+// The reduction "folds" the four lowest limbs into the others at once, by multiplying limb i by
+// 2^(52 (i - 4)) mod p. These factors, kFold0 to kFold3, add up to less than 1.584 p. One
+// Montgomery step follows.
 template <class Modulus>
 struct Folding {
   static constexpr std::size_t kCount = kLimbs - 1;

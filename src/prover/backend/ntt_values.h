@@ -4,7 +4,8 @@
 #include "prover/backend/ntt_kernels.h"
 
 // This header has the arithmetic of an NTT's values and twiddle factors modulo p, the prime of Fr.
-// Only SIMD backends include it. test/bounds proves the bounds of product(), reduced() and cross().
+// Only the files of SIMD backends may include it. test/bounds proves the bounds of the products,
+// reduced() and cross().
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 

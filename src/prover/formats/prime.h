@@ -42,7 +42,8 @@ base::Status check_prime(const Container& file, base::ByteView bytes) {
                     base::Reason::unsupported_curve);
 }
 
-// Returns a section of this size that begins with Field's prime. A wrong prime is reported first.
+// Returns a section of this size that begins with Field's prime. A wrong prime is reported first,
+// because the field decides the size.
 template <class Field>
 base::Result<base::ByteView> header_section(const Container& file, std::uint32_t id,
                                             std::uint64_t size_bytes) {

@@ -7,7 +7,9 @@
 // The transforms of Domain for polynomials whose coefficients are points of G1 or G2, in natural
 // order. They run on the calling oneTBB arena. After a stop request they return `cancelled`, and
 // the points are undefined. w is the root of unity of order n.
-// REQUIRES: the number n of points is a power of two, at most 2^Domain::kMaxLog.
+// They run in variable time.
+// REQUIRES: the number n of points is a power of two, at most 2^Domain::kMaxLog. The points are in
+// G1 or G2, not only on the curve. They may be infinity, equal or opposite.
 namespace zkp::prover::poly::inline ZKP_CURVE {
 
 // Sets points[i] to the sum of w^(i k) * points[k] over k. Progress counts n / 2 * log2(n)

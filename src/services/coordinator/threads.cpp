@@ -52,6 +52,7 @@ class ThreadedLoop final : public EventLoop {
  private:
   asio::io_context loop_;
   asio::executor_work_guard<asio::io_context::executor_type> running_{loop_.get_executor()};
+  // The pools are in the order of Lane: work, proofs, files and watch.
   std::array<asio::thread_pool, 4> lanes_{asio::thread_pool(kWorkThreads),
                                           asio::thread_pool(kProofThreads), asio::thread_pool(1),
                                           asio::thread_pool(kWatchThreads)};

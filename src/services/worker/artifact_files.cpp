@@ -22,7 +22,7 @@ using std::filesystem::path;
 
 constexpr std::string_view kPrefix = "sha256:";
 constexpr const char* kPart = ".part";         // The suffix of an unfinished download.
-constexpr std::chrono::seconds kMaxPause{60};  // A storage error is cached at most this long.
+constexpr std::chrono::seconds kMaxPause{60};  // The longest pause after a storage error.
 constexpr std::size_t kPieceBytes = 4 << 20;
 
 template <class T>

@@ -49,7 +49,7 @@ TEST_P(StoreConformance, EachTransitionSendsANotification) {
   EXPECT_TRUE(log.wait_for(Notification::Kind::task_changed, id, Status::running));
   release(id, 1, {.not_before = now_});
   EXPECT_TRUE(log.wait_for(Notification::Kind::task_changed, id, Status::pending));
-  complete(id, 1);
+  complete(id, 1);  // A proof from attempt 1 counts even after that attempt was released.
   EXPECT_TRUE(log.wait_for(Notification::Kind::task_changed, id, Status::completed));
   const TaskId failed = submit(), cancelled = submit();
   fail(failed, 0);

@@ -25,6 +25,8 @@ constexpr int kMaxObjectReads = 8;
 constexpr const char* kWriting = "writing";
 constexpr const char* kLinking = "linking";
 
+// A row of artifact_uploads is a "content" (contents.h): one stored copy of a file or part. It is
+// not a client's upload. A begun_at of '-infinity' marks it for deletion by drop_retired().
 constexpr Query kRemoveOld{"remove_old_uploads",
                            "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
                            "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
@@ -237,6 +239,7 @@ class PostgresArtifacts final : public ArtifactStore {
   }
 
   base::Status report(const Problem& problem) override {
+    // A worker's link may have failed because the credentials that signed it have expired early.
     if (!problem.message.empty()) watch_->check_credentials();
     return watch_->report(problem);
   }

@@ -16,8 +16,8 @@ struct PostgresOptions {
   // The maximum time for the server to process a call. Before that, the call can wait as long again
   // for a connection or for earlier calls. After a timeout, it returns `unavailable`.
   std::chrono::milliseconds call_timeout{4000};
-  // A database takes over another one's bucket if its claim (ownership.h) stays unanswered for this
-  // long. An owner looks for claims at least every 10 s.
+  // One database owns an S3 bucket. Another, such as a restored copy, takes it over if its claim
+  // (ownership.h) stays unanswered for this long. An owner looks for claims at least every 10 s.
   std::chrono::milliseconds claim_time{25'000};
 
   friend auto operator<=>(const PostgresOptions&, const PostgresOptions&) = default;

@@ -20,7 +20,8 @@ constexpr Query kRole{"role",
                       "current_setting('transaction_read_only')::boolean OR " ZKP_MADE_READ_ONLY
                       ", EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
                       "AND query_start < now() - interval '3 s')"};
-// Reads the timeline. Some managed services lack these functions, but have only one address.
+// Reads the timeline. Some managed services lack these functions, but have only one address, which
+// always leads to the primary.
 constexpr Query kTimeline{
     "timeline", "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint"};
 

@@ -62,7 +62,7 @@ class StorageWork {
     // The keys of the objects, and of the multipart uploads, that the database does not know.
     std::vector<std::string> unknown, unfinished;
     std::uint64_t being_written = 0;  // The number of multipart uploads that are in progress.
-    // The total sizes of the known objects, and of the unknown ones whose keys begin with "zkp-".
+    // The total sizes of the known objects, and of the unknown ones that pass is_our_key().
     std::uint64_t bytes_in_objects = 0, unknown_bytes = 0;
     std::vector<std::string> removed;
     bool is_removal_refused = false;  // Nothing was removed, because that needs is_forced.

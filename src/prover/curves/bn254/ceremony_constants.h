@@ -70,7 +70,8 @@ inline constexpr const char* kFirstChallenges[] = {
 
 // Beacons from tutorials give secrets that everybody knows. For each of them, this table has the
 // fingerprints (see safety/rules/guessing.cpp) of two points of G2: the generator times the first
-// secret, which is tau or delta, and times the third, which is beta. Each was hashed 2^10 times.
+// secret, which is tau or delta, and times the third, which is beta. Each beacon's value was hashed
+// 2^10 times.
 inline constexpr std::uint64_t kKnownBeaconFingerprints[] = {
     0xe6678922eff2fc43, 0xdfaf6ed8db6a2840,  // 0102...1f, in snarkjs' tutorial
     0x07911a7d01d7383d, 0xb81284261365f20f,  // 0102...1f20

@@ -12,6 +12,8 @@ using base::Secret;
 using base::SecretVector;
 using field::Uint256;
 
+// Returns whether the dot product is 0. The values are not converted to Montgomery form, because
+// that would only multiply the result by a constant.
 bool is_orthogonal(std::span<const Fr> check, std::span<const Uint256> values,
                    const backend::Kernels& kernels) {
   constexpr std::size_t kAtOnce = 512;

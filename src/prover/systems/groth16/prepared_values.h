@@ -12,6 +12,7 @@ enum class Values : std::uint8_t {
 };
 
 // The scalars of a proof. A scalar's number is its index in the concatenation of the three lists.
+// `products` has (A w)[i] * (B w)[i] for each row i, if the key uses them (see Quotient).
 struct NumberedValues {
   std::span<const field::Uint256> wires, quotient = {}, products = {};
 
@@ -19,7 +20,8 @@ struct NumberedValues {
       std::span<const std::uint32_t> numbers) const;
 };
 
-// Returns whether prepared.c gives the right result for these values, and is not slower.
+// Returns whether prepared.c, the precomputed points for the proof's point C, gives the right
+// result for these values, and is not slower. PreparedKey explains the conditions.
 bool prefers_prepared_c(const PreparedKey& prepared, const RowValues& rows,
                         std::span<const field::Uint256> values, Values kind,
                         const backend::Kernels& kernels);

@@ -9,7 +9,7 @@ struct Trapdoor {
   Fr tau, alpha, beta, delta;
 };
 
-// Returns the key for this trapdoor, with gamma = 1.
+// Returns the key for this trapdoor, with gamma = 1. It fails like setup().
 base::Result<ProvingKey> setup_with_trapdoor(const circuit::ConstraintSystem& system,
                                              const base::Secret<Trapdoor>& trapdoor,
                                              const Job& options);

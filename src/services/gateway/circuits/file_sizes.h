@@ -9,7 +9,8 @@
 
 namespace zkp::services::gateway {
 
-// A cache of the sizes of circuits' files, by digest. Entries never become stale. Thread-safe.
+// A cache of the sizes of circuits' files, by digest. Entries never become stale, because the
+// content of a digest never changes. Thread-safe.
 class FileSizes {
  public:
   // REQUIRES: the store outlives this object.

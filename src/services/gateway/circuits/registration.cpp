@@ -86,8 +86,9 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   Circuit circuit{.circuit_digest = upload.r1cs ? upload.r1cs->digest() : "",
                   .key_digest = upload.zkey->digest(),
                   .program_digest = upload.wasm->digest()};
-  // If the latest version has the same files, the check is skipped. It takes minutes for a large
-  // key, so this request may be the retry of a client that has timed out.
+  // If the latest version has the same files, the check is skipped, unless that version is
+  // `insecure` or lacks its wire count, or the request has a .sym or an example. The check takes
+  // minutes for a large key, so this request may be the retry of a client that has timed out.
   if (!upload.sym && !upload.example) {
     ZKP_TRY(const auto versions, deps_.store.circuits_of({upload.caller.project, upload.name}, 1));
     if (!versions.empty() && have_same_files(versions.back(), circuit) &&

@@ -26,7 +26,7 @@ class ClusterHandler {
  public:
   using Reply = base::Result<network::http::Response>;
   struct Options {
-    std::size_t max_pending;  // At most this many tasks may wait.
+    std::size_t max_pending;  // The queue is reported as full with this many pending tasks.
     std::string version;
     std::filesystem::path https_certificate;  // The path is empty without HTTPS.
     bool has_pools;                           // An autoscaler starts workers when there are tasks.

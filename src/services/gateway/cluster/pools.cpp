@@ -77,7 +77,8 @@ base::Result<Pools> Pools::parse(std::string_view text) {
   return parsed;
 }
 
-// `memory_bytes` is 0 for a circuit without a key, which then counts as needing kSetupBytes.
+// `memory_bytes` is 0 for a circuit without a key. It then counts as needing kSetupBytes, but no
+// more than the largest pool has, because any worker tries to make the key.
 std::size_t Pools::index_for(std::uint64_t memory_bytes) const {
   const std::uint64_t needed =
       memory_bytes > 0 ? memory_bytes : std::min(kSetupBytes, pools_.back().memory_bytes);

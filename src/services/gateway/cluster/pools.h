@@ -21,7 +21,8 @@ class Pools {
   static base::Result<Pools> parse(std::string_view text);
 
   [[nodiscard]] bool empty() const { return pools_.empty(); }
-  // Adds each pool's metrics. A task counts only for the smallest pool that can run it.
+  // Adds each pool's metrics. A task counts only for the smallest pool that can run it. Idle pools
+  // are listed too, with the value 0.
   void add_metrics(std::span<const network::store::Backlog> backlog,
                    status::Metrics& metrics) const;
 

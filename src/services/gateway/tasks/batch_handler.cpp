@@ -67,6 +67,7 @@ class BatchCircuits {
 
  private:
   // Suggesting a similar name is slow, so only this many unknown names of a batch get a suggestion.
+  // After those, one query checks all other names.
   static constexpr std::size_t kMaxSuggestions = 3;
 
   static std::string without_version(const std::string& name) {

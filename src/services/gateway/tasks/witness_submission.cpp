@@ -175,7 +175,8 @@ std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
   }();
 }
 
-// Returns whether `name` can mean the task's circuit. A name without a version matches any version.
+// Returns whether `name` can mean the task's circuit. A name without a version matches any version,
+// because the current version may have changed since the task was submitted.
 base::Result<bool> WitnessSubmissions::name_matches(const network::task::Task& task,
                                                     const std::string& name) const {
   const statement::CircuitId& id = task.statement.circuit;

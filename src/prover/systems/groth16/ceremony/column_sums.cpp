@@ -77,7 +77,7 @@ class StrausSums {
   }
 
  private:
-  static constexpr int kPeriod = 32;                        // Digits are odd residues modulo this.
+  static constexpr int kPeriod = 32;                        // Digits are odd, from -15 to 15.
   static constexpr std::uint32_t kTableSize = kPeriod / 4;  // A table has P, 3 P, ..., 15 P.
 
   // The odd multiples of a point in multiples_. Lambda times these may follow.
