@@ -24,7 +24,7 @@ export function callDataOf<Name extends System>(protocol: Name) {
 
 // Affine points, which all provers write, and the point at infinity only have to be printed. The functions below do that
 // themselves, so that it works for any curve, and a page that proves on a server need not download WebAssembly.
-const isInfinity = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part) => Number(part) === 0);
+const isInfinity = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part) => String(part) === "0");
 const isAffine = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part, i) => Number(part) === 1 - i);
 const isPrintable = (point: unknown[]): boolean => isAffine(point) || isInfinity(point);
 const word = (number: string): string => `0x${BigInt(number).toString(16).padStart(64, "0")}`;
@@ -34,7 +34,7 @@ const listOf = ([first, ...rest]: string[]): string => `[${first}, ${rest.join("
 
 export async function groth16CallData(proof: Groth16Proof, pub: PublicSignals): Promise<string> {
   if (![proof.pi_a, proof.pi_b, proof.pi_c].every(isPrintable)) return callDataOf("groth16")(proof, pub);
-  const [x, y] = proof.pi_b.map(([real, imaginary]) => (isInfinity(proof.pi_b) ? ["0", "0"] : [imaginary, real]));
+  const [x, y] = proof.pi_b.slice(0, 2).map(([real, imaginary]) => (isInfinity(proof.pi_b) ? ["0", "0"] : [imaginary, real]));
   const [a, bx, by, c] = [xy(proof.pi_a), x, y, xy(proof.pi_c)].map((pair) => listOf(pair.map(quoted)));
   return `${a},[${bx},${by}],${c},[${pub.map(quoted)}]`;
 }
