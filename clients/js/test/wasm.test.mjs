@@ -88,6 +88,12 @@ for (const [system, key] of Object.entries({
   });
 }
 
+test("a witness program keeps what it writes after a message has moved its memory", withWasm, async () => {
+  const witness = { type: "mem" };
+  await zkp.wtns.calculate({}, testdata("../witness/testdata/growing.wasm"), witness);
+  assert.deepEqual(await snarkjs.wtns.exportJson(witness), [1n]);
+});
+
 test("workers start when they are needed, and do not keep the process alive", withWasm, () => {
   const seen = inScript(`
     const place = await zkp.where();

@@ -1,0 +1,16 @@
+;; A witness program whose only wire is 1. It grows its memory while the caller reads a message, and writes the wire after that.
+(module
+  (import "runtime" "printErrorMessage" (func $print))
+  (memory (export "memory") 1)
+  (data (i32.const 984) "\01\00\00\f0\93\f5\e1\43\91\70\b9\79\48\e8\33\28\5d\58\81\81\b6\45\50\b8\29\a0\31\e1\72\4e\64\30")
+  (func (export "getVersion") (result i32) (i32.const 2))
+  (func (export "getFieldNumLen32") (result i32) (i32.const 8))
+  (func (export "getSharedRWMemoryStart") (result i32) (i32.const 1024))
+  (func (export "getInputSize") (result i32) (i32.const 0))
+  (func (export "getInputSignalSize") (param i32 i32) (result i32) (i32.const 0))
+  (func (export "getWitnessSize") (result i32) (i32.const 1))
+  (func (export "getRawPrime"))
+  (func (export "setInputSignal") (param i32 i32 i32))
+  (func (export "getMessageChar") (result i32) (drop (memory.grow (i32.const 16))) (i32.const 0))
+  (func (export "init") (param i32) (call $print) (i32.store (i32.const 1024) (i32.const 1)))
+  (func (export "getWitness") (param i32)))
