@@ -26,13 +26,16 @@ struct Spelling {
   CLI::Option* option;
   std::string variable;  // The name is empty if the option has no variable.
 
-  [[nodiscard]] const std::string& value() const { return option->results().front(); }
+  // CLI11 does not read the variables of these options, so its values are from flags or the file.
+  [[nodiscard]] std::string value() const {
+    if (!option->empty()) return option->results().front();
+    const char* const in_environment = std::getenv(variable.c_str());
+    return in_environment == nullptr ? "" : in_environment;
+  }
 
   [[nodiscard]] Source source() const {
-    if (option->empty()) return Source::none;
-    if (std::ranges::count(command->parse_order(), option) > 0) return Source::flag;
-    const char* const in_environment = std::getenv(variable.c_str());
-    return in_environment != nullptr && in_environment == value() ? Source::variable : Source::file;
+    if (option->empty()) return value().empty() ? Source::none : Source::variable;
+    return std::ranges::count(command->parse_order(), option) > 0 ? Source::flag : Source::file;
   }
 
   // Returns the name and the value as the user wrote them.
@@ -52,13 +55,9 @@ Alias add_alias(CLI::App& command, CLI::Option& option) {
   const std::string old_variable =
       variable.empty() ? "" : "ZKP_MOST" + variable.substr(std::string_view("ZKP_MAX").size());
   const std::string old_flag = "--most" + option.get_single_name().substr(3);
-  CLI::Option* const hidden = command.add_option(old_flag)->envname(old_variable)->group("");
-  const Alias alias{{&command, &option, variable}, {&command, hidden, old_variable}};
-  // After the old flag, CLI11 must not read the new variable, whose value may be invalid.
-  hidden->trigger_on_parse()->each([alias](const std::string&) {
-    if (alias.released.source() == Source::flag) alias.current.option->envname("");
-  });
-  return alias;
+  CLI::Option* const hidden = command.add_option(old_flag)->group("");
+  option.envname("");
+  return {{&command, &option, variable}, {&command, hidden, old_variable}};
 }
 
 void add_aliases(CLI::App& command, std::vector<Alias>& aliases) {
@@ -70,18 +69,19 @@ void add_aliases(CLI::App& command, std::vector<Alias>& aliases) {
   for (CLI::App* subcommand : command.get_subcommands({})) add_aliases(*subcommand, aliases);
 }
 
-// Passes the value of the old name to the option, which validates and stores it.
+// Passes the value that wins to the option, which validates and stores it.
 void apply(const Alias& alias) {
   const auto& [current, released] = alias;
-  if (!current.command->parsed() || released.source() == Source::none) return;
-  if (released.source() > current.source()) {
-    current.option->clear();
-    current.option->add_result(released.value())->run_callback();
-  } else if (released.source() == current.source() && released.value() != current.value()) {
+  const Spelling& winner = released.source() > current.source() ? released : current;
+  if (!current.command->parsed() || winner.source() == Source::none) return;
+  if (released.source() == current.source() && released.value() != current.value()) {
     throw CLI::ValidationError(
         fmt::format("{} and {} are the same setting with different values. Remove one of them",
                     current.text(), released.text()));
   }
+  const std::string value = winner.value();
+  current.option->clear();
+  current.option->add_result(value)->run_callback();
 }
 
 }  // namespace
@@ -89,7 +89,13 @@ void apply(const Alias& alias) {
 void parse_with_released_spellings(CLI::App& program, int argc, const char* const* argv) {
   std::vector<Alias> aliases;
   add_aliases(program, aliases);
-  program.parse(argc, argv);
+  try {
+    program.parse(argc, argv);
+  } catch (const CLI::ParseError&) {
+    // The caller may print the help, which names the variables.
+    for (const Alias& alias : aliases) alias.current.option->envname(alias.current.variable);
+    throw;
+  }
   for (const Alias& alias : aliases) apply(alias);
 }
 

@@ -76,6 +76,17 @@ TEST(ReleasedSpellings, TwoSpellingsInOneSourceMustAgree) {
               HasSubstr("ZKP_MAX_PENDING=1 and ZKP_MOST_PENDING=2"));
 }
 
+TEST(ReleasedSpellings, AValueInTheFileIsNotMistakenForAnEqualVariable) {
+  EXPECT_THAT(outcome({.file = "most-pending = 2\nmax-pending = 1", .most = "2"}),
+              HasSubstr(" max-pending=1 and most-pending=2 "));
+  EXPECT_EQ(outcome({.file = "most-pending = 2", .max = "5", .most = "2"}), "2");
+}
+
+TEST(ReleasedSpellings, ARepeatedFlagIsRefused) {
+  EXPECT_THAT(outcome({.words = {"--most-pending=2", "--most-pending=9"}}),
+              HasSubstr("--most-pending"));
+}
+
 TEST(ReleasedSpellings, HelpAndErrorsShowTheNewSpelling) {
   EXPECT_THAT(outcome({.most = "10"}), HasSubstr("--max-pending: Value 10 not in range"));
   EXPECT_THAT(outcome({.words = {"--most-pending"}}), HasSubstr("--most-pending needs a value"));
