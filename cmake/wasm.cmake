@@ -1,7 +1,4 @@
 # The programs for WebAssembly, which scripts/wasm builds: docs/decisions/0047.
-if(NOT ZKP_CURVES STREQUAL first_curve)
-  message(FATAL_ERROR "A program for WebAssembly has one curve: src/bindings/wasm casts keys and programs to the types of that curve")
-endif()
 option(ZKP_WASM_NAMES "Keep the names of functions, for profiles" OFF)
 set(CMAKE_CXX_LINKER_LAUNCHER ${CMAKE_CURRENT_LIST_DIR}/link-wasm ${CMAKE_BINARY_DIR})
 

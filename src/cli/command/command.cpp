@@ -58,9 +58,8 @@ void warn(const base::ErrorDetail& warning, base::Reason reason) {
 
 int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chosen&)>& declare,
                 const NamesOf& names_of) {
-  CLI::App app(
-      "A distributed zero-knowledge proof network: Groth16 over BN254, compatible with snarkjs",
-      "zkp");
+  CLI::App app("Groth16, PLONK and FFLONK proofs for circom circuits, compatible with snarkjs",
+               "zkp");
   app.set_version_flag("--version", version_line("zkp"));
   app.require_subcommand(1);
   app.formatter(help_format());
