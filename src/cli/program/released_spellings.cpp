@@ -55,9 +55,8 @@ Alias add_alias(CLI::App& command, CLI::Option& option) {
   const std::string old_variable =
       variable.empty() ? "" : "ZKP_MOST" + variable.substr(std::string_view("ZKP_MAX").size());
   const std::string old_flag = "--most" + option.get_single_name().substr(3);
-  CLI::Option* const hidden = command.add_option(old_flag)->group("");
   option.envname("");
-  return {{&command, &option, variable}, {&command, hidden, old_variable}};
+  return {{&command, &option, variable}, {&command, command.add_option(old_flag), old_variable}};
 }
 
 void add_aliases(CLI::App& command, std::vector<Alias>& aliases) {
@@ -89,13 +88,21 @@ void apply(const Alias& alias) {
 void parse_with_released_spellings(CLI::App& program, int argc, const char* const* argv) {
   std::vector<Alias> aliases;
   add_aliases(program, aliases);
+  // The help names the variables, and leaves out the old flags. These are hidden only after the
+  // parsing, because CLI11 does not name a hidden option in its errors.
+  const auto prepare_help = [&aliases] {
+    for (const auto& [current, released] : aliases) {
+      current.option->envname(current.variable);
+      released.option->group("");
+    }
+  };
   try {
     program.parse(argc, argv);
   } catch (const CLI::ParseError&) {
-    // The caller may print the help, which names the variables.
-    for (const Alias& alias : aliases) alias.current.option->envname(alias.current.variable);
+    prepare_help();
     throw;
   }
+  prepare_help();
   for (const Alias& alias : aliases) apply(alias);
 }
 
