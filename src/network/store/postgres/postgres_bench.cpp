@@ -20,6 +20,7 @@ class SubmitBenchmark : public benchmark::Fixture {
     submitted_ = 0;
     for (int i = 0; i < state.range(0); ++i)
       stores_.push_back(open_postgres_store(options).value());
+    ZKP_ASSERT(stores_.front()->circuits().publish_circuit({}, {.id = {"test/1"}}).ok());
   }
   void TearDown(const benchmark::State& state) override {
     if (state.thread_index() != 0) return;
