@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import re
 import shutil
 
 import pytest
@@ -40,9 +41,10 @@ def test_the_second_curve_verifies_a_proof(two_curves, tmp_path, system, zkey):
     two_curves.passes(ZKP, system, "prove", f"{DATA}/{zkey}.zkey", f"{DATA}/product.wtns", proof, signals)
     two_curves.passes(ZKP, "zkey", "export", "verificationkey", f"{DATA}/{zkey}.zkey", key)
     key.write_text(json.dumps({**json.loads(key.read_text()), "curve": "twin"}))
-    assert "want twin" in two_curves.fails(ZKP, system, "verify", key, signals, proof)
-    proof.write_text(json.dumps({**json.loads(proof.read_text()), "curve": "twin"}))
     two_curves.passes(ZKP, system, "verify", key, signals, proof)
+    # As in snarkjs, the key decides the curve. The proof's label only explains why its points are refused.
+    proof.write_text(re.sub(r'"\d{9,}"', '"7"', proof.read_text()))
+    assert "want twin" in two_curves.fails(ZKP, system, "verify", key, signals, proof)
 
 
 def test_the_second_curve_uses_no_code_of_the_first(two_curves):

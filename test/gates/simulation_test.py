@@ -5,11 +5,17 @@ import re
 import pytest
 
 pytestmark = pytest.mark.timeout(3600)
+PLACEMENT = "src/network/scheduler/placement.cpp"
 # The scheduler gets here if no worker can take the first task of a queue.
 NO_WORKER = "        return queue;\n      }"
 FAIL_LARGE_TASKS = """
   if (std::ranges::none_of(workers_.all(), [&](auto& w) { return w.second.memory_bytes >= need.memory_bytes; }))
     emit(Fail{latest_attempt(first.task), {task::FailureCode::out_of_memory, "no worker is large enough"}}), queue->head.pop_front();"""
+# The store leaves out the queues that no worker can run. This lets the scheduler see them, as another driver may.
+ABILITIES = "emit(ReadQueues{read_limit_, workers_.abilities(lease_now_)});"
+READ_ALL_QUEUES = """auto abilities = workers_.abilities(lease_now_);
+  for (auto& each : abilities) each.second = 1ULL << 62;
+  emit(ReadQueues{read_limit_, abilities});"""
 FAIR_ORDER = "const std::vector<ProjectId> order = fair_queuing_.order();"
 ONE_QUEUE = """auto order = fair_queuing_.order();
   std::erase_if(order, [&](auto& p) { return queues_.sorted_queues(p).empty(); });
@@ -25,7 +31,7 @@ FAULTS = {
 @pytest.mark.parametrize("fault", FAULTS)
 def test_the_simulation_finds_that(copy, fault):
     right, wrong, finding = FAULTS[fault]
-    with copy.planted("src/network/scheduler/placement.cpp", wrong, instead_of=right):
+    with copy.planted(PLACEMENT, wrong, instead_of=right), copy.planted(PLACEMENT, READ_ALL_QUEUES, instead_of=ABILITIES):
         copy.passes("scripts/ci", "build", "release", "testing_simulation_test")
         report = copy.fails("build/release/bin/testing_simulation_test", "--gtest_filter=*WhateverFails*")
     assert re.search(f"Which is: .*({finding})", report), report
