@@ -42,8 +42,8 @@ def test_the_second_curve_verifies_a_proof(two_curves, tmp_path, system, zkey):
     two_curves.passes(ZKP, "zkey", "export", "verificationkey", f"{DATA}/{zkey}.zkey", key)
     key.write_text(json.dumps({**json.loads(key.read_text()), "curve": "twin"}))
     two_curves.passes(ZKP, system, "verify", key, signals, proof)
-    # As in snarkjs, the key decides the curve. The proof's label only explains why its points are refused.
-    proof.write_text(re.sub(r'"\d{9,}"', '"7"', proof.read_text()))
+    # As in snarkjs, the key decides the curve. The proof's label only explains coordinates that are too large.
+    proof.write_text(re.sub(r"\d{9,}", str(2**256 - 1), proof.read_text()))
     assert "want twin" in two_curves.fails(ZKP, system, "verify", key, signals, proof)
 
 
