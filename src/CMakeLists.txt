@@ -124,7 +124,7 @@ zkp_module(prover/per_curve/tools PER_CURVE DEPS prover/audit prover/ceremony/po
 # What the programs share.
 zkp_module(cli/output WASM answer progress_line report table voice
   DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
-zkp_module(cli/program WASM command_line released_spellings report_error signal_stop_wasm version
+zkp_module(cli/program WASM command_line proof_memory released_spellings report_error signal_stop_wasm version
   DEPS cli/output base/crypto base/log files prover/backend CLI11::CLI11)
 target_compile_definitions(zkp_cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 add_custom_target(revision

@@ -9,6 +9,7 @@
 #include "cli/certificates/key_file.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
+#include "cli/program/proof_memory.h"
 #include "cli/program/version.h"
 #include "cli/program/witness_settings.h"
 #include "cli/sandbox/sandbox.h"
@@ -227,5 +228,8 @@ int main(int argc, char** argv) {
       [&](zkp::apps::SignalStop& signals) {
         return zkp::apps::run(settings, storage, ready, signals);
       },
-      [&] { return zkp::apps::prepare(settings, storage); });
+      [&] {
+        zkp::apps::keep_memory_for_proofs();
+        return zkp::apps::prepare(settings, storage);
+      });
 }

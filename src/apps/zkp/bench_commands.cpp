@@ -9,7 +9,7 @@
 #include "cli/output/answer.h"
 #include "cli/output/table.h"
 #include "cli/program/machine.h"
-#include "cli/program/program.h"
+#include "cli/program/proof_memory.h"
 #include "prover/curves/all_curves.h"
 #include "prover/engine/prepared.h"
 #include "prover/parallel/threads.h"
@@ -117,7 +117,7 @@ base::Result<base::MappedFile> make_example(const BenchOptions& options, prover:
 
 base::Result<Json> bench_groth16(const BenchOptions& options, const prover::Job& job) {
   namespace engine = prover::engine;
-  return_freed_memory();  // The memory prediction is for workers, which call this too.
+  keep_memory_for_proofs();  // The memory prediction is for workers, which call this too.
   // The proofs get as many threads as the user asks for, even if there are fewer cores.
   const auto measure = [&](base::ByteView zkey, const prover::circuit::Witness& witness,
                            std::optional<base::ArrayReader> cache) {

@@ -4,6 +4,7 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
+#include "apps/zkp/witness_files.h"
 #include "base/os/resources.h"
 #include "prover/engine/prepared.h"
 #include "statement/proof_systems.h"
@@ -13,6 +14,7 @@ namespace {
 
 struct PrepareArguments {
   std::string zkey = "circuit_final.zkey", r1cs, wasm, out;
+  std::vector<std::string> references;
   unsigned threads = 0;
   std::uint64_t memory_mb = 0;
 
@@ -34,6 +36,44 @@ base::Result<std::unique_ptr<const prover::WitnessProgram>> read_program(
   return program;
 }
 
+// Reads a witness, or calculates it from the circuit's inputs. `program` may be null.
+base::Result<prover::circuit::Witness> read_reference(const std::string& path,
+                                                      const prover::LoadedKey& key,
+                                                      const prover::WitnessProgram* program,
+                                                      const Environment& environment) {
+  const prover::Curve& curve = prover::engine::curve_of_file(key.file());
+  if (const auto kind = files::kind_of_file(path); kind.ok() && *kind == Kind::wtns) {
+    ZKP_TRY(auto file, UserFile::open(path, Kind::wtns));
+    ZKP_TRY(auto witness, read_witness_file(curve, std::move(file), path));
+    ZKP_CHECK(about_file(path, prover::engine::check_size(key, witness)));
+    return witness;
+  }
+  ZKP_TRY(const auto file, UserFile::open_json(path, base::Subject::inputs));
+  ZKP_TRY(const auto inputs, read_input_file(curve, file, path));
+  if (program == nullptr) {
+    return base::Error{
+        base::ErrorCode::invalid_argument,
+        fmt::format("{}: add --wasm, which calculates the witness of these inputs", path)};
+  }
+  return about_file(
+      path, prover::engine::calculate_witness(*program, inputs, engine_options(environment)));
+}
+
+void say_what_references_save(const PrepareArguments& arguments, double saved, std::FILE* stream) {
+  if (arguments.references.empty()) return;
+  constexpr double kNoticeable = 0.05;
+  std::string saving = fmt::format(
+      "The reference saves about {:.0f} % of the time of a proof whose witness is like it",
+      100 * saved);
+  if (saved < kNoticeable) {
+    saving = arguments.references.size() == 1
+                 ? "The reference shows little padding, so it may save nothing. Several references "
+                   "of different users give a better estimate"
+                 : "The references have too little in common to save time";
+  }
+  say_as_zkp(stream, {saving, "The cache reveals the reference. It must not be anybody's secret"});
+}
+
 base::Result<std::string> output_path(const PrepareArguments& arguments) {
   if (!arguments.out.empty()) return arguments.out;
   std::error_code error;
@@ -49,16 +89,20 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   namespace engine = prover::engine;
   ZKP_TRY(const std::string path, output_path(arguments));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
-  ZKP_TRY(auto out,
-          OutputFiles::open({{path, Kind::cache}}, {arguments.zkey, arguments.r1cs, arguments.wasm},
-                            environment.stop));
+  std::vector<std::string> inputs = {arguments.zkey, arguments.r1cs, arguments.wasm};
+  inputs.insert(inputs.end(), arguments.references.begin(), arguments.references.end());
+  ZKP_TRY(auto out, OutputFiles::open({{path, Kind::cache}}, inputs, environment.stop));
   // Only Groth16 keys can be prepared, and its reader says so.
   ZKP_TRY_FILE(const auto key, arguments.zkey,
                engine::load_key(zkey.bytes(), arguments.threads, statement::kGroth16));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
   ZKP_TRY(const auto program, read_program(arguments.wasm, *key));
-  engine::Preparation preparation{.program = program.get(),
-                                  .memory_bytes = arguments.memory_bytes()};
+  std::vector<prover::circuit::Witness> references;
+  for (const std::string& reference : arguments.references) {
+    ZKP_TRY(references.emplace_back(), read_reference(reference, *key, program.get(), environment));
+  }
+  engine::Preparation preparation{
+      .program = program.get(), .references = references, .memory_bytes = arguments.memory_bytes()};
   std::optional<UserFile> r1cs;
   if (!arguments.r1cs.empty()) {
     ZKP_TRY(r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
@@ -75,15 +119,18 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   progress.end();
   if (!cache.ok()) {
     const base::ErrorCode code = cache.error().code;
+    if (cache.error().subject == base::Subject::wtns)
+      return about_file("--reference", cache.error());
     const bool is_about_r1cs =
         code == base::ErrorCode::conflict || code == base::ErrorCode::invalid_argument;
     return is_about_r1cs ? about_file(arguments.r1cs, cache.error()) : cache.error();
   }
-  ZKP_CHECK(out.save({cache->bytes}));
+  ZKP_CHECK(out.save({cache->file.bytes}));
   say_as_zkp(out.messages(),
-             {fmt::format("{}: {:.1f} MiB", path, double(cache->bytes.size()) / (1 << 20))});
+             {fmt::format("{}: {:.1f} MiB", path, double(cache->file.bytes.size()) / (1 << 20))});
+  say_what_references_save(arguments, cache->saved_by_references, out.messages());
   constexpr std::size_t kEmptyCacheBytes = 1024;
-  if (cache->bytes.size() < kEmptyCacheBytes) {
+  if (cache->file.bytes.size() < kEmptyCacheBytes) {
     say_warning("zkp: ", fmt::format("nothing that fits into {} MiB makes this key's proofs faster",
                                      arguments.memory_bytes() >> 20));
   }
@@ -109,6 +156,11 @@ void add_prepare_command(CLI::App& zkey, Chosen& chosen) {
         add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
         command.add_option("--r1cs", arguments.r1cs, "Its constraint system: most keys gain more");
         command.add_option("--wasm", arguments.wasm, "Its witness program, to be unrolled");
+        command
+            .add_option("--reference", arguments.references,
+                        "Made-up or public inputs (JSON) or a witness, which the cache reveals: "
+                        "proofs pay only for what differs. Can be repeated")
+            ->allow_extra_args(false);
         command.add_option("-o,--output", arguments.out, "Write the cache to this file instead");
         command
             .add_option(

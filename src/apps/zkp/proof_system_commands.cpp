@@ -7,6 +7,7 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/witness_files.h"
+#include "cli/program/proof_memory.h"
 #include "prover/engine/prepared.h"
 
 namespace zkp::apps {
@@ -107,6 +108,7 @@ struct ProveArguments : ProofArguments {
 };
 
 base::Status prove(const ProveArguments& arguments, const Environment& environment) {
+  keep_memory_for_proofs();
   ZKP_TRY(auto out, OutputFiles::open(arguments.outputs(), {arguments.zkey, arguments.witness},
                                       environment.stop));
   ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
@@ -130,6 +132,7 @@ struct FullProveArguments : ProofArguments {
 };
 
 base::Status full_prove(const FullProveArguments& arguments, const Environment& environment) {
+  keep_memory_for_proofs();
   ZKP_TRY(auto out, OutputFiles::open(arguments.outputs(),
                                       {arguments.zkey, arguments.files.wasm, arguments.files.input},
                                       environment.stop));

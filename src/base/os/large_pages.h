@@ -19,4 +19,18 @@ inline void ask_for_large_pages(void* memory, std::size_t size_bytes) {
   ::madvise(reinterpret_cast<void*>(first_page), begin + size_bytes - first_page, MADV_HUGEPAGE);
 }
 
+// Asks the system for all pages of a block at once, which takes half the time of a page fault for
+// each. This is only a hint too. It is meant for a new block that is about to be written.
+inline void ask_for_pages_now([[maybe_unused]] void* memory,
+                              [[maybe_unused]] std::size_t size_bytes) {
+#if defined(__linux__)
+  constexpr std::size_t kMinBytes = 512 << 10;  // malloc usually has the pages of smaller blocks.
+  constexpr int kPopulateWrite = 23;            // Older headers lack MADV_POPULATE_WRITE.
+  if (size_bytes < kMinBytes) return;
+  const auto begin = reinterpret_cast<std::uintptr_t>(memory);
+  const auto first_page = begin - begin % static_cast<std::uintptr_t>(::sysconf(_SC_PAGESIZE));
+  ::madvise(reinterpret_cast<void*>(first_page), begin + size_bytes - first_page, kPopulateWrite);
+#endif
+}
+
 }  // namespace zkp::base

@@ -12,6 +12,7 @@ std::vector<T> large_vector(std::size_t size) {
   std::vector<T> values;
   values.reserve(size);
   ask_for_large_pages(values.data(), size * sizeof(T));
+  ask_for_pages_now(values.data(), size * sizeof(T));
   values.resize(size);
   return values;
 }

@@ -57,8 +57,8 @@ zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
     if (job != nullptr && job->preparation_memory_bytes != 0) {
       preparation.memory_bytes = job->preparation_memory_bytes;
     }
-    ZKP_TRY(auto file, zkp::prover::engine::prepare(*key->held.key, preparation, options));
-    return key->held.cache->use(std::move(file), kCacheInMemory, options);
+    ZKP_TRY(auto cache, zkp::prover::engine::prepare(*key->held.key, preparation, options));
+    return key->held.cache->use(std::move(cache.file), kCacheInMemory, options);
   };
   return call(ZKP_INVALID_ARGUMENT, [&] { return run_job(job, step); });
 }

@@ -37,7 +37,8 @@ class AffineAdder {
   }
 
  private:
-  static constexpr std::size_t kCapacity = 512;  // A batch has at most this many additions.
+  // A batch has at most this many additions, whose intermediate values fit into the L2 cache.
+  static constexpr std::size_t kCapacity = (std::size_t{64} << 10) / sizeof(Affine);
 
   std::unique_ptr<BatchAdder<Params>> batch_adder_;
   std::size_t count_ = 0;

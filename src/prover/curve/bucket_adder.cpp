@@ -40,8 +40,12 @@ void BucketAdder<Params>::add_entries(std::span<const std::uint32_t> start,
   for (const std::uint32_t i : order_.reveal().first(bucket_count_)) {
     if ((start[i + 1] - start[i]) % 2 == 0) continue;
     const Entry entry = entries[start[i + 1] - 1];
-    adder_.add(&buckets[i], buckets[i], points[entry & ~kNegative],
-               static_cast<std::uint8_t>((entry >> 31) * kNegateB));
+    const Affine& point = points[entry & ~kNegative];
+    if (empty && start[i + 1] - start[i] == 1) {
+      buckets[i] = (entry & kNegative) != 0 ? -point : point;
+      continue;
+    }
+    adder_.add(&buckets[i], buckets[i], point, static_cast<std::uint8_t>((entry >> 31) * kNegateB));
   }
   adder_.flush();
 }

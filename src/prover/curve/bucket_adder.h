@@ -24,6 +24,9 @@ class BucketAdder {
   // Element log * rows + row is the sum of the entire row.
   base::SecretVector<Affine> sum_by_bits(std::span<const Affine> buckets, std::size_t log);
 
+  // Lends the adder for other additions, which the caller must flush.
+  AffineAdder<Params>& affine_adder() { return adder_; }
+
  private:
   // The next `count` points in `buffer_` still have to be added to this bucket.
   struct Unfinished {

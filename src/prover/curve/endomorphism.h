@@ -30,7 +30,9 @@ struct HalfScalars {
 
 // Returns halves with scalar = first + second * lambda. If halves with far fewer than 127 bits
 // exist, it finds them. On BN254, the halves of a fourth root of 1 have 64 bits.
-HalfScalars split(const Fr& scalar);
+// REQUIRES: the scalar is in standard form, and less than r.
+HalfScalars split(const field::Uint256& scalar);
+inline HalfScalars split(const Fr& scalar) { return split(scalar.to_standard()); }
 
 // Returns (a, b, c, d) with scalar = a + b * lambda + (c + d * lambda) * q, for the modulus q of
 // Fq. In G2, multiplying by q is cheap too (frobenius.h; Galbraith, Lin, Scott 2009, "GLS"). On

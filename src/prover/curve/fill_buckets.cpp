@@ -11,7 +11,7 @@ struct Group {
 };
 std::vector<Group> groups_of(std::span<const std::uint32_t> start, std::uint32_t max) {
   std::vector<Group> groups;
-  Group group{};
+  Group group{0, 0, start[0], 0};
   const auto end_before = [&](std::uint32_t bucket) {
     if (group.entry_count > 0) groups.push_back(group);
     group = {bucket, 0, start[bucket], 0};
@@ -36,27 +36,27 @@ std::vector<Group> groups_of(std::span<const std::uint32_t> start, std::uint32_t
 }  // namespace
 
 template <class Params>
-void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& sorted,
-                  std::span<const AffinePoint<Params>> points, const FillOptions& options) {
+void fill_buckets(std::span<AffinePoint<Params>> buckets, std::span<const std::uint32_t> start,
+                  std::span<const Entry> entries, std::span<const AffinePoint<Params>> points,
+                  const FillOptions& options) {
   std::mutex bucket_mutex;
   const auto add_group = [&](const Group& group) {
     BucketAdder<Params>& adder = options.buffers.adder<Params>();
     if (group.bucket_count != 1) {
-      adder.add_entries(sorted.start().subspan(group.first_bucket, group.bucket_count + 1),
-                        sorted.entries.reveal(), points,
+      adder.add_entries(start.subspan(group.first_bucket, group.bucket_count + 1), entries, points,
                         buckets.subspan(group.first_bucket, group.bucket_count), options.empty);
       return;
     }
     // Other tasks may add to the same bucket.
-    const std::uint32_t start[] = {group.first_entry, group.first_entry + group.entry_count};
+    const std::uint32_t part[] = {group.first_entry, group.first_entry + group.entry_count};
     AffinePoint<Params> sum;
-    adder.add_entries(start, sorted.entries.reveal(), points, {&sum, 1}, true);
+    adder.add_entries(part, entries, points, {&sum, 1}, true);
     const std::scoped_lock lock(bucket_mutex);
     AffinePoint<Params>& bucket = buckets[group.first_bucket];
     bucket = (JacobianPoint<Params>::from_affine(bucket) + sum).to_affine();
   };
   const std::vector<Group> groups =
-      groups_of(sorted.start(), static_cast<std::uint32_t>(options.group_entries));
+      groups_of(start, static_cast<std::uint32_t>(options.group_entries));
   parallel::isolate([&] {
     parallel::for_each(groups.size(), [&](std::size_t i) {
       if (!options.stop.stop_requested()) add_group(groups[i]);
@@ -64,9 +64,9 @@ void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& s
   });
 }
 
-template void fill_buckets(std::span<G1Affine>, const SortedEntries&, std::span<const G1Affine>,
-                           const FillOptions&);
-template void fill_buckets(std::span<G2Affine>, const SortedEntries&, std::span<const G2Affine>,
-                           const FillOptions&);
+template void fill_buckets(std::span<G1Affine>, std::span<const std::uint32_t>,
+                           std::span<const Entry>, std::span<const G1Affine>, const FillOptions&);
+template void fill_buckets(std::span<G2Affine>, std::span<const std::uint32_t>,
+                           std::span<const Entry>, std::span<const G2Affine>, const FillOptions&);
 
 }  // namespace zkp::prover::curve::inline ZKP_CURVE

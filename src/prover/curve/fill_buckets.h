@@ -17,11 +17,12 @@ struct FillOptions {
   std::size_t group_entries = kMaxGroupEntries;  // One task adds at most this many points.
 };
 
-// Adds the points of the sorted entries to their buckets, on the threads of the calling oneTBB
-// arena. The calling thread starts no other work meanwhile, so the arguments may live in its
-// MsmBuffers. After a stop request, the buckets are undefined.
+// Adds the points that entries[start[i]] through entries[start[i + 1] - 1] name to buckets[i], on
+// the threads of the calling oneTBB arena. The calling thread starts no other work meanwhile, so the
+// arguments may live in its MsmBuffers. After a stop request, the buckets are undefined.
 template <class Params>
-void fill_buckets(std::span<AffinePoint<Params>> buckets, const SortedEntries& sorted,
-                  std::span<const AffinePoint<Params>> points, const FillOptions& options);
+void fill_buckets(std::span<AffinePoint<Params>> buckets, std::span<const std::uint32_t> start,
+                  std::span<const Entry> entries, std::span<const AffinePoint<Params>> points,
+                  const FillOptions& options);
 
 }  // namespace zkp::prover::curve::inline ZKP_CURVE

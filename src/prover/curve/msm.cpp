@@ -20,10 +20,23 @@ constexpr std::size_t kChunkPoints = (std::size_t{8} << 20) / sizeof(Affine);
 // An MSM with fewer points uses straus(), because inversions would dominate its small batches.
 constexpr std::size_t kFewPoints = 64;
 
+// Finds the point that a scalar multiplies.
+template <class Params>
+struct Bases {
+  base::UnalignedSpan<AffinePoint<Params>> points;
+  std::span<const std::uint32_t> indices;
+
+  [[nodiscard]] std::size_t size() const {
+    return indices.empty() ? points.size() : indices.size();
+  }
+  AffinePoint<Params> operator[](std::size_t i) const {
+    return points[indices.empty() ? i : indices[i]];
+  }
+};
+
 // Runs double-and-add with one chain of doublings for all points (Straus 1964).
 template <class Params>
-JacobianPoint<Params> straus(base::UnalignedSpan<AffinePoint<Params>> points,
-                             std::span<const field::Uint256> scalars) {
+JacobianPoint<Params> straus(const Bases<Params>& points, std::span<const field::Uint256> scalars) {
   base::SecretVector<SignedScalar> signed_scalars(scalars.size());
   const std::span<SignedScalar> multiples = signed_scalars.reveal_mutable();
   std::ranges::transform(scalars, multiples.begin(), signed_of);
@@ -49,8 +62,8 @@ class Msm {
   using Affine = AffinePoint<Params>;
   using Point = JacobianPoint<Params>;
 
-  Msm(base::UnalignedSpan<Affine> points, std::span<const field::Uint256> scalars,
-      MsmBuffers& buffers, const MsmOptions& options)
+  Msm(const Bases<Params>& points, std::span<const field::Uint256> scalars, MsmBuffers& buffers,
+      const MsmOptions& options)
       : points_(points),
         scalars_(
             scalars,
@@ -121,7 +134,7 @@ class Msm {
     SortedEntries& sorted = buffers_.sorted.local();
     scalars_.sort(block * block_, windows_of_block(block), sorted);
     const std::span<Affine> buckets = buckets_of_block(block);
-    fill_buckets<Params>(buckets, sorted, chunk_.values(),
+    fill_buckets<Params>(buckets, sorted.start(), sorted.entries.reveal(), chunk_.values(),
                          {.buffers = buffers_, .stop = options_.stop, .empty = first_term == 0});
     if (first_term + kChunk >= scalars_.terms().size()) sum_buckets(block, buckets);
   }
@@ -141,7 +154,7 @@ class Msm {
     }
   }
 
-  base::UnalignedSpan<Affine> points_;
+  Bases<Params> points_;
   MsmScalars scalars_;
   MsmBuffers& buffers_;
   base::LargeArray<Affine> chunk_;  // The points of the current chunk of terms.
@@ -152,7 +165,7 @@ class Msm {
 };
 
 template <class Params>
-base::Result<JacobianPoint<Params>> run_msm(base::UnalignedSpan<AffinePoint<Params>> points,
+base::Result<JacobianPoint<Params>> run_msm(const Bases<Params>& points,
                                             std::span<const field::Uint256> scalars,
                                             const backend::Kernels& kernels,
                                             const MsmOptions& options) {
@@ -170,12 +183,12 @@ base::Result<JacobianPoint<Params>> run_msm(base::UnalignedSpan<AffinePoint<Para
 
 base::Result<G1> msm(base::UnalignedSpan<G1Affine> points, std::span<const field::Uint256> scalars,
                      const backend::Kernels& kernels, const MsmOptions& options) {
-  return run_msm<G1Params>(points, scalars, kernels, options);
+  return run_msm<G1Params>({points, options.indices}, scalars, kernels, options);
 }
 
 base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field::Uint256> scalars,
                      const backend::Kernels& kernels, const MsmOptions& options) {
-  return run_msm<G2Params>(points, scalars, kernels, options);
+  return run_msm<G2Params>({points, options.indices}, scalars, kernels, options);
 }
 
 double msm_cost(std::size_t count) { return count == 0 ? 0 : MsmScalars::cost_for(count).total; }

@@ -22,12 +22,14 @@ struct MsmOptions {
   MsmBuffers* buffers = nullptr;  // If this is null, the MSM allocates its own buffers.
   // Points are processed in chunks. After each chunk but the last, this receives the chunk's size.
   std::function<void(std::size_t)> progress = {};
+  // If this is not empty, scalars[i] multiplies points[indices[i]], and no other points are read.
+  std::span<const std::uint32_t> indices = {};
 };
 
 // Computes an MSM on the threads of the calling oneTBB arena. The scalars are less than r, in
 // standard rather than Montgomery form. The points may be infinity, equal or opposite, and may be
 // in a mapped file. Returns `cancelled` within 100 ms of a stop request.
-// REQUIRES: points.size() == scalars.size().
+// REQUIRES: each scalar has a point, or an index of one.
 base::Result<G1> msm(base::UnalignedSpan<G1Affine> points, std::span<const field::Uint256> scalars,
                      const backend::Kernels& kernels, const MsmOptions& options = {});
 base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field::Uint256> scalars,

@@ -44,7 +44,7 @@ class DispatchedProofs : public testing::Test {
   }
   base::Bytes cache_of(std::optional<base::ByteView> constraints) {
     base::SeededRandom random(2);
-    const auto made = prepare(*key_, {.constraints = constraints}, {kernels_, random}).value();
+    const auto made = prepare(*key_, {.constraints = constraints}, {kernels_, random}).value().file;
     return {made.bytes.begin(), made.bytes.end()};
   }
   void use(base::Bytes cache) {

@@ -19,7 +19,7 @@ using base::Result;
 
 constexpr std::array<char, 8> kCacheMagic = {'z', 'k', 'p', 'c', 'a', 'c', 'h', 'e'};
 // Increase the version whenever the layout or the meaning of anything in a cache changes.
-constexpr std::uint64_t kCacheVersion = 1;
+constexpr std::uint64_t kCacheVersion = 2, kOldestCacheVersion = 1;
 
 // The head of a cache. Arrays in the format of base/arrays.h follow. The first one holds the steps
 // of the program or is empty, and the others belong to the key.
@@ -43,8 +43,7 @@ base::SharedBytes shared(base::Pages pages) {
   return {{kept->data(), kept->size_bytes()}, kept};
 }
 
-Result<base::SharedBytes> make_cache(const LoadedKey& key, const Preparation& preparation,
-                                     const Job& job) {
+Result<NewCache> make_cache(const LoadedKey& key, const Preparation& preparation, const Job& job) {
   base::Bytes program = preparation.program != nullptr
                             ? preparation.program->export_steps(preparation.memory_bytes, job.stop)
                             : base::Bytes();
@@ -56,7 +55,9 @@ Result<base::SharedBytes> make_cache(const LoadedKey& key, const Preparation& pr
                  .program = program.empty() ? Digest{} : preparation.program->digest()};
   base::ArrayWriter arrays;
   arrays.add(std::move(program));
-  ZKP_CHECK(key.prepare(preparation.constraints, memory_bytes, job, arrays));
+  ZKP_TRY(
+      const double saved,
+      key.prepare({preparation.constraints, preparation.references, memory_bytes}, job, arrays));
   if (job.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
 
   ZKP_TRY(auto pages, base::Pages::reserve(sizeof head + arrays.size_bytes(), "a prepared key"));
@@ -65,14 +66,17 @@ Result<base::SharedBytes> make_cache(const LoadedKey& key, const Preparation& pr
   base::store_le(file.data(), head);
   head.checksum = digest_of(file.subspan(kChecksumEnd));
   base::store_le(file.data(), head);
-  return shared(std::move(pages));
+  return NewCache{shared(std::move(pages)), saved};
 }
 
 }  // namespace
 
-Result<base::SharedBytes> prepare(const LoadedKey& key, const Preparation& preparation,
-                                  const Options& options) {
+Result<NewCache> prepare(const LoadedKey& key, const Preparation& preparation,
+                         const Options& options) {
   if (preparation.program != nullptr) ZKP_CHECK(check_one_circuit(key, *preparation.program));
+  for (const circuit::Witness& reference : preparation.references) {
+    ZKP_CHECK(check_size(key, reference));
+  }
   const auto report = [&options](double fraction, const char* /*part*/) {
     if (options.progress) options.progress(Stage::key, fraction);
   };
@@ -92,7 +96,7 @@ Result<Cache> Cache::read(base::SharedBytes file, unsigned threads) {
   const Error damaged{ErrorCode::data_loss, "it is damaged or incomplete"};
   if (bytes.size() < sizeof(CacheHead)) return damaged;
   const CacheHead head = head_of(bytes);
-  if (head.version != kCacheVersion) {
+  if (head.version < kOldestCacheVersion || head.version > kCacheVersion) {
     return Error{ErrorCode::data_loss,
                  fmt::format("it has the version {}, want {}", head.version, kCacheVersion)};
   }

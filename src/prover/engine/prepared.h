@@ -20,25 +20,34 @@ inline constexpr unsigned kProofsBeforePreparing = 20;
 struct Preparation {
   std::optional<base::ByteView> constraints = {};  // The .r1cs, for a faster cache in most cases.
   const WitnessProgram* program = nullptr;         // If set, the cache holds it in unrolled form.
+  // Example witnesses. Proofs are faster the more their witnesses have in common with them. The
+  // cache reveals them, so they must be public data that the user has named for this purpose.
+  std::span<const circuit::Witness> references = {};
   // The memory that prepare() may allocate. The cache takes at most half of this size.
   std::uint64_t memory_bytes = std::uint64_t{4} << 30;
 };
 
-// Makes a cache, in the time of 10 to 200 proofs. If nothing helps or fits into the memory, the
+struct NewCache {
+  base::SharedBytes file;
+  // The predicted share of a proof's time that the references save, if its witness is like them.
+  double saved_by_references = 0;
+};
+
+// Makes a cache, in the time of 10 to 300 proofs. If nothing helps or fits into the memory, the
 // result is a valid cache that changes nothing. Progress is reported many times a second with the
 // stage `key`. The callback may block, which pauses the work. The errors are:
-//   conflict            The constraint system or the program belongs to another circuit.
-//   invalid_argument    The constraint system is malformed.
+//   conflict            The constraint system, the program or a reference is of another circuit.
+//   invalid_argument    The constraint system or a reference is malformed.
 //   resource_exhausted  This machine has less memory than `preparation` allows.
 //   cancelled           A stop was requested.
-base::Result<base::SharedBytes> prepare(const LoadedKey& key, const Preparation& preparation,
-                                        const Options& options);
+base::Result<NewCache> prepare(const LoadedKey& key, const Preparation& preparation,
+                               const Options& options);
 
 // A cache that matches its checksum.
 class Cache {
  public:
   // Keeps `file`, or a copy if its address is not a multiple of 64. Fails with data_loss if the
-  // file is damaged, is not a cache, or has another version.
+  // file is damaged, is not a cache, or has an unknown version.
   static base::Result<Cache> read(base::SharedBytes file, unsigned threads = 0);
 
   using ReadFile = base::Result<base::SharedBytes> (*)(const std::string& path);

@@ -28,7 +28,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static const auto kExpected = full_prove(*kKey, program, kInputs, options).value();
   // The cache is kept small, so that many changes hit the program's steps.
   static const auto kCache =
-      prepare(*kKey, {.program = &program, .memory_bytes = 40'000}, options).value();
+      prepare(*kKey, {.program = &program, .memory_bytes = 40'000}, options).value().file;
 
   const auto file = std::make_shared<base::Bytes>(kCache.bytes.begin(), kCache.bytes.end());
   for (std::size_t i = 0; i + 3 <= size; i += 3) {

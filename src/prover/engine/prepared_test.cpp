@@ -29,14 +29,26 @@ Bytes with_right_checksum(Bytes file) {
   return file;
 }
 
+// Returns the first bytes that are this number, in standard or in Montgomery form.
+std::span<std::uint8_t> find_value(Bytes& file, std::uint64_t value) {
+  for (const std::uint64_t limb : {value, field::Fr::from_u64(value).limb[0]}) {
+    const auto found = std::ranges::search(file, std::bit_cast<std::array<std::uint8_t, 8>>(limb));
+    if (!found.empty()) return found;
+  }
+  return {};
+}
+
 class PreparedKeys : public testing::Test {
  protected:
   Bytes cache_of(const Preparation& preparation) {
-    const auto made = prepare(*load_key(zkey_).value(), preparation, options_).value();
+    const auto made = prepare(*load_key(zkey_).value(), preparation, options_).value().file;
     return {made.bytes.begin(), made.bytes.end()};
   }
   static CircomProgram program() {
     return CircomProgram::read(test_file("product.wasm"), {}).value();
+  }
+  static circuit::Witness witness_of(std::string_view inputs) {
+    return program().calculate(*witness::read_inputs_json(inputs), {}).value();
   }
   base::Result<statement::Proof> prove_with(const CircomProgram& given_program) {
     return full_prove(*key_, given_program, *witness::read_inputs_json(R"({"x": 6, "y": 7})"),
@@ -95,8 +107,8 @@ TEST_F(PreparedKeys, AnyDamageIsNoticed) {
     EXPECT_EQ(read(changed).error().code, ErrorCode::data_loss) << i;
   }
   Bytes later = file;
-  later[kVersionAt] = 2;
-  EXPECT_EQ(read(later).error().message, "it has the version 2, want 1");
+  later[kVersionAt] = 3;
+  EXPECT_EQ(read(later).error().message, "it has the version 3, want 2");
   EXPECT_EQ(read(zkey_).error().message, "it is not the cache of a prepared key");
 }
 
@@ -107,6 +119,46 @@ TEST_F(PreparedKeys, ForgedPointsAreRefutedAndTheProofIsRight) {
   expect_right_proof(program());
   EXPECT_EQ(key_->cache_state(), CacheState::refuted);
   EXPECT_LT(key_->memory_bytes(), zkey_.size() + file.size());
+}
+
+TEST_F(PreparedKeys, AForgedReferenceIsRefutedAndTheProofIsRight) {
+  const circuit::Witness reference = witness_of(R"({"x": 6, "y": 1234567891})");
+  Bytes file = cache_of({.constraints = r1cs_, .references = {&reference, 1}});
+  ASSERT_TRUE(read(file)->use_for(*key_).ok());
+  expect_right_proof(program());
+  EXPECT_EQ(key_->cache_state(), CacheState::in_use);
+
+  find_value(file, 1234567891).front() ^= 1;
+  ASSERT_TRUE(read(with_right_checksum(file))->use_for(*key_).ok());
+  expect_right_proof(program());
+  EXPECT_EQ(key_->cache_state(), CacheState::refuted);
+}
+
+// The key has proved the secret before, and the program was unrolled after it has seen it.
+TEST_F(PreparedKeys, ACacheRevealsItsReferenceAndNoProvedWitness) {
+  constexpr std::uint64_t kSecret = 7777777777777777;
+  const circuit::Witness reference = witness_of(R"({"x": 6, "y": 1234567891})");
+  const CircomProgram used = program(), fresh = program();
+  const auto inputs = witness::read_inputs_json(R"({"x": "7777777777777777", "y": 7})").value();
+  ASSERT_TRUE(full_prove(*key_, used, inputs, options_).ok());
+  const Preparation of_used{r1cs_, &used, {&reference, 1}};
+  const base::SharedBytes made = prepare(*key_, of_used, options_).value().file;
+  Bytes file(made.bytes.begin(), made.bytes.end());
+  EXPECT_FALSE(find_value(file, 1234567891).empty());
+  EXPECT_TRUE(find_value(file, kSecret).empty());
+  EXPECT_EQ(file, cache_of({r1cs_, &fresh, {&reference, 1}}));
+}
+
+TEST_F(PreparedKeys, AReferenceMustFitTheKey) {
+  circuit::Witness reference(key_->wire_count() + 1);
+  const auto error = [&] {
+    return prepare(*key_, {.references = {&reference, 1}}, options_).error();
+  };
+  EXPECT_EQ(error().code, ErrorCode::conflict);
+  reference = witness_of(R"({"x": 6, "y": 7})");
+  reference.reveal_mutable()[2] = field::Fr::kModulus;
+  EXPECT_EQ(error().code, ErrorCode::invalid_argument);
+  EXPECT_EQ(error().subject, base::Subject::wtns);
 }
 
 TEST_F(PreparedKeys, AWrongWitnessRefutesNothing) {

@@ -17,6 +17,23 @@ using field::Uint256;
 template <class Params>
 constexpr double kAdditionCost = kGroup<Params> == Group::g1 ? 1 : 2.3;
 
+// A rarely used table is sent only for a proof that uses more than one in this many columns.
+constexpr std::size_t kRareColumns = 4;
+
+struct RequestWriter {
+  RequestWriter(const RequestHeader& header, std::size_t body_bytes)
+      : bytes(sizeof header + body_bytes), next(bytes.reveal_mutable().data()) {
+    write(&header, sizeof header);
+  }
+  void write(const void* from, std::size_t size_bytes) {
+    std::memcpy(next, from, size_bytes);
+    next += size_bytes;
+  }
+
+  base::SecretBytes bytes;
+  std::uint8_t* next;
+};
+
 }  // namespace
 
 // An MSM in either group, with its points as bytes.
@@ -24,52 +41,66 @@ struct MsmDispatcher::PendingMsm {
   Group group = Group::g1;
   base::ByteView points;
   std::size_t point_bytes = 0;
-  // The window size is 0 unless the points are a table.
-  std::size_t window_bits = 0;
   std::span<const Uint256> scalars;
+  std::span<const std::uint32_t> columns;  // If this is empty, scalar i belongs to point i.
   std::shared_ptr<const void> scalars_owner;
-  // Without a table, only the terms that are not zero are sent.
+  // If the executors get a table, row_bits is not 0, and the terms are all of its columns.
+  std::size_t row_bits = 0;
+  bool is_rarely_used = false;
+  // Otherwise, the terms are the scalars that are not zero, which are sent with their points.
   std::optional<curve::MsmScalars> nonzero;
   Terms terms;
   // Adds an executor's point to the sum, or returns false if the bytes are not a point.
   std::function<bool(base::ByteView answer)> add_answer;
   std::function<void(double fraction)> on_progress;
 
-  [[nodiscard]] bool is_table() const { return window_bits != 0; }
+  [[nodiscard]] bool is_table() const { return row_bits != 0; }
+  [[nodiscard]] std::size_t point_of(std::size_t scalar) const {
+    return columns.empty() ? scalar : columns[scalar];
+  }
 
-  // Serializes the request for a piece, in the format of request.h.
-  [[nodiscard]] base::SecretBytes request(const Piece& piece, std::size_t slot,
-                                          bool with_points) const {
-    const std::size_t count = piece.end - piece.begin;
-    const std::size_t rows = !with_points ? 0 : is_table() ? curve::table_rows(window_bits) : 1;
-    base::SecretBytes bytes(sizeof(RequestHeader) + count * (rows * point_bytes + sizeof(Uint256)));
-    std::uint8_t* next = bytes.reveal_mutable().data();
-    const auto write = [&next](const void* from, std::size_t size_bytes) {
-      std::memcpy(next, from, size_bytes);
-      next += size_bytes;
-    };
-    // A copy of a constant size is much faster in WebAssembly.
-    const auto write_point = [&](const std::uint8_t* point) {
-      if (group == Group::g1) return write(point, sizeof(curve::G1Affine));
-      write(point, sizeof(curve::G2Affine));
-    };
-    const auto index_of = [this](std::size_t term) -> std::size_t {
-      return nonzero ? nonzero->terms()[term] & ~curve::kNegative : term;
-    };
-    const RequestHeader header{.group = group,
-                               .term_count = static_cast<std::uint32_t>(count),
-                               .window_bits = static_cast<std::uint32_t>(window_bits),
-                               .slot = static_cast<std::uint32_t>(slot)};
-    write(&header, sizeof header);
-    for (std::size_t row = 0; row < rows; ++row) {
-      for (std::size_t term = piece.begin; term < piece.end; ++term) {
-        write_point(&points[(row * scalars.size() + index_of(term)) * point_bytes]);
+  // These functions serialize the request for a piece, in the format of request.h.
+  [[nodiscard]] base::SecretBytes plain_request(const Piece& piece) const {
+    const auto its_terms = nonzero->terms().subspan(piece.begin, piece.end - piece.begin);
+    RequestWriter out({group, static_cast<std::uint32_t>(its_terms.size()), 0, 0},
+                      its_terms.size() * (point_bytes + sizeof(Uint256)));
+    for (const curve::Entry term : its_terms) {
+      const std::uint8_t* const point = &points[point_of(term & ~curve::kNegative) * point_bytes];
+      // A copy of a constant size is much faster in WebAssembly.
+      if (group == Group::g1) {
+        out.write(point, sizeof(curve::G1Affine));
+      } else {
+        out.write(point, sizeof(curve::G2Affine));
       }
     }
-    for (std::size_t term = piece.begin; term < piece.end; ++term) {
-      write(&scalars[index_of(term)], sizeof(Uint256));
+    for (const curve::Entry term : its_terms) {
+      out.write(&scalars[term & ~curve::kNegative], sizeof(Uint256));
     }
-    return bytes;
+    return std::move(out.bytes);
+  }
+  [[nodiscard]] base::SecretBytes table_request(const Piece& piece, std::size_t slot,
+                                                bool with_points) const {
+    const auto scalars_before = [this](std::size_t column) {
+      return static_cast<std::size_t>(std::ranges::lower_bound(columns, column) - columns.begin());
+    };
+    const std::size_t first = scalars_before(piece.begin),
+                      count = scalars_before(piece.end) - first;
+    const std::size_t rows = with_points ? curve::table_rows(row_bits) : 0;
+    const std::size_t row_bytes = (piece.end - piece.begin) * point_bytes;
+    RequestWriter out({.group = group,
+                       .term_count = static_cast<std::uint32_t>(count),
+                       .row_bits = static_cast<std::uint32_t>(row_bits),
+                       .slot = static_cast<std::uint32_t>(slot)},
+                      rows * row_bytes + count * (sizeof(std::uint32_t) + sizeof(Uint256)));
+    for (std::size_t row = 0; row < rows; ++row) {
+      out.write(&points[(row * terms.count() + piece.begin) * point_bytes], row_bytes);
+    }
+    for (const std::uint32_t column : columns.subspan(first, count)) {
+      const auto within_piece = static_cast<std::uint32_t>(column - piece.begin);
+      out.write(&within_piece, sizeof within_piece);
+    }
+    if (count != 0) out.write(&scalars[first], count * sizeof(Uint256));
+    return std::move(out.bytes);
   }
 };
 
@@ -89,6 +120,7 @@ base::Status MsmDispatcher::enqueue(const Msm<Params>& msm) {
   pending.group = kGroup<Params>;
   pending.point_bytes = sizeof(curve::AffinePoint<Params>);
   pending.scalars = msm.scalars;
+  pending.columns = msm.columns;
   pending.scalars_owner = msm.scalars_owner;
   pending.on_progress = msm.on_progress;
   pending.add_answer = [&sum = msm.sum](base::ByteView answer) {
@@ -97,20 +129,23 @@ base::Status MsmDispatcher::enqueue(const Msm<Params>& msm) {
     return true;
   };
 
-  if (const auto* const table = std::get_if<curve::PointTable<Params>>(&msm.points)) {
-    const std::size_t rows = curve::table_rows(table->window_bits);
-    ZKP_ASSERT(table->points.size() == rows * msm.scalars.size());
-    pending.points = typename Msm<Params>::Points(table->points).bytes();
-    pending.window_bits = table->window_bits;
-    pending.terms = {.long_count = msm.scalars.size(),
-                     .long_cost = kAdditionCost<Params> * static_cast<double>(rows)};
+  using Points = typename Msm<Params>::Points;
+  const auto* const table = std::get_if<curve::PointTable<Params>>(&msm.points);
+  const Points points = table != nullptr ? Points(table->points) : std::get<Points>(msm.points);
+  ZKP_ASSERT(msm.scalars.size() == (table != nullptr ? msm.columns.size() : points.size()));
+  pending.points = points.bytes();
+  const std::size_t rows = table != nullptr ? curve::table_rows(table->row_bits) : 1;
+  if (rows > 1 &&
+      (!msm.is_rarely_used || msm.columns.size() > table->column_count() / kRareColumns)) {
+    pending.row_bits = table->row_bits;
+    pending.is_rarely_used = msm.is_rarely_used;
+    const std::size_t count = table->column_count();
+    const double additions = curve::table_msm_cost(table->row_bits, count + 1) / double(count + 1);
+    pending.terms = {.long_count = count, .long_cost = kAdditionCost<Params> * additions};
     return {};
   }
-  const auto& points = std::get<0>(msm.points);
-  ZKP_ASSERT(points.size() == msm.scalars.size());
-  pending.points = points.bytes();
   const curve::MsmScalars& nonzero = pending.nonzero.emplace(
-      msm.scalars, [&points](std::size_t i) { return points[i].is_infinity(); });
+      msm.scalars, [&](std::size_t i) { return points[pending.point_of(i)].is_infinity(); });
   const std::size_t long_count = nonzero.long_term_count();
   const double additions = nonzero.cost().total / static_cast<double>(long_count + 1);
   pending.terms = {.long_count = long_count,
@@ -143,13 +178,25 @@ void MsmDispatcher::distribute(double imbalance) {
   for (; distributed_count_ < pending_.size(); ++distributed_count_) {
     PendingMsm& msm = *pending_[distributed_count_];
     if (msm.terms.count() == 0) msm.on_progress(1);
-    (msm.is_table() ? tables : others).push_back(&msm);
+    if (msm.is_rarely_used) {
+      share_evenly(msm);
+    } else {
+      (msm.is_table() ? tables : others).push_back(&msm);
+    }
   }
   const std::vector<double> before = table_loads_;
   assign(tables, imbalance, table_loads_);
   for (std::size_t i = 0; i < loads_.size(); ++i) loads_[i] += table_loads_[i] - before[i];
   assign(others, imbalance, loads_);
   send_to_idle_executors();
+}
+
+// The slices do not depend on other MSMs, so they are the same whenever the table is used.
+void MsmDispatcher::share_evenly(PendingMsm& msm) {
+  std::vector<double> loads(executors_.size());
+  PendingMsm* alone = &msm;
+  assign({&alone, 1}, 1, loads);
+  for (std::size_t i = 0; i < loads.size(); ++i) loads_[i] += loads[i];
 }
 
 // The most expensive MSM is assigned first, so that the cheap ones fill the gaps.
@@ -189,12 +236,16 @@ void MsmDispatcher::send_to_idle_executors() {
     executor.current = next_piece(executor);
     if (!executor.current) continue;
     const Piece& piece = *executor.current;
+    if (!piece.msm->is_table()) {
+      send_(index, piece.msm->plain_request(piece).reveal());
+      continue;
+    }
     const SentTable table{piece.msm->points.data(), piece.begin, piece.end};
     const auto sent = std::ranges::find(executor.tables, table);
     const auto slot = static_cast<std::size_t>(sent - executor.tables.begin());
-    const bool with_points = !piece.msm->is_table() || sent == executor.tables.end();
-    send_(index, piece.msm->request(piece, slot, with_points).reveal());
-    if (piece.msm->is_table() && with_points) executor.tables.push_back(table);
+    const bool with_points = sent == executor.tables.end();
+    send_(index, piece.msm->table_request(piece, slot, with_points).reveal());
+    if (with_points) executor.tables.push_back(table);
   }
   const auto is_busy = [](const Executor& executor) { return executor.current.has_value(); };
   if (std::ranges::none_of(executors_, is_busy)) abandon();  // All MSMs are done.

@@ -63,6 +63,7 @@ class MsmDispatcher final : public MsmRunner {
   base::Status enqueue(const Msm<Params>& msm);
   // Distributes the new MSMs so that an executor gets up to `imbalance` times the average load.
   void distribute(double imbalance);
+  void share_evenly(PendingMsm& msm);
   void assign(std::span<PendingMsm*> msms, double imbalance, std::span<double> loads);
   std::optional<Piece> next_piece(Executor& executor);
   void send_to_idle_executors();

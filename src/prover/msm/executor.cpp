@@ -35,15 +35,17 @@ base::Result<curve::JacobianPoint<Params>> MsmExecutor::sum_of(base::ByteView re
   using Affine = curve::AffinePoint<Params>;
   const auto header = base::load_le<RequestHeader>(request.data());
   const base::ByteView body = request.subspan(sizeof header);
-  if (header.term_count > body.size() / sizeof(Uint256)) return unexpected_request();
+  const bool has_table = header.row_bits != 0;
+  const std::size_t term_bytes = sizeof(Uint256) + (has_table ? sizeof(std::uint32_t) : 0);
+  if (header.term_count > body.size() / term_bytes) return unexpected_request();
   const base::ByteView scalar_bytes = body.last(header.term_count * sizeof(Uint256));
-  const base::ByteView point_bytes = body.first(body.size() - scalar_bytes.size());
+  const base::ByteView point_bytes = body.first(body.size() - header.term_count * term_bytes);
   if (point_bytes.size() % sizeof(Affine) != 0) return unexpected_request();
   const auto points = base::UnalignedSpan<Affine>::from_bytes(point_bytes);
   const base::SecretVector<Uint256> scalars(
       base::UnalignedSpan<Uint256>::from_bytes(scalar_bytes).copy());
 
-  if (header.window_bits == 0) {
+  if (!has_table) {
     if (points.size() != scalars.size()) return unexpected_request();
     return curve::msm(points, scalars.reveal(), kernels_);
   }
@@ -54,10 +56,15 @@ base::Result<curve::JacobianPoint<Params>> MsmExecutor::sum_of(base::ByteView re
   const auto* const table = header.slot < tables_.size()
                                 ? std::get_if<std::vector<Affine>>(&tables_[header.slot])
                                 : nullptr;
-  if (table == nullptr || table->size() != scalars.size() * curve::table_rows(header.window_bits)) {
-    return unexpected_request();
-  }
-  return curve::table_msm<Params>({*table, header.window_bits}, scalars.reveal(), kernels_);
+  if (table == nullptr) return unexpected_request();
+  const curve::PointTable<Params> kept{*table, header.row_bits};
+  const base::SecretVector<std::uint32_t> columns(
+      base::UnalignedSpan<std::uint32_t>::from_bytes(
+          body.subspan(point_bytes.size(), header.term_count * sizeof(std::uint32_t)))
+          .copy());
+  const auto is_missing = [&kept](std::uint32_t column) { return column >= kept.column_count(); };
+  if (std::ranges::any_of(columns.reveal(), is_missing)) return unexpected_request();
+  return curve::table_msm(kept, columns.reveal(), scalars.reveal(), kernels_);
 }
 
 }  // namespace zkp::prover::msm::inline ZKP_CURVE

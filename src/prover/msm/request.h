@@ -17,10 +17,11 @@ inline constexpr Group kGroup = std::is_same_v<Params, curve::G1Params> ? Group:
 struct RequestHeader {
   Group group;
   std::uint32_t term_count;
-  // If window_bits is 0, there is one point for each term. Otherwise the points are a table (see
+  // If row_bits is 0, there is one point for each term. Otherwise the points are a table (see
   // curve/table_msm.h), which the executor keeps in `slot`, so that later requests can leave it
-  // out. A request with a table drops the tables in this slot and in all later ones.
-  std::uint32_t window_bits, slot;
+  // out, and the column of each term follows. A request with a table drops the tables in this slot
+  // and in all later ones.
+  std::uint32_t row_bits, slot;
 };
 
 }  // namespace zkp::prover::msm::inline ZKP_CURVE

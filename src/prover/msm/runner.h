@@ -19,12 +19,17 @@ struct Msm {
 
   curve::JacobianPoint<Params>& sum;
   std::variant<Points, curve::PointTable<Params>> points;
-  // The scalars are in standard form and less than r. There is one for each point.
+  // The scalars are in standard form and less than r. There is one for each point or column.
   std::span<const field::Uint256> scalars;
   // Receives the fraction of the work that was just finished. The fractions add up to 1.
   std::function<void(double fraction)> on_progress;
   // If the scalars were made only for this MSM, this owns them until it is done.
   std::shared_ptr<const void> scalars_owner = {};
+  // With a table, these are the columns that the scalars multiply, in ascending order. They have
+  // the same owner.
+  std::span<const std::uint32_t> columns = {};
+  // Says that most proofs use few of the table's columns.
+  bool is_rarely_used = false;
 };
 
 // A runner may finish an MSM after add() has returned, because a web worker cannot block while it

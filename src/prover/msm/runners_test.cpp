@@ -37,9 +37,9 @@ struct Points {
     }
     return curve::JacobianPoint<Params>::from_affine(generator) * sum;
   }
-  [[nodiscard]] std::vector<Affine> table(std::size_t window_bits) const {
+  [[nodiscard]] std::vector<Affine> table(std::size_t row_bits) const {
     std::vector<Affine> rows = points;
-    EXPECT_TRUE(curve::extend_to_table(rows, window_bits, {kernels()}).ok());
+    EXPECT_TRUE(curve::extend_to_table(rows, row_bits, {kernels()}).ok());
     return rows;
   }
 
@@ -124,15 +124,26 @@ class DispatcherWithTables : public testing::Test {
  protected:
   static constexpr std::size_t kCount = 2000, kBits = 10;
 
+  // Gives the dispatcher the scalars that are not 0.
   void add(G1& sum, std::span<const Uint256> scalars) {
+    columns_.clear();
+    scalars_.clear();
+    for (std::uint32_t column = 0; column < scalars.size(); ++column) {
+      if (scalars[column] == Uint256{}) continue;
+      columns_.push_back(column);
+      scalars_.push_back(scalars[column]);
+    }
     const curve::PointTable<G1Params> table{table_, kBits};
-    EXPECT_TRUE(local_.dispatcher.add({sum, table, scalars, ignore}).ok());
+    EXPECT_TRUE(
+        local_.dispatcher.add({sum, table, scalars_, ignore, {}, columns_, is_rarely_used_}).ok());
   }
   // Returns the number of bytes that the dispatcher has sent for this sum.
   std::size_t expect_right_sum(const Points<G1Params>& points,
-                               const std::shared_ptr<const void>& owner) {
+                               const std::shared_ptr<const void>& owner,
+                               std::size_t used = kCount) {
     const std::size_t before = local_.sent_bytes;
-    const auto scalars = mixed_scalars(kCount, random_);
+    auto scalars = mixed_scalars(used, random_);
+    scalars.resize(kCount);
     G1 sum = G1::infinity();
     local_.dispatcher.use_tables_of(owner);
     add(sum, scalars);
@@ -146,12 +157,25 @@ class DispatcherWithTables : public testing::Test {
   const Points<G1Params> points_{curve::g1_generator(), kCount, random_};
   std::vector<curve::G1Affine> table_ = points_.table(kBits);
   std::shared_ptr<const void> owner_ = std::make_shared<int>();
+  std::vector<std::uint32_t> columns_;
+  std::vector<Uint256> scalars_;
+  bool is_rarely_used_ = false;
+  const std::size_t table_bytes_ = table_.size() * sizeof(curve::G1Affine);
 };
 
 TEST_F(DispatcherWithTables, SendsThemOnce) {
-  const std::size_t first = expect_right_sum(points_, owner_);
-  EXPECT_EQ(first - expect_right_sum(points_, owner_), table_.size() * sizeof(curve::G1Affine));
-  EXPECT_THAT(local_.request_counts, testing::Each(2));
+  EXPECT_GT(expect_right_sum(points_, owner_), table_bytes_);
+  EXPECT_LT(expect_right_sum(points_, owner_), kCount * sizeof(curve::G1Affine));
+  EXPECT_LT(expect_right_sum(points_, owner_, 10), 1000U);  // Two executors get no scalar.
+  EXPECT_THAT(local_.request_counts, testing::Each(3));
+}
+
+TEST_F(DispatcherWithTables, SendsARarelyUsedOneOnlyIfMuchOfItIsUsed) {
+  is_rarely_used_ = true;
+  EXPECT_EQ(expect_right_sum(points_, owner_, 0), 0U);
+  EXPECT_LT(expect_right_sum(points_, owner_, kCount / 5), table_bytes_ / 10);
+  EXPECT_GT(expect_right_sum(points_, owner_), table_bytes_);
+  EXPECT_LT(expect_right_sum(points_, owner_), table_bytes_ / 10);
 }
 
 TEST_F(DispatcherWithTables, NoticesOtherTablesAtTheSameAddress) {

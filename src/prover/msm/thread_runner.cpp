@@ -16,7 +16,7 @@ base::Status ThreadMsmRunner::compute(const Msm<Params>& msm) {
       .stop = stop_.get_token(), .buffers = &buffers_, .progress = report};
   const auto* const table = std::get_if<curve::PointTable<Params>>(&msm.points);
   ZKP_TRY(const auto result,
-          table != nullptr ? curve::table_msm(*table, msm.scalars, kernels_, options)
+          table != nullptr ? curve::table_msm(*table, msm.columns, msm.scalars, kernels_, options)
                            : curve::msm(std::get<0>(msm.points), msm.scalars, kernels_, options));
   msm.sum = msm.sum + result;
   msm.on_progress(remaining);

@@ -257,7 +257,9 @@ Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
     preparation.memory_bytes -= std::min<std::uint64_t>(task.memory_bytes, built_in_r1cs.size());
   }
   const parallel::UncountedScope aside;
-  return engine::prepare(*dynamic_cast<const Key&>(task.key).key, preparation, for_engine(options));
+  ZKP_TRY(auto cache, engine::prepare(*dynamic_cast<const Key&>(task.key).key, preparation,
+                                      for_engine(options)));
+  return std::move(cache.file);
 }
 
 base::Status CircomProver::use_cache(const LoadedFile& key, const base::SharedBytes& cache) const {

@@ -30,6 +30,13 @@ enum class CacheState : std::uint8_t {
   refuted,
 };
 
+// What the key's part of a cache is made from. engine::Preparation describes the members.
+struct KeyPreparation {
+  std::optional<base::ByteView> constraints;
+  std::span<const circuit::Witness> references;
+  std::uint64_t memory_bytes = 0;
+};
+
 // A proving key that was checked, and is ready for proofs. It is thread-safe. Proofs run on the
 // threads of the calling oneTBB arena.
 class LoadedKey {
@@ -57,11 +64,10 @@ class LoadedKey {
     return base::Error{base::ErrorCode::invalid_argument, "this proof system has no shares"};
   }
 
-  // Writes the key's part of a cache, with the arguments and errors of engine::prepare(). Fails
-  // with failed_precondition if this proof system has no caches.
-  virtual base::Status prepare(std::optional<base::ByteView> constraints,
-                               std::uint64_t memory_bytes, const Job& job,
-                               base::ArrayWriter& out) const = 0;
+  // Writes the key's part of a cache, with the errors of engine::prepare(), and returns
+  // NewCache::saved_by_references. Fails with failed_precondition if this proof system has no caches.
+  virtual base::Result<double> prepare(const KeyPreparation& preparation, const Job& job,
+                                       base::ArrayWriter& out) const = 0;
   // Makes later proofs use the output of prepare(), which `part` reads from `cache`. Proofs stay
   // valid and zero-knowledge whatever it contains. Fails with data_loss if the part is malformed.
   virtual base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const = 0;

@@ -1,17 +1,17 @@
 #include "prover/curve/endomorphism.h"
 
-#include "base/assert.h"
+#include <algorithm>
+
 #include "prover/curve/frobenius.h"
-#include "prover/curve/msm_scalars.h"
 
 // This file implements the splitting of scalars in curve/endomorphism.h for BN254.
 namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
-// The lattice of all (a, b) with a + b * lambda = 0 mod r has the reduced basis (_, -kLong) and (_,
-// kShort), by the extended Euclidean algorithm for r and lambda. Only b is needed.
-constexpr field::Uint256 kLong = {0x8211bbeb7d4f1128, 0x6f4d8248eeb859fc, 0, 0};
-constexpr field::Uint256 kShort = {0x89d3256894d213e3, 0, 0, 0};
+// The lattice of all (a, b) with a + b * lambda = 0 mod r has the reduced basis (kShort, -kLong)
+// and (kLong + kShort, kShort), by the extended Euclidean algorithm for r and lambda.
+constexpr field::Wide kLong = field::Wide{0x6f4d8248eeb859fc} << 64 | 0x8211bbeb7d4f1128;
+constexpr field::Wide kShort = 0x89d3256894d213e3;
 // The quotients 2^256 kShort / r and 2^256 kLong / r, rounded down.
 constexpr field::Uint256 kShortOverR = {0xd91d232ec7e0b3d7, 2, 0, 0};
 constexpr field::Uint256 kLongOverR = {0x7a7bd9d4391eb18d, 0x4ccef014a773d2cf, 2, 0};
@@ -34,7 +34,8 @@ constexpr BasisVector kBasisOfFour[] = {
 field::Wide low_bits(const field::Uint256& value) { return field::Wide{value[1]} << 64 | value[0]; }
 
 // Returns a * b / 2^256, rounded to the nearest integer.
-field::Uint256 upper_half(const field::Uint256& a, const field::Uint256& b) {
+[[gnu::always_inline]] inline field::Uint256 upper_half(const field::Uint256& a,
+                                                        const field::Uint256& b) {
   std::uint64_t product[8] = {0, 0, 0, std::uint64_t{1} << 63};
   for (std::size_t i = 0; i < 4; ++i) {
     std::uint64_t carry = 0;
@@ -46,22 +47,22 @@ field::Uint256 upper_half(const field::Uint256& a, const field::Uint256& b) {
   return {product[4], product[5], product[6], product[7]};
 }
 
-HalfScalar to_half_scalar(const Fr& value) {
-  const SignedScalar scalar = signed_of(value.to_standard());
-  ZKP_ASSERT(scalar.bits <= 127);
-  return {low_bits(scalar.magnitude), scalar.negative};
+// Takes an integer in two's complement. It has no branch, which would often be mispredicted.
+HalfScalar to_half_scalar(field::Wide value) {
+  const field::Wide sign = field::Wide{0} - (value >> 127);
+  return {(value ^ sign) - sign, sign != 0};
 }
 
 }  // namespace
 
-// Subtracts a nearby lattice vector from (scalar, 0), which leaves a short difference.
-HalfScalars split(const Fr& scalar) {
-  const field::Uint256 standard = scalar.to_standard();
-  const Fr long_factor = Fr::from_standard(upper_half(standard, kShortOverR));
-  const Fr short_factor = Fr::from_standard(upper_half(standard, kLongOverR));
-  const Fr second =
-      long_factor * Fr::from_standard(kLong) - short_factor * Fr::from_standard(kShort);
-  return {to_half_scalar(scalar - second * kLambda), to_half_scalar(second)};
+// Subtracts a nearby lattice vector from (scalar, 0), which leaves a short difference. Its low 128
+// bits are enough. Each factor is at most 0.69 from its exact value, and 0.69 (kLong + 2 kShort) is
+// less than 2^127.
+HalfScalars split(const field::Uint256& scalar) {
+  const field::Wide first = low_bits(upper_half(scalar, kShortOverR));
+  const field::Wide second = low_bits(upper_half(scalar, kLongOverR));
+  return {to_half_scalar(low_bits(scalar) - first * kShort - second * (kLong + kShort)),
+          to_half_scalar(first * kLong - second * kShort)};
 }
 
 // Works like split() in four dimensions. The parts are short, so their low 128 bits are enough.
@@ -73,10 +74,7 @@ std::array<HalfScalar, 4> split_in_four(const Fr& scalar) {
     for (std::size_t i = 0; i < 4; ++i) rest[i] -= times * vector.entries[i];
   }
   std::array<HalfScalar, 4> parts{};
-  for (std::size_t i = 0; i < 4; ++i) {
-    const bool negative = rest[i] >> 127 != 0;
-    parts[i] = {negative ? -rest[i] : rest[i], negative};
-  }
+  std::ranges::transform(rest, parts.begin(), to_half_scalar);
   return parts;
 }
 

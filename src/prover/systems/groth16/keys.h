@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/bytes.h"
+#include "base/result.h"
 #include "base/unaligned_span.h"
 #include "prover/circuit/constraint_system.h"
 #include "prover/curve/point.h"
@@ -89,5 +90,10 @@ struct ProvingKeyView : ProvingKeyHeader {
   // If the file's terms are not sorted by row, this owns the sorted copy that `terms` refers to.
   std::shared_ptr<const std::vector<KeyTerm>> sorted_terms = {};
 };
+
+// The error for a term outside its matrix. A mapped file can change after it was checked.
+inline base::Error key_was_changed() {
+  return {base::ErrorCode::data_loss, "the proving key was changed while it was used"};
+}
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

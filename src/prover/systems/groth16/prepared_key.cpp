@@ -2,85 +2,146 @@
 
 #include <algorithm>
 
-#include "base/size.h"
-#include "prover/curve/msm_scalars.h"
-
+// The arrays of a prepared key are, in this order:
+//   the head          quotient, max_long_products, and the reference's rows
+//   linear_check
+//   the reference     its values, and its constants. Without a reference, both arrays are empty.
+//   the sums          a, b, c and wires_without_reference
+// A sum begins with an array that has a Shape for each of its Columns. Their numbers and points
+// follow. Version 1 of the cache has a head of two numbers, no reference, and other sums.
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
+
+template <class Point>
+using Sum = PreparedKey::Sum<Point>;
+
+struct Shape {
+  std::uint32_t row_bits, is_rarely_used;
+};
+constexpr std::size_t kMaxShapes = 3;
 
 base::Error malformed_preparation() {
   return {base::ErrorCode::data_loss, "its content does not fit the key"};
 }
 
-// Writes an array with the window width and four more arrays, or one empty array for a missing sum.
-template <class Params>
-void write_sum(std::optional<NewSum<Params>> sum, base::ArrayWriter& out) {
-  out.add(sum ? std::vector<std::uint64_t>{sum->window_bits} : std::vector<std::uint64_t>{});
-  if (!sum) return;
-  out.add(std::move(sum->table_numbers));
-  out.add(std::move(sum->plain_numbers));
-  out.add(std::move(sum->table));
-  out.add(std::move(sum->plain));
+template <class Point>
+void write_sum(NewPreparedKey::Sum<Point> sum, base::ArrayWriter& out) {
+  std::vector<Shape> shapes;
+  for (const auto& columns : sum) {
+    shapes.push_back({static_cast<std::uint32_t>(columns.row_bits), columns.is_rarely_used});
+  }
+  out.add(std::move(shapes));
+  for (auto& columns : sum) {
+    out.add(std::move(columns.numbers));
+    out.add(std::move(columns.points));
+  }
 }
 
 // The numbers are copied, because a mapped file can change after they were checked.
-template <class Params>
-base::Result<std::optional<PreparedSum<Params>>> read_sum(base::ArrayReader& in,
-                                                          std::size_t value_count) {
-  const auto window_bits = in.copy<std::uint64_t>();
-  if (window_bits.empty()) return std::optional<PreparedSum<Params>>();
-  // Saturate, so that an excessive width cannot wrap around to a valid one.
-  const auto bits = base::to_size(std::min<std::uint64_t>(window_bits[0], SIZE_MAX));
-  PreparedSum<Params> sum;
-  sum.table_numbers = in.copy<std::uint32_t>();
-  sum.plain_numbers = in.copy<std::uint32_t>();
-  sum.table = {in.view<curve::AffinePoint<Params>>(), bits};
-  sum.plain = in.view<curve::AffinePoint<Params>>();
+template <class Point>
+base::Result<Sum<Point>> read_sum(base::ArrayReader& in) {
+  const auto shapes = in.copy<Shape>();
+  if (shapes.size() > kMaxShapes) return malformed_preparation();
+  Sum<Point> sum;
+  for (const auto [row_bits, is_rarely_used] : shapes) {
+    sum.push_back({in.copy<std::uint32_t>(), in.view<Point>(), row_bits, is_rarely_used != 0});
+  }
+  return sum;
+}
 
-  const auto exist = [value_count](const std::vector<std::uint32_t>& numbers) {
-    return std::ranges::all_of(numbers, [&](std::uint32_t number) { return number < value_count; });
-  };
-  const bool has_table = bits >= curve::kMinTableBits && bits <= curve::kMaxTableBits;
-  const bool table_fits =
-      sum.table_numbers.empty() ||
-      (has_table && sum.table.points.size() ==
-                        std::uint64_t{sum.table_numbers.size()} * curve::table_rows(bits));
-  if (!table_fits || sum.plain.size() != sum.plain_numbers.size() ||
-      std::max(sum.table.points.size(), sum.plain.size()) >= curve::kNegative ||
-      !exist(sum.table_numbers) || !exist(sum.plain_numbers)) {
+// In version 1, a sum has the row_bits of its table, the numbers for the table and for the plain
+// points, and both lists of points. The table has rows for whole scalars, of which halves need the
+// first ones. A missing sum is one empty array.
+template <class Point>
+base::Result<Sum<Point>> read_sum_of_version_1(base::ArrayReader& in) {
+  constexpr std::uint64_t kMaxBits = 18;
+  const auto row_bits = in.copy<std::uint64_t>();
+  if (row_bits.empty()) return Sum<Point>();
+  Sum<Point> sum(2);
+  for (auto& columns : sum) columns.numbers = in.copy<std::uint32_t>();
+  for (auto& columns : sum) columns.points = in.view<Point>();
+  auto& table = sum[0];
+  if (table.numbers.empty()) return Sum<Point>{std::move(sum[1])};
+  if (row_bits[0] < curve::kMinRowBits || row_bits[0] > kMaxBits) return malformed_preparation();
+  table.row_bits = static_cast<std::size_t>(row_bits[0]);
+  const std::size_t rows = curve::table_rows(table.row_bits);
+  if (table.points.size() / rows < table.numbers.size()) return malformed_preparation();
+  table.points = table.points.first(rows * table.numbers.size());
+  return sum;
+}
+
+template <class Point>
+bool is_well_formed(const Sum<Point>& sum, std::size_t value_count) {
+  return std::ranges::all_of(sum, [&](const auto& columns) {
+    return columns.row_bits >= curve::kMinRowBits && columns.row_bits <= curve::kMaxRowBits &&
+           columns.points.size() < curve::kNegative &&
+           columns.points.size() ==
+               std::uint64_t{columns.numbers.size()} * curve::table_rows(columns.row_bits) &&
+           std::ranges::all_of(columns.numbers, [&](auto number) { return number < value_count; });
+  });
+}
+
+bool is_well_formed(const PreparedKey& prepared, const ProvingKeyHeader& key) {
+  const ValueNumbers numbers(key);
+  const bool has_products = prepared.quotient == Quotient::domain;
+  return is_well_formed(prepared.a, key.wire_count) && is_well_formed(prepared.b, key.wire_count) &&
+         is_well_formed(prepared.c, has_products ? numbers.end : numbers.products) &&
+         is_well_formed(prepared.wires_without_reference, key.wire_count) &&
+         (prepared.linear_check.empty() || prepared.linear_check.size() == key.wire_count);
+}
+
+base::Result<std::optional<Reference>> read_reference(base::ArrayReader& in, std::uint64_t rows,
+                                                      const ProvingKeyHeader& key) {
+  auto values = in.copy<field::Uint256>();
+  const auto constants = in.copy<Reference::Constants>();
+  if (constants.empty() && values.empty()) return std::optional<Reference>();
+  const auto is_reduced = [](const auto& value) { return field::less_than(value, Fr::kModulus); };
+  if (constants.size() != 1 || rows > static_cast<std::uint64_t>(RowReference::both) ||
+      values.size() > key.wire_count || !std::ranges::all_of(values, is_reduced)) {
     return malformed_preparation();
   }
-  return std::optional(std::move(sum));
+  return std::optional(Reference{std::move(values), static_cast<RowReference>(rows), constants[0]});
 }
 
 }  // namespace
 
 void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out) {
-  out.add(std::vector{static_cast<std::uint64_t>(prepared.quotient), prepared.max_long_products});
+  Reference reference = std::move(prepared.reference).value_or(Reference{});
+  out.add(std::vector{static_cast<std::uint64_t>(prepared.quotient), prepared.max_long_products,
+                      static_cast<std::uint64_t>(reference.rows)});
   out.add(std::move(prepared.linear_check));
-  write_sum(std::move(prepared.a), out);
-  write_sum(std::move(prepared.b), out);
-  write_sum(std::move(prepared.c), out);
+  const std::size_t reference_count = reference.values.empty() ? 0 : 1;
+  out.add(std::move(reference.values));
+  out.add(std::vector(reference_count, reference.constants));
+  write_sum<G1Affine>(std::move(prepared.a), out);
+  write_sum<G2Affine>(std::move(prepared.b), out);
+  write_sum<G1Affine>(std::move(prepared.c), out);
+  write_sum<G1Affine>(std::move(prepared.wires_without_reference), out);
 }
 
 base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const ProvingKeyHeader& key) {
   const auto head = in.copy<std::uint64_t>();
-  if (head.size() != 2 || head[0] > static_cast<std::uint64_t>(Quotient::folded)) {
+  const bool is_version_1 = head.size() == 2;
+  if ((!is_version_1 && head.size() != 3) ||
+      head[0] > static_cast<std::uint64_t>(Quotient::folded)) {
     return malformed_preparation();
   }
   PreparedKey prepared;
   prepared.quotient = static_cast<Quotient>(head[0]);
   prepared.max_long_products = head[1];
   prepared.linear_check = in.view<Fr>();
-  const ValueNumbers numbers(key);
-  ZKP_TRY(prepared.a, read_sum<curve::G1Params>(in, key.wire_count));
-  ZKP_TRY(prepared.b, read_sum<curve::G2Params>(in, key.wire_count));
-  const bool has_products = prepared.quotient == Quotient::domain;
-  ZKP_TRY(prepared.c, read_sum<curve::G1Params>(in, has_products ? numbers.end : numbers.products));
-  const std::size_t checked = prepared.linear_check.size();
-  if (!in.is_complete() || (checked != 0 && checked != key.wire_count)) {
-    return malformed_preparation();
+  if (is_version_1) {
+    ZKP_TRY(prepared.a, read_sum_of_version_1<G1Affine>(in));
+    ZKP_TRY(prepared.b, read_sum_of_version_1<G2Affine>(in));
+    ZKP_TRY(prepared.c, read_sum_of_version_1<G1Affine>(in));
+  } else {
+    ZKP_TRY(prepared.reference, read_reference(in, head[2], key));
+    ZKP_TRY(prepared.a, read_sum<G1Affine>(in));
+    ZKP_TRY(prepared.b, read_sum<G2Affine>(in));
+    ZKP_TRY(prepared.c, read_sum<G1Affine>(in));
+    ZKP_TRY(prepared.wires_without_reference, read_sum<G1Affine>(in));
   }
+  if (!in.is_complete() || !is_well_formed(prepared, key)) return malformed_preparation();
   return prepared;
 }
 

@@ -29,47 +29,71 @@ struct ValueNumbers {
   std::size_t quotient, products, end;  // The first numbers for H or U and for V, and the end.
 };
 
-// The points of one sum: some in a precomputed table, and the others plain. Point i of each list is
-// multiplied by the scalar whose index (see ValueNumbers) is table_numbers[i] or plain_numbers[i].
-template <class Params>
-struct PreparedSum {
-  std::vector<std::uint32_t> table_numbers, plain_numbers;
-  curve::PointTable<Params> table;  // The table has no points if table_numbers is empty.
-  std::span<const curve::AffinePoint<Params>> plain;
+// Some points of a sum. Column i is multiplied by the scalar whose index is numbers[i] (see
+// ValueNumbers). `Points` is a vector in a new key, and a span of the cache in a key that was read.
+template <class Points>
+struct Columns {
+  std::vector<std::uint32_t> numbers;
+  Points points;  // The points are the rows of a curve::PointTable with these row_bits.
+  std::size_t row_bits = curve::kMaxRowBits;
+  bool is_rarely_used = false;  // The scalars are 0 in most proofs.
 };
 
-// An immutable view of the precomputed points. A missing sum is computed with the key's own points.
-struct PreparedKey {
-  std::optional<PreparedSum<curve::G1Params>> a, c;
-  std::optional<PreparedSum<curve::G2Params>> b;
+// Says in which of the matrices A and B a proof multiplies w - w0 instead of the witness w.
+enum class RowReference : std::uint8_t { none, a, b, both };
+constexpr bool includes_a(RowReference rows) {
+  return rows == RowReference::a || rows == RowReference::both;
+}
+constexpr bool includes_b(RowReference rows) {
+  return rows == RowReference::b || rows == RowReference::both;
+}
+
+// A public vector w0. The sums of a proof take w - w0 instead of the witness w, and a constant point
+// stands for the rest. The values are less than r, in standard form. Missing ones at the end are 0.
+struct Reference {
+  std::vector<field::Uint256> values;
+  RowReference rows = RowReference::none;
+  struct Constants {
+    G1Affine a, c;
+    G2Affine b;
+  } constants;
+};
+
+// The precomputed points, in lists of the type List<Point>.
+template <template <class> class List>
+struct BasicPreparedKey {
+  // A sum without any Columns is missing, and is computed with the key's own points.
+  template <class Point>
+  using Sum = std::vector<Columns<List<Point>>>;
+
+  Sum<G1Affine> a, c;
+  Sum<G2Affine> b;
   Quotient quotient = Quotient::coset;  // The kind of points that c has.
   // With Quotient::domain, the key's own points are faster if more products a[i] * b[i] than this
-  // are long, which means not between -2^64 and 2^64.
+  // are long (see count_long_products()).
   std::uint64_t max_long_products = 0;
   // With Quotient::folded, c is correct only for witnesses that are orthogonal to this vector, as
   // all valid witnesses are. The vector is empty or has one value for each wire.
-  std::span<const Fr> linear_check;
+  List<Fr> linear_check;
+  std::optional<Reference> reference;
+  // If the rows use the reference, the points of the wires in c are only right with it. A proof that
+  // does without the reference takes these instead. If they are missing, each proof uses it.
+  Sum<G1Affine> wires_without_reference;
 };
 
-// NewSum and NewPreparedKey are the results of a preparation, which own their points.
-template <class Params>
-struct NewSum {
-  std::vector<std::uint32_t> table_numbers, plain_numbers;
-  std::vector<curve::AffinePoint<Params>> table, plain;
-  std::size_t window_bits = 0;
-};
-struct NewPreparedKey {
-  std::optional<NewSum<curve::G1Params>> a, c;
-  std::optional<NewSum<curve::G2Params>> b;
-  Quotient quotient = Quotient::coset;
-  std::uint64_t max_long_products = 0;
-  std::vector<Fr> linear_check;
-};
+template <class T>
+using OwnedList = std::vector<T>;
+template <class T>
+using ViewedList = std::span<const T>;
+// A preparation makes a NewPreparedKey. Proofs use a PreparedKey, an immutable view of a cache.
+using NewPreparedKey = BasicPreparedKey<OwnedList>;
+using PreparedKey = BasicPreparedKey<ViewedList>;
 
 void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out);
 
-// Reads all remaining arrays, and returns data_loss if their sizes or numbers are wrong. It does
-// not check points: wrong points give an invalid proof. REQUIRES: the arrays outlive the result.
+// Reads all remaining arrays, of this or the previous version of the cache. Returns data_loss if
+// their sizes or numbers are wrong. It does not check points: wrong points give an invalid proof.
+// REQUIRES: the arrays outlive the result.
 base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const ProvingKeyHeader& key);
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -1,6 +1,8 @@
 #include "prover/systems/groth16/prepared_values.h"
 
 #include <algorithm>
+#include <atomic>
+#include <numeric>
 
 #include "base/os/large_vector.h"
 #include "prover/parallel/loops.h"
@@ -11,6 +13,8 @@ namespace {
 using base::Secret;
 using base::SecretVector;
 using field::Uint256;
+
+constexpr std::size_t kValuesPerTask = 8192;
 
 // Returns whether the dot product is 0. The values are not converted to Montgomery form, because
 // that would only multiply the result by a constant.
@@ -29,35 +33,80 @@ bool is_orthogonal(std::span<const Fr> check, std::span<const Uint256> values,
   return sum.reveal().is_zero();
 }
 
-}  // namespace
-
-SecretVector<Uint256> NumberedValues::select(std::span<const std::uint32_t> numbers) const {
-  constexpr std::size_t kCopiedAtOnce = 16384;
-  const auto at = [this](std::size_t number) -> const Uint256& {
-    if (number < wires.size()) return wires[number];
-    number -= wires.size();
-    return number < quotient.size() ? quotient[number] : products[number - quotient.size()];
-  };
-  SecretVector<Uint256> selected(base::large_vector<Uint256>(numbers.size()));
-  parallel::for_chunks(numbers.size(), kCopiedAtOnce, [&](std::size_t begin, std::size_t end) {
-    for (std::size_t i = begin; i < end; ++i) selected.reveal_mutable()[i] = at(numbers[i]);
-  });
-  return selected;
+// Returns roughly how much work a wire with this value causes. A short value is cheap in the sums
+// over wires, but makes some rows count.
+std::size_t work_of(const Uint256& value) {
+  constexpr std::size_t kLongWork = 4;
+  if (Fr{value}.is_zero()) return 0;
+  return value[3] == 0 || value[3] == Fr::kModulus[3] ? 1 : kLongWork;
 }
 
-bool prefers_prepared_c(const PreparedKey& prepared, const RowValues& rows,
-                        std::span<const Uint256> values, Values kind,
-                        const backend::Kernels& kernels) {
-  if (!prepared.c) return false;
-  switch (prepared.quotient) {
-    case Quotient::coset:
-      return true;
-    case Quotient::domain:
-      return count_long(rows.products.reveal()) <= prepared.max_long_products;
-    case Quotient::folded:
-      return kind == Values::witness && is_orthogonal(prepared.linear_check, values, kernels);
-  }
-  return false;
+}  // namespace
+
+Selection NumberedValues::select(std::span<const std::uint32_t> numbers) const {
+  static constexpr Uint256 kZero = {};
+  const auto at = [this](std::size_t number) -> const Uint256& {
+    const auto of = [number](std::span<const Uint256> list, std::size_t begin) -> const Uint256& {
+      return list.empty() ? kZero : list[number - begin];
+    };
+    if (number < first.quotient) return of(wires, 0);
+    return number < first.products ? of(quotient, first.quotient) : of(products, first.products);
+  };
+  // Each task lists its columns without a branch, because bits are 0 at random.
+  SecretVector<std::uint32_t> found(numbers.size());
+  std::vector<std::size_t> starts((numbers.size() + kValuesPerTask - 1) / kValuesPerTask + 1);
+  parallel::for_chunks(numbers.size(), kValuesPerTask, [&](std::size_t begin, std::size_t end) {
+    std::size_t count = 0;
+    for (std::size_t column = begin; column < end; ++column) {
+      found.reveal_mutable()[begin + count] = static_cast<std::uint32_t>(column);
+      count += Fr{at(numbers[column])}.is_zero() ? 0U : 1U;
+    }
+    starts[begin / kValuesPerTask + 1] = count;
+  });
+  std::partial_sum(starts.begin(), starts.end(), starts.begin());
+  Selection selection{SecretVector<std::uint32_t>(starts.back()),
+                      SecretVector<Uint256>(base::large_vector<Uint256>(starts.back()))};
+  parallel::for_each(starts.size() - 1, [&](std::size_t task) {
+    const std::uint32_t* column = &found.reveal()[task * kValuesPerTask];
+    for (std::size_t i = starts[task]; i < starts[task + 1]; ++i, ++column) {
+      selection.columns.reveal_mutable()[i] = *column;
+      selection.scalars.reveal_mutable()[i] = at(numbers[*column]);
+    }
+  });
+  return selection;
+}
+
+std::optional<circuit::Witness> difference_from_reference(const PreparedKey& prepared,
+                                                          std::span<const Uint256> values) {
+  if (!prepared.reference) return std::nullopt;
+  const std::span<const Uint256> reference = prepared.reference->values;
+  circuit::Witness difference(base::large_vector<Uint256>(values.size()));
+  std::ranges::copy(values.subspan(reference.size()),
+                    difference.reveal_mutable().subspan(reference.size()).begin());
+  std::atomic<std::size_t> work_with = 0, work_without = 0;
+  parallel::for_chunks(reference.size(), kValuesPerTask, [&](std::size_t begin, std::size_t end) {
+    std::size_t with = 0, without = 0;
+    for (std::size_t i = begin; i < end; ++i) {
+      // A subtraction is the same in standard and in Montgomery form.
+      difference.reveal_mutable()[i] = (Fr{values[i]} - Fr{reference[i]}).limb;
+      with += work_of(difference.reveal()[i]);
+      without += work_of(values[i]);
+    }
+    work_with += with;
+    work_without += without;
+  });
+  // A tie goes to the reference, because it also removes the constant terms of the rows.
+  const bool is_needed =
+      prepared.reference->rows != RowReference::none && prepared.wires_without_reference.empty();
+  if (!is_needed && work_with > work_without + work_without / 16) return std::nullopt;
+  return difference;
+}
+
+bool suits_prepared_c(const PreparedKey& prepared, std::span<const Uint256> values, Values kind,
+                      const backend::Kernels& kernels) {
+  if (prepared.c.empty()) return false;
+  return prepared.quotient != Quotient::folded ||
+         (kind == Values::witness && is_orthogonal(prepared.linear_check, values, kernels));
 }
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -11,19 +11,29 @@ enum class Values : std::uint8_t {
   share,    // Any vector is allowed, and must give the same result as the key's own points.
 };
 
-// The scalars of a proof. A scalar's number is its index in the concatenation of the three lists.
-// `products` has (A w)[i] * (B w)[i] for each row i, if the key uses them (see Quotient).
-struct NumberedValues {
-  std::span<const field::Uint256> wires, quotient = {}, products = {};
-
-  [[nodiscard]] base::SecretVector<field::Uint256> select(
-      std::span<const std::uint32_t> numbers) const;
+// The scalars of some Columns that are not 0, and their columns.
+struct Selection {
+  base::SecretVector<std::uint32_t> columns;
+  base::SecretVector<field::Uint256> scalars;
 };
 
+// The scalars of a proof, by their numbers (see ValueNumbers). Those of an empty list count as 0.
+// `products` has (A w)[i] * (B w)[i] for each row i, if the key uses them (see Quotient).
+struct NumberedValues {
+  ValueNumbers first;
+  std::span<const field::Uint256> wires, quotient = {}, products = {};
+
+  [[nodiscard]] Selection select(std::span<const std::uint32_t> numbers) const;
+};
+
+// Returns the values minus the key's reference. Returns nothing if the key has no reference, or if
+// the values themselves have fewer scalars that take time, and the key can do without it.
+std::optional<circuit::Witness> difference_from_reference(const PreparedKey& prepared,
+                                                          std::span<const field::Uint256> values);
+
 // Returns whether prepared.c, the precomputed points for the proof's point C, gives the right
-// result for these values, and is not slower. PreparedKey explains the conditions.
-bool prefers_prepared_c(const PreparedKey& prepared, const RowValues& rows,
-                        std::span<const field::Uint256> values, Values kind,
-                        const backend::Kernels& kernels);
+// result for these values. PreparedKey explains the condition.
+bool suits_prepared_c(const PreparedKey& prepared, std::span<const field::Uint256> values,
+                      Values kind, const backend::Kernels& kernels);
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -20,7 +20,11 @@ using field::Uint256;
 constexpr double kG2PointWork = 3;
 constexpr double kQuotientRowWork = 0.5;
 
-constexpr PreparedKey kNothingPrepared = {};
+const PreparedKey& nothing_prepared() {
+  // The object is never destroyed, because other threads may outlive main().
+  static const PreparedKey& nothing = *new PreparedKey();
+  return nothing;
+}
 
 base::Status check_values(const ProvingKeyHeader& key, const circuit::Witness& values,
                           Values kind) {
@@ -49,7 +53,7 @@ Prover::Prover(const ProvingKeyView& key, const circuit::Witness& values, Values
       values_(values),
       kind_(kind),
       options_(std::move(options)),
-      prepared_(options_.prepared != nullptr ? *options_.prepared : kNothingPrepared),
+      prepared_(options_.prepared != nullptr ? *options_.prepared : nothing_prepared()),
       msms_(msms),
       meter_(options_.progress, key.wire_count * (2 + kG2PointWork) +
                                     double(key.domain_size()) * (1 + kQuotientRowWork)) {
@@ -64,6 +68,9 @@ Prover::Prover(const ProvingKeyView& key, const circuit::Witness& values, Values
 // as points. A prepared key has other points with the same sums (docs/PREPARED_KEYS.md).
 base::Status Prover::add_msms() {
   ZKP_CHECK(check_values(key_, values_, kind_));
+  difference_ = difference_from_reference(prepared_, values_.reveal());
+  wires_ = difference_ ? difference_->reveal() : values_.reveal();
+  if (difference_) constants_ = prepared_.reference->constants;
   const msm::MsmRunner::Part parts[] = {[this] { return add_a(); }, [this] { return add_b(); },
                                         [this] { return add_c(); }};
   return msms_.run_parts(parts, parts_overlap(key_.domain_size(), parallel::thread_count()));
@@ -71,54 +78,81 @@ base::Status Prover::add_msms() {
 
 // A = alpha + sum of a_i u_i(x), in G1.
 base::Status Prover::add_a() {
-  curve::G1& a = sums_.reveal_mutable().a = curve::G1::from_affine(key_.verifying.alpha1);
+  curve::G1& a = sums_.reveal_mutable().a =
+      curve::G1::from_affine(key_.verifying.alpha1) + constants_.a;
   const Phase phase{"MSM of A", double(key_.wire_count), timings_.msm_a};
-  if (prepared_.a) return add_prepared(a, *prepared_.a, {values_.reveal()}, phase);
-  return add<G1Params>({a, key_.a, values_.reveal()}, phase);
+  if (prepared_.a.empty()) return add<G1Params>({a, key_.a, wires_}, phase);
+  return add_prepared(a, prepared_.a, {ValueNumbers(key_), wires_}, phase);
 }
 
 // B = beta + sum of a_i v_i(x), in G2.
 base::Status Prover::add_b() {
-  curve::G2& b = sums_.reveal_mutable().b = curve::G2::from_affine(key_.verifying.beta2);
+  curve::G2& b = sums_.reveal_mutable().b =
+      curve::G2::from_affine(key_.verifying.beta2) + constants_.b;
   const Phase phase{"MSM of B2", key_.wire_count * kG2PointWork, timings_.msm_b2};
-  if (prepared_.b) return add_prepared(b, *prepared_.b, {values_.reveal()}, phase);
-  return add<G2Params>({b, key_.b2, values_.reveal()}, phase);
+  if (prepared_.b.empty()) return add<G2Params>({b, key_.b2, wires_}, phase);
+  return add_prepared(b, prepared_.b, {ValueNumbers(key_), wires_}, phase);
 }
 
 // C = (sum of a_i (beta u_i(x) + alpha v_i(x) + w_i(x)) + h(x) t(x)) / delta, in G1. The sum is
 // over the private wires, t vanishes on the domain, and h is the quotient of the constraints by t.
 base::Status Prover::add_c() {
-  curve::G1& c = sums_.reveal_mutable().c = curve::G1::infinity();
-  const double wire_work = key_.wire_count, row_work = double(key_.domain_size());
-  const auto add_private_wires = [&] {
-    return add<G1Params>({c, key_.c, values_.reveal().subspan(key_.public_count + 1)},
-                         {"MSM of C", wire_work, timings_.msm_c});
-  };
-  if (!prepared_.c) ZKP_CHECK(add_private_wires());
-  msms_.start_early();
-
-  Stopwatch rows_stopwatch(timings_.rows);
-  ZKP_TRY(RowValues rows, evaluate_rows(key_, values_, options_.kernels, options_.stop));
-  const bool is_prepared =
-      prefers_prepared_c(prepared_, rows, values_.reveal(), kind_, options_.kernels);
-  rows_stopwatch.stop();
-  Stopwatch ntt_stopwatch(timings_.ntt);
-  auto h = std::make_shared<QuotientValues>();
-  ZKP_TRY(*h, quotient_values(std::move(rows), is_prepared ? prepared_.quotient : Quotient::coset,
-                              options_.kernels, options_.stop));
-  ntt_stopwatch.stop();
-  meter_.add(kQuotientRowWork * row_work, "quotient");
-
-  if (is_prepared) {
-    return add_prepared(c, *prepared_.c, {values_.reveal(), h->quotient(), h->products()},
-                        {"MSM of C", wire_work + row_work, timings_.msm_c});
+  std::optional<RowValues> rows;
+  if (suits_prepared_c(prepared_, values_.reveal(), kind_, options_.kernels)) {
+    msms_.start_early();
+    const RowReference reference = difference_ ? prepared_.reference->rows : RowReference::none;
+    ZKP_TRY(rows, rows_of(reference));
+    if (prepared_.quotient != Quotient::domain ||
+        count_long_products(*rows, options_.kernels) <= prepared_.max_long_products) {
+      return add_prepared_c(*std::move(rows));
+    }
+    if (reference != RowReference::none) rows.reset();
   }
-  ZKP_CHECK(
-      add<G1Params>({.sum = c, .points = key_.h, .scalars = h->quotient(), .scalars_owner = h},
-                    {"MSM of H", row_work, timings_.msm_h}));
-  h.reset();
-  // The key has prepared points for C, but they do not suit these values.
-  return prepared_.c ? add_private_wires() : base::Status();
+  // The constant of the reference belongs to the prepared points, if there are any.
+  const bool has_constant = prepared_.c.empty();
+  curve::G1& c = sums_.reveal_mutable().c =
+      has_constant ? curve::G1::from_affine(constants_.c) : curve::G1::infinity();
+  const auto private_wires =
+      (has_constant ? wires_ : values_.reveal()).subspan(key_.public_count + 1);
+  ZKP_CHECK(add<G1Params>({c, key_.c, private_wires},
+                          {"MSM of C", double(key_.wire_count), timings_.msm_c}));
+  msms_.start_early();
+  if (!rows) {
+    ZKP_TRY(rows, rows_of(RowReference::none));
+  }
+  ZKP_TRY(const auto h, quotient_of(*std::move(rows), Quotient::coset));
+  return add<G1Params>({.sum = c, .points = key_.h, .scalars = h->quotient(), .scalars_owner = h},
+                       {"MSM of H", double(key_.domain_size()), timings_.msm_h});
+}
+
+base::Status Prover::add_prepared_c(RowValues rows) {
+  curve::G1& c = sums_.reveal_mutable().c = curve::G1::from_affine(constants_.c);
+  ZKP_TRY(const auto h, quotient_of(std::move(rows), prepared_.quotient));
+  NumberedValues values{ValueNumbers(key_), wires_, h->quotient(), h->products()};
+  Phase phase{"MSM of C", double(key_.wire_count + key_.domain_size()), timings_.msm_c};
+  if (!difference_ && !prepared_.wires_without_reference.empty()) {
+    phase.work /= 2;
+    ZKP_CHECK(add_prepared(c, prepared_.wires_without_reference, values, phase));
+    values.wires = {};
+  }
+  return add_prepared(c, prepared_.c, values, phase);
+}
+
+base::Result<RowValues> Prover::rows_of(RowReference reference) {
+  const Stopwatch stopwatch(timings_.rows);
+  return evaluate_rows(key_,
+                       {.of_a = includes_a(reference) ? wires_ : values_.reveal(),
+                        .of_b = includes_b(reference) ? wires_ : values_.reveal()},
+                       options_.kernels, options_.stop);
+}
+
+base::Result<std::shared_ptr<const QuotientValues>> Prover::quotient_of(RowValues rows,
+                                                                        Quotient kind) {
+  Stopwatch stopwatch(timings_.ntt);
+  ZKP_TRY(auto values, quotient_values(std::move(rows), kind, options_.kernels, options_.stop));
+  stopwatch.stop();
+  meter_.add(kQuotientRowWork * double(key_.domain_size()), "quotient");
+  return std::make_shared<const QuotientValues>(std::move(values));
 }
 
 // The paper's blinding needs B in G1 too, which takes another MSM. Rerandomizing gives the same
@@ -148,24 +182,22 @@ base::Status Prover::add(msm::Msm<Params> msm, const Phase& phase) {
   return msms_.add(msm);
 }
 
-// A prepared sum consists of two MSMs: one with single points, and one with a table.
+// Each of the Columns of a prepared sum is one MSM. They count as equal parts of the progress.
 template <class Params>
 base::Status Prover::add_prepared(curve::JacobianPoint<Params>& sum,
-                                  const PreparedSum<Params>& points, const NumberedValues& values,
-                                  const Phase& phase) {
-  const auto add_selected = [&](auto its_points, std::span<const std::uint32_t> numbers,
-                                double work) {
-    const auto scalars = std::make_shared<base::SecretVector<Uint256>>(values.select(numbers));
-    return add<Params>(
-        {.sum = sum, .points = its_points, .scalars = scalars->reveal(), .scalars_owner = scalars},
-        {phase.name, work, phase.seconds});
-  };
-  const auto plain_count = double(points.plain_numbers.size());
-  const auto table_count = double(points.table_numbers.size());
-  const double table_work = phase.work * table_count / std::max(plain_count + table_count, 1.0);
-  ZKP_CHECK(add_selected(points.plain, points.plain_numbers, phase.work - table_work));
-  if (points.table_numbers.empty()) return {};
-  return add_selected(points.table, points.table_numbers, table_work);
+                                  const PreparedKey::Sum<curve::AffinePoint<Params>>& points,
+                                  const NumberedValues& values, const Phase& phase) {
+  for (const auto& columns : points) {
+    const auto selection = std::make_shared<const Selection>(values.select(columns.numbers));
+    ZKP_CHECK(add<Params>({.sum = sum,
+                           .points = curve::PointTable<Params>{columns.points, columns.row_bits},
+                           .scalars = selection->scalars.reveal(),
+                           .scalars_owner = selection,
+                           .columns = selection->columns.reveal(),
+                           .is_rarely_used = columns.is_rarely_used},
+                          {phase.name, phase.work / double(points.size()), phase.seconds}));
+  }
+  return {};
 }
 
 base::Result<Proof> prove(const ProvingKeyView& key, const circuit::Witness& witness,

@@ -59,10 +59,14 @@ class Prover {
   base::Status add_a();
   base::Status add_b();
   base::Status add_c();
+  base::Result<RowValues> rows_of(RowReference reference);
+  base::Result<std::shared_ptr<const QuotientValues>> quotient_of(RowValues rows, Quotient kind);
+  base::Status add_prepared_c(RowValues rows);
   template <class Params>
   base::Status add(msm::Msm<Params> msm, const Phase& phase);
   template <class Params>
-  base::Status add_prepared(curve::JacobianPoint<Params>& sum, const PreparedSum<Params>& points,
+  base::Status add_prepared(curve::JacobianPoint<Params>& sum,
+                            const PreparedKey::Sum<curve::AffinePoint<Params>>& points,
                             const NumberedValues& values, const Phase& phase);
 
   const ProvingKeyView& key_;
@@ -71,6 +75,11 @@ class Prover {
   const ProveOptions options_;
   const PreparedKey& prepared_;
   msm::MsmRunner& msms_;
+  // If this proof uses the key's reference, these are the values minus the reference, and its
+  // constant points. Otherwise they are the values themselves, and infinity.
+  std::optional<circuit::Witness> difference_;
+  std::span<const field::Uint256> wires_;
+  Reference::Constants constants_;
   ProgressMeter meter_;
   ProveTimings timings_;
   base::Secret<Unblinded> sums_;
@@ -104,7 +113,7 @@ struct KeySizes {
 // Returns invalid_argument if the constraint system is too large for the field.
 base::Result<KeySizes> key_sizes_of(const circuit::ConstraintSystem& system);
 // Returns the peak memory of a process that proves on this many threads, including the key.
-// REQUIRES: the process has called return_freed_memory() of cli/program/program.h.
+// REQUIRES: the process has called keep_memory_for_proofs() of cli/program/proof_memory.h.
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads);
 // Predictions for workers with an unknown number of threads assume this many. Each further thread
 // takes 6 MiB with 2^16 wires, 40 MiB with 2^22 wires, and never more than 150 MiB.

@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <bit>
+#include <utility>
 
 #include "base/os/large_vector.h"
 #include "prover/curve/msm_scalars.h"
@@ -29,39 +30,48 @@ base::Status for_rows(std::size_t count, const std::stop_token& stop, const Work
   return {};
 }
 
-// Multiplies rows of A and B by the witness, copying the terms to arrays that the backend can take.
+// Multiplies rows of A and B by their factors, copying the terms to arrays for the backend.
 class RowEvaluator {
  public:
-  RowEvaluator(base::UnalignedSpan<KeyTerm> terms, std::span<const Uint256> witness,
+  RowEvaluator(base::UnalignedSpan<KeyTerm> terms, const RowFactors& factors,
                const backend::Kernels& kernels)
       : terms_(terms),
-        witness_(witness),
+        factors_{factors.of_a, factors.of_b},
         kernels_(kernels),
         coefficients_(kTerms),
         products_(kTerms) {}
 
-  // Adds row begin + i of A times the witness to values[0][i], and likewise for B and values[1][i].
+  // Adds row begin + i of A times its factor to values[0][i], and likewise for B and values[1][i].
   // `next` is the index of the first term of row `begin`. Returns false if a term is outside its
   // matrix, which happens only if the file has changed since it was read.
   bool add_rows(std::size_t begin, const std::span<Fr> (&values)[2], std::size_t next) {
-    std::array<Fr*, kTerms> sums;
-    const std::size_t row_count = values[0].size();
+    struct Product {
+      std::size_t term;
+      const Uint256* value;
+      Fr* sum;
+    };
+    std::array<Product, kTerms> found;
+    const std::size_t row_count = values[0].size(), wire_count = factors_[0].size();
+    const std::span<Fr> products = products_.reveal_mutable();
     while (true) {
       std::size_t count = 0;
-      const std::span<Fr> products = products_.reveal_mutable();
       for (; count < kTerms && next < terms_.size(); ++next) {
         const KeyTerm term = terms_[next];
         if (term.row >= begin + row_count) break;
-        if (term.row < begin || term.matrix > 1 || term.wire >= witness_.size()) return false;
-        sums[count] = &values[term.matrix][term.row - begin];
-        coefficients_[count].limb = std::bit_cast<Uint256>(term.coefficient_r2);
-        products[count].limb = witness_[term.wire];
-        count += products[count].is_zero() ? 0U : 1U;  // Skip zeros: half of all bits are 0.
+        if (term.row < begin || term.matrix > 1 || term.wire >= wire_count) return false;
+        const Uint256& value = factors_[term.matrix][term.wire];
+        found[count] = {next, &value, &values[term.matrix][term.row - begin]};
+        count +=
+            Fr{value}.is_zero() ? 0U : 1U;  // There is no branch, because bits are 0 at random.
       }
       if (count == 0) return true;
+      for (std::size_t i = 0; i < count; ++i) {
+        coefficients_[i].limb = std::bit_cast<Uint256>(terms_[found[i].term].coefficient_r2);
+        products[i].limb = *found[i].value;
+      }
       tables_of(kernels_).fr.multiply(products.data(), coefficients_.data(), products.data(),
                                       count);
-      for (std::size_t i = 0; i < count; ++i) *sums[i] += products[i];
+      for (std::size_t i = 0; i < count; ++i) *found[i].sum += products[i];
     }
   }
 
@@ -69,7 +79,7 @@ class RowEvaluator {
   static constexpr std::size_t kTerms = 512;
 
   base::UnalignedSpan<KeyTerm> terms_;
-  std::span<const Uint256> witness_;
+  std::span<const Uint256> factors_[2];
   const backend::Kernels& kernels_;
   std::vector<Fr> coefficients_;
   base::SecretVector<Fr> products_;
@@ -97,12 +107,20 @@ std::span<const Uint256> limbs_of(const base::SecretVector<Fr>& values) {
   return {reinterpret_cast<const Uint256*>(values.reveal().data()), values.size()};
 }
 
+base::SecretVector<Fr> zero_rows(std::size_t count) {
+  return base::SecretVector<Fr>(base::large_vector<Fr>(count));
+}
+
 // Replaces rows.a by the values of a b - c on the odd coset, where c interpolates the products.
 base::Status quotient_on_coset(RowValues& rows, const poly::Domain& domain,
-                               const std::stop_token& stop) {
+                               const backend::Kernels& kernels, const std::stop_token& stop) {
+  base::SecretVector<Fr> products = zero_rows(domain.size());
   const std::span<Fr> a = rows.a.reveal_mutable();
   const std::span<Fr> b = rows.b.reveal_mutable();
-  const std::span<Fr> c = rows.products.reveal_mutable();
+  const std::span<Fr> c = products.reveal_mutable();
+  ZKP_CHECK(for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
+    tables_of(kernels).fr.multiply(&c[begin], &a[begin], &b[begin], end - begin);
+  }));
   for (const std::span<Fr> values : {a, b, c}) ZKP_CHECK(domain.to_odd_coset(values, stop));
   return for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
     const std::size_t count = end - begin;
@@ -114,59 +132,108 @@ base::Status quotient_on_coset(RowValues& rows, const poly::Domain& domain,
   });
 }
 
-// Replaces rows.a by the values of X (a b)' = (X a') b + a (X b') on the domain.
-base::Status derivative_of_product(RowValues& rows, const poly::Domain& domain,
+// A copy of the rows of one chunk in which a or b is not 0.
+class UsedRows {
+ public:
+  UsedRows() = default;
+  UsedRows(std::span<const Fr> a, std::span<const Fr> b) : rows_(a.size()) {
+    std::size_t count = 0;
+    for (std::size_t row = 0; row < a.size(); ++row) {
+      rows_.reveal_mutable()[count] = static_cast<std::uint16_t>(row);
+      count += unsigned{!a[row].is_zero()} | unsigned{!b[row].is_zero()};
+    }
+    count_ = count;
+    a_ = gather(a);
+    b_ = gather(b);
+  }
+
+  // Takes the chunk's values of X a' and X b'. Replaces the first by the values of X (a b)', and
+  // the second by those of a b if they are wanted. The results are in standard form.
+  void multiply(std::span<Fr> first, std::span<Fr> second, bool wants_products,
+                const backend::FieldKernels<Fr>& fr) {
+    base::SecretVector<Fr> left = gather(first), right = gather(second);
+    Fr *const x = left.reveal_mutable().data(), *const y = right.reveal_mutable().data();
+    const Fr *const a = a_.reveal().data(), *const b = b_.reveal().data();
+    fr.multiply(x, x, b, count_);
+    fr.multiply(y, y, a, count_);
+    fr.add(x, x, y, count_);
+    fr.scale(x, x, &kToStandard, count_);
+    scatter(left.reveal(), first);
+    if (!wants_products) return;
+    fr.multiply(y, a, b, count_);
+    fr.scale(y, y, &kToStandard, count_);
+    scatter(right.reveal(), second);
+  }
+
+ private:
+  static_assert(kChunk <= 1 << 16);
+
+  [[nodiscard]] base::SecretVector<Fr> gather(std::span<const Fr> all) const {
+    base::SecretVector<Fr> used(count_);
+    for (std::size_t i = 0; i < count_; ++i) used.reveal_mutable()[i] = all[rows_.reveal()[i]];
+    return used;
+  }
+  void scatter(std::span<const Fr> used, std::span<Fr> all) const {
+    std::ranges::fill(all, Fr::zero());
+    for (std::size_t i = 0; i < count_; ++i) all[rows_.reveal()[i]] = used[i];
+  }
+
+  base::SecretVector<std::uint16_t> rows_;
+  std::size_t count_ = 0;
+  base::SecretVector<Fr> a_, b_;
+};
+
+// Replaces rows.a by the values of X (a b)' = (X a') b + a (X b') on the domain, and rows.b by
+// those of a b if they are wanted.
+base::Status derivative_of_product(RowValues& rows, bool wants_products, const poly::Domain& domain,
                                    const backend::Kernels& kernels, const std::stop_token& stop) {
   const std::span<Fr> a = rows.a.reveal_mutable();
   const std::span<Fr> b = rows.b.reveal_mutable();
-  const std::span<Fr> first = rows.products.reveal_mutable();
-  std::ranges::copy(a, first.begin());
-  ZKP_CHECK(domain.to_derivative(first, stop));
+  std::vector<UsedRows> used((a.size() + kChunk - 1) / kChunk);
   ZKP_CHECK(for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
-    tables_of(kernels).fr.multiply(&first[begin], &first[begin], &b[begin], end - begin);
+    used[begin / kChunk] = {a.subspan(begin, end - begin), b.subspan(begin, end - begin)};
   }));
-  ZKP_CHECK(domain.to_derivative(b, stop));
+  for (const std::span<Fr> values : {a, b}) ZKP_CHECK(domain.to_derivative(values, stop));
   return for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
-    tables_of(kernels).fr.multiply(&a[begin], &a[begin], &b[begin], end - begin);
-    tables_of(kernels).fr.add(&a[begin], &a[begin], &first[begin], end - begin);
-    tables_of(kernels).fr.scale(&a[begin], &a[begin], &kToStandard, end - begin);
+    std::exchange(used[begin / kChunk], {})
+        .multiply(a.subspan(begin, end - begin), b.subspan(begin, end - begin), wants_products,
+                  tables_of(kernels).fr);
   });
 }
 
 }  // namespace
 
-base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const circuit::Witness& witness,
+base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const RowFactors& factors,
                                       const backend::Kernels& kernels, std::stop_token stop) {
+  ZKP_ASSERT(factors.of_a.size() == key.wire_count && factors.of_b.size() == key.wire_count);
   const std::size_t size = key.domain_size();
   RowValues rows;
-  const auto allocate = [size](base::SecretVector<Fr>& values) {
-    values = base::SecretVector<Fr>(base::large_vector<Fr>(size));
-  };
-  parallel::invoke([&] { allocate(rows.a); }, [&] { allocate(rows.b); },
-                   [&] { allocate(rows.products); });
+  parallel::invoke([&] { rows.a = zero_rows(size); }, [&] { rows.b = zero_rows(size); });
   // After an exception in another part of the proof, oneTBB skips tasks.
-  for (const auto* values : {&rows.a, &rows.b, &rows.products}) {
-    if (values->size() != size) return cancelled();
-  }
-  const std::span<Fr> a = rows.a.reveal_mutable();
-  const std::span<Fr> b = rows.b.reveal_mutable();
-  const std::span<Fr> c = rows.products.reveal_mutable();
+  if (rows.a.size() != size || rows.b.size() != size) return cancelled();
   std::atomic<bool> changed = false;
   ZKP_CHECK(for_rows(size, stop, [&](std::size_t begin, std::size_t end) {
-    const std::size_t count = end - begin;
-    const std::span<Fr> values[] = {a.subspan(begin, count), b.subspan(begin, count)};
-    RowEvaluator evaluator(key.terms, witness.reveal(), kernels);
+    const std::span<Fr> values[] = {rows.a.reveal_mutable().subspan(begin, end - begin),
+                                    rows.b.reveal_mutable().subspan(begin, end - begin)};
+    RowEvaluator evaluator(key.terms, factors, kernels);
     if (!evaluator.add_rows(begin, values, first_term_of(begin, key.terms))) changed = true;
-    tables_of(kernels).fr.multiply(&c[begin], &a[begin], &b[begin], count);
   }));
-  if (changed) return Error{ErrorCode::data_loss, "the proving key was changed while it was used"};
+  if (changed) return key_was_changed();
   return rows;
 }
 
-std::size_t count_long(std::span<const Fr> values) {
-  return static_cast<std::size_t>(std::ranges::count_if(values, [](const Fr& value) {
-    return !value.is_zero() && curve::signed_of(value.to_standard()).bits > 64;
-  }));
+std::size_t count_long_products(const RowValues& rows, const backend::Kernels& kernels) {
+  std::atomic<std::size_t> count = 0;
+  parallel::for_chunks(rows.a.size(), kChunk, [&](std::size_t begin, std::size_t end) {
+    base::SecretVector<Fr> products(end - begin);
+    Fr* const c = products.reveal_mutable().data();
+    tables_of(kernels).fr.multiply(c, &rows.a.reveal()[begin], &rows.b.reveal()[begin],
+                                   end - begin);
+    tables_of(kernels).fr.scale(c, c, &kToStandard, end - begin);
+    count += static_cast<std::size_t>(std::ranges::count_if(
+        products.reveal(), [](const Fr& value) { return curve::signed_of(value.limb).bits > 64; }));
+  });
+  return count;
 }
 
 std::span<const Uint256> QuotientValues::quotient() const { return limbs_of(stored_quotient); }
@@ -176,19 +243,12 @@ base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
                                              const backend::Kernels& kernels,
                                              std::stop_token stop) {
   const poly::Domain domain(static_cast<std::size_t>(std::countr_zero(rows.a.size())), kernels);
-  if (kind == Quotient::coset) {
-    ZKP_CHECK(quotient_on_coset(rows, domain, stop));
-    return QuotientValues{std::move(rows.a), {}};
-  }
-  QuotientValues values;
-  if (kind == Quotient::domain) {
-    values.stored_products = base::SecretVector<Fr>::copy_of(rows.products.reveal());
-    const std::span<Fr> products = values.stored_products.reveal_mutable();
-    tables_of(kernels).fr.scale(products.data(), products.data(), &kToStandard, products.size());
-  }
-  ZKP_CHECK(derivative_of_product(rows, domain, kernels, stop));
-  values.stored_quotient = std::move(rows.a);
-  return values;
+  const bool has_products = kind == Quotient::domain;
+  ZKP_CHECK(kind == Quotient::coset
+                ? quotient_on_coset(rows, domain, kernels, stop)
+                : derivative_of_product(rows, has_products, domain, kernels, stop));
+  return QuotientValues{std::move(rows.a),
+                        has_products ? std::move(rows.b) : base::SecretVector<Fr>()};
 }
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -9,16 +9,19 @@
 // key's file has changed since it was read.
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
-// The values a = A w, b = B w and a[i] * b[i] for the witness w, in every row of the domain.
-struct RowValues {
-  base::SecretVector<Fr> a, b, products;
+// The vectors that the matrices A and B are multiplied by, with a value for each wire.
+struct RowFactors {
+  std::span<const field::Uint256> of_a, of_b;
 };
-// REQUIRES: `key` and `witness` belong to the same circuit.
-base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const circuit::Witness& witness,
+// The products a and b of the matrices and these vectors, in every row of the domain.
+struct RowValues {
+  base::SecretVector<Fr> a, b;
+};
+base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const RowFactors& factors,
                                       const backend::Kernels& kernels, std::stop_token stop);
 
-// Returns how many of the values are not between -2^64 and 2^64.
-std::size_t count_long(std::span<const Fr> values);
+// Returns how many products a[i] * b[i] are not between -2^64 and 2^64.
+std::size_t count_long_products(const RowValues& rows, const backend::Kernels& kernels);
 
 // The scalars for the points that Quotient names, in standard form. The division by the vanishing
 // polynomial is already in the points.
@@ -27,7 +30,7 @@ struct QuotientValues {
   // Returns the scalars for V, if it is used.
   [[nodiscard]] std::span<const field::Uint256> products() const;
 
-  base::SecretVector<Fr> stored_quotient, stored_products;  // Both reuse the memory of the rows.
+  base::SecretVector<Fr> stored_quotient, stored_products;
 };
 base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
                                              const backend::Kernels& kernels, std::stop_token stop);

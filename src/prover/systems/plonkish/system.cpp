@@ -80,9 +80,8 @@ class PlonkishKey final : public StepwiseKey {
     return std::make_unique<RoundByRound>(system_, key_, witness, job, msms);
   }
 
-  base::Status prepare(std::optional<base::ByteView> /*constraints*/,
-                       std::uint64_t /*memory_bytes*/, const Job& /*job*/,
-                       base::ArrayWriter& /*out*/) const override {
+  base::Result<double> prepare(const KeyPreparation& /*preparation*/, const Job& /*job*/,
+                               base::ArrayWriter& /*out*/) const override {
     return Error{ErrorCode::failed_precondition,
                  fmt::format("only Groth16 keys can be prepared, and this one is for {}",
                              system_.dialect().title)};

@@ -40,7 +40,7 @@ class StrausSums {
     const bool is_short = factor[3] == 0 && factor[2] == 0 && factor[1] >> 63 == 0;
     const curve::HalfScalars halves =
         is_short ? curve::HalfScalars{{field::Wide{factor[1]} << 64 | factor[0], false}, {0, false}}
-                 : curve::split(curve::Fr::from_standard(factor));
+                 : curve::split(factor);
     Table table{.first = static_cast<Entry>(multiples_.size())};
     table.size = add_digits(sum, halves.first, table.first);
     if (halves.second.magnitude != 0) {

@@ -4,93 +4,69 @@
 #include <utility>
 
 #include "prover/job/progress_meter.h"
-#include "prover/poly/point_ntt.h"
-#include "prover/poly/roots.h"
+#include "prover/systems/groth16/preparation/row_points.h"
 
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
-using curve::AffinePoint;
-using curve::G1Params;
 using curve::ScaleOptions;
 
-// The points U and V for each row of the domain.
-struct DomainPoints {
-  std::vector<G1Affine> u, v;
-};
-
-// Computes U and V from the key's points H, where F is the NTT and g the root of order 2 n:
-//   T = -(2 / n) diag(g^k) F H,  U = F^-1 T,  V = -F^-1 diag(k) T
-// F^-1 is F with negated indices, divided by n. That division is done with the factors of T.
-base::Result<DomainPoints> domain_points(const ProvingKeyView& key, const ScaleOptions& options) {
-  DomainPoints points{.u = key.h.copy(), .v = {}};
-  ZKP_CHECK(poly::forward_points<G1Params>(points.u, options));
-  const Fr g = poly::root_of_order(key.domain_log2 + 1);
-  const Fr scale = -Fr::from_u64(2) * Fr::from_u64(key.domain_size()).squared().inverse();
-  ZKP_CHECK(
-      curve::scale_each(points.u, [&](std::size_t k) { return scale * g.power(k); }, options));
-  points.v = points.u;
-  ZKP_CHECK(curve::scale_each(points.v, [](std::size_t k) { return -Fr::from_u64(k); }, options));
-  for (std::vector<G1Affine>* list : {&points.u, &points.v}) {
-    ZKP_CHECK(poly::forward_points<G1Params>(*list, options));
-    std::reverse(list->begin() + 1, list->end());
-  }
-  return points;
-}
-
-// Collects the points of a sum, omitting those that are infinity.
-template <class Params>
+// Collects the points of a sum, omitting those that are infinity, and makes its tables.
+template <class Point>
 class SumBuilder {
  public:
-  explicit SumBuilder(std::size_t window_bits) { sum_.window_bits = window_bits; }
-
-  void add(std::size_t number, const AffinePoint<Params>& point, bool is_long) {
+  void add(std::size_t number, const Point& point, Use use) {
     if (point.is_infinity()) return;
-    if (is_long && sum_.window_bits != 0) {
-      sum_.table_numbers.push_back(static_cast<std::uint32_t>(number));
-      sum_.table.push_back(point);
-    } else {
-      sum_.plain_numbers.push_back(static_cast<std::uint32_t>(number));
-      sum_.plain.push_back(point);
-    }
+    points_.push_back(point);
+    numbers_.push_back(static_cast<std::uint32_t>(number));
+    uses_.push_back(use);
+    counts_.add(use);
   }
-  void add_wires(base::UnalignedSpan<AffinePoint<Params>> points, const Structure& structure) {
-    for (std::size_t i = 0; i < points.size(); ++i) add(i, points[i], structure.is_long[i]);
+  void add_wires(base::UnalignedSpan<Point> points, const Structure& structure) {
+    for (std::size_t i = 0; i < points.size(); ++i) add(i, points[i], use_of_wire(structure, i));
   }
 
-  base::Result<NewSum<Params>> finish(const ScaleOptions& options) && {
-    if (sum_.window_bits == 0) return std::move(sum_);
-    if (PointCounts{sum_.table.size(), sum_.plain.size()}.table_count() > sum_.table.size()) {
-      std::ranges::copy(std::exchange(sum_.plain, {}), std::back_inserter(sum_.table));
-      std::ranges::copy(std::exchange(sum_.plain_numbers, {}),
-                        std::back_inserter(sum_.table_numbers));
+  base::Result<NewPreparedKey::Sum<Point>> finish(const Tables& tables,
+                                                  const ScaleOptions& options) && {
+    NewPreparedKey::Sum<Point> sum(3);
+    auto &plain = sum[0], &usual = sum[1], &rare = sum[2];
+    usual.row_bits = tables.usual;
+    rare.row_bits = tables.rare;
+    rare.is_rarely_used = true;
+    for (std::size_t i = 0; i < points_.size(); ++i) {
+      auto* columns = uses_[i] == Use::rarely ? &rare : &usual;
+      if (columns->row_bits == 0 || (uses_[i] == Use::short_scalar && !counts_.table_has_short())) {
+        columns = &plain;
+      }
+      columns->numbers.push_back(numbers_[i]);
+      columns->points.push_back(points_[i]);
     }
-    ZKP_CHECK(curve::extend_to_table(sum_.table, sum_.window_bits, options));
-    return std::move(sum_);
+    *this = {};
+    // The plain points stay, because a sum without any Columns would be missing.
+    const auto is_empty = [](const auto& columns) { return columns.numbers.empty(); };
+    sum.erase(std::remove_if(sum.begin() + 1, sum.end(), is_empty), sum.end());
+    for (auto& table : std::span(sum).subspan(1)) {
+      ZKP_CHECK(curve::extend_to_table(table.points, table.row_bits, options));
+    }
+    return sum;
   }
 
  private:
-  NewSum<Params> sum_;
+  std::vector<Point> points_;
+  std::vector<std::uint32_t> numbers_;
+  std::vector<Use> uses_;
+  PointCounts counts_;
 };
-
-template <class Params>
-PointCounts count_points(base::UnalignedSpan<AffinePoint<Params>> points, std::size_t first_wire,
-                         const Structure& structure) {
-  PointCounts counts;
-  for (std::size_t i = 0; i < points.size(); ++i) {
-    if (points[i].is_infinity()) continue;
-    ++(structure.is_long[first_wire + i] ? counts.long_count : counts.short_count);
-  }
-  return counts;
-}
 
 class Preparer {
  public:
   Preparer(const ProvingKeyView& key, const circuit::SparseMatrix* c, const Structure& structure)
-      : key_(key), c_(c), structure_(structure) {
-    if (c != nullptr) elimination_ = eliminate_wires(*c, structure, key.public_count);
-    take_census();
-  }
+      : key_(key),
+        c_(c),
+        structure_(structure),
+        elimination_(c != nullptr ? eliminate_wires(*c, structure, key.public_count)
+                                  : Elimination()),
+        census_(take_census(key, structure, c, elimination_)) {}
 
   [[nodiscard]] const Census& census() const { return census_; }
 
@@ -99,87 +75,111 @@ class Preparer {
     ProgressMeter meter(job.progress, total);
     const ScaleOptions options{job.kernels, job.stop,
                                [&](std::size_t count) { meter.add(double(count), "preparation"); }};
-    NewPreparedKey prepared;
-    prepared.quotient = plan.quotient;
-    prepared.max_long_products = plan.max_long_products;
-    if (plan.c_bits != 0 || plan.quotient != Quotient::coset) {
+    prepared_.quotient = plan.quotient;
+    prepared_.max_long_products = plan.max_long_products;
+    if (structure_.has_examples || plan.rows != RowReference::none) {
+      ZKP_CHECK(begin_reference(plan.rows, options));
+    }
+    if (plan.has_points_for_c()) {
       ZKP_TRY(auto builder, points_of_c(plan, options));
-      ZKP_TRY(prepared.c, std::move(builder).finish(options));
+      ZKP_TRY(prepared_.c, std::move(builder).finish(plan.c, options));
     }
-    if (plan.a_bits != 0) {
-      ZKP_TRY(prepared.a, table_of(key_.a, plan.a_bits, options));
+    if (plan.a.any()) {
+      ZKP_TRY(prepared_.a, sum_of_wires(key_.a, plan.a, options));
     }
-    if (plan.b_bits != 0) {
-      ZKP_TRY(prepared.b, table_of(key_.b2, plan.b_bits, options));
+    if (plan.b.any()) {
+      ZKP_TRY(prepared_.b, sum_of_wires(key_.b2, plan.b, options));
     }
-    if (plan.quotient == Quotient::folded) prepared.linear_check = std::move(elimination_.check);
+    if (plan.quotient == Quotient::folded) prepared_.linear_check = std::move(elimination_.check);
     meter.add(total, "preparation");
-    return prepared;
+    return std::move(prepared_);
   }
 
  private:
-  void take_census() {
-    census_.a = count_points(key_.a, 0, structure_);
-    census_.b = count_points(key_.b2, 0, structure_);
-    census_.wires_of_c = count_points(key_.c, key_.public_count + 1, structure_);
-    census_.wire_count = key_.wire_count;
-    census_.domain_size = key_.domain_size();
-    for (const Structure::Row& row : structure_.rows) {
-      if (row.has_a || row.has_b) ++census_.used_rows;
-      if (!row.has_product()) continue;
-      ++(row.has_long ? census_.products.long_count : census_.products.short_count);
-    }
-    if (c_ == nullptr) return;
-    const auto& removed = elimination_.is_removed;
-    census_.c = {std::size_t(std::count(removed.begin(), removed.end(), true)), c_->terms.size()};
-  }
-
-  template <class Params>
-  base::Result<NewSum<Params>> table_of(base::UnalignedSpan<AffinePoint<Params>> points,
-                                        std::size_t window_bits,
-                                        const ScaleOptions& options) const {
-    SumBuilder<Params> builder(window_bits);
+  template <class Point>
+  base::Result<NewPreparedKey::Sum<Point>> sum_of_wires(base::UnalignedSpan<Point> points,
+                                                        const Tables& tables,
+                                                        const ScaleOptions& options) const {
+    SumBuilder<Point> builder;
     builder.add_wires(points, structure_);
-    return std::move(builder).finish(options);
+    return std::move(builder).finish(tables, options);
   }
 
-  base::Result<SumBuilder<G1Params>> points_of_c(const Plan& plan,
-                                                 const ScaleOptions& options) const {
+  // Returns the sum of the reference's values times the points of the wires from `first_wire` on.
+  template <class Params>
+  base::Result<curve::JacobianPoint<Params>> times_reference(
+      base::UnalignedSpan<curve::AffinePoint<Params>> points, const ScaleOptions& options,
+      std::size_t first_wire = 0) const {
+    const std::span values = structure_.reference;
+    const auto used = values.subspan(std::min(first_wire, values.size()));
+    return curve::msm(points.subspan(0, used.size()), used, options.kernels,
+                      {.stop = options.stop});
+  }
+
+  // Gives the reference its constants for the key's own points.
+  base::Status begin_reference(RowReference rows, const ScaleOptions& options) {
+    ZKP_TRY(const curve::G1 a, times_reference(key_.a, options));
+    ZKP_TRY(const curve::G2 b, times_reference(key_.b2, options));
+    ZKP_TRY(const curve::G1 c, times_reference(key_.c, options, key_.public_count + 1));
+    prepared_.reference = {
+        structure_.reference, rows, {.a = a.to_affine(), .c = c.to_affine(), .b = b.to_affine()}};
+    return {};
+  }
+
+  base::Result<SumBuilder<G1Affine>> points_of_c(const Plan& plan, const ScaleOptions& options) {
     const ValueNumbers numbers(key_);
     std::vector<G1Affine> wires(key_.wire_count);
     for (std::size_t i = 0; i < key_.c.size(); ++i) wires[key_.public_count + 1 + i] = key_.c[i];
-    SumBuilder<G1Params> builder(plan.c_bits);
+    SumBuilder<G1Affine> builder;
     if (plan.quotient == Quotient::coset) {
       builder.add_wires(wires, structure_);
       for (std::size_t i = 0; i < key_.h.size(); ++i) {
-        builder.add(numbers.quotient + i, key_.h[i], true);
+        builder.add(numbers.quotient + i, key_.h[i], Use::always);
       }
       return builder;
     }
-    ZKP_TRY(const DomainPoints domain, domain_points(key_, options));
-    if (plan.quotient == Quotient::folded) ZKP_CHECK(fold(wires, domain.v, options));
+    ZKP_TRY(const RowPoints rows, row_points(key_, options));
+    ZKP_CHECK(fold_into(wires, rows, plan, options));
     builder.add_wires(wires, structure_);
     for (std::size_t i = 0; i < key_.domain_size(); ++i) {
       const Structure::Row& row = structure_.rows[i];
-      if (row.has_a || row.has_b) builder.add(numbers.quotient + i, domain.u[i], true);
+      if (row.has_a || row.has_b) {
+        builder.add(numbers.quotient + i, rows.u[i], use_of_u(row, plan.rows));
+      }
       if (row.has_product() && plan.quotient == Quotient::domain) {
-        builder.add(numbers.products + i, domain.v[i], row.has_long);
+        builder.add(numbers.products + i, rows.v[i], use_of_v(row, plan.rows));
       }
     }
     return builder;
   }
 
-  // Folds V into the wires' points, because for a valid witness w the products equal C w.
-  base::Status fold(std::span<G1Affine> wires, std::span<const G1Affine> v,
-                    const ScaleOptions& options) const {
-    std::vector<curve::Multiple> multiples;
-    for (std::uint32_t row = 0; row < c_->row_count(); ++row) {
-      if (!structure_.rows[row].has_product()) continue;
-      for (const circuit::Term& term : c_->row(row)) {
-        multiples.push_back({term.wire, row, term.coefficient});
-      }
+  // Moves all parts of the quotient that are linear in the witness to the points of the wires.
+  base::Status fold_into(std::span<G1Affine> wires, const RowPoints& rows, const Plan& plan,
+                         const ScaleOptions& options) {
+    if (plan.quotient == Quotient::folded) {
+      const auto has_product = [this](std::size_t i) { return structure_.rows[i].has_product(); };
+      ZKP_CHECK(fold_products(wires, *c_, has_product, rows, options));
     }
-    ZKP_CHECK(curve::add_multiples(wires, multiples, v, options));
+    curve::G1 constant = curve::G1::infinity();
+    if (plan.rows != RowReference::none) {
+      if (structure_.has_examples) {
+        std::vector own(wires.begin(), wires.end());
+        ZKP_CHECK(eliminate(own, plan, options));
+        ZKP_TRY(prepared_.wires_without_reference, sum_of_wires<G1Affine>(own, {}, options));
+      }
+      ZKP_TRY(constant,
+              fold_reference(wires, key_, *prepared_.reference, plan.quotient, rows, options));
+    }
+    ZKP_CHECK(eliminate(wires, plan, options));
+    if (!prepared_.reference) return {};
+    ZKP_TRY(const curve::G1 of_wires, times_reference<curve::G1Params>(wires, options));
+    prepared_.reference->constants.c = (constant + of_wires).to_affine();
+    return {};
+  }
+
+  base::Status eliminate(std::span<G1Affine> wires, const Plan& plan,
+                         const ScaleOptions& options) const {
+    if (plan.quotient != Quotient::folded) return {};
     for (const auto& round : elimination_.rounds) {
       ZKP_CHECK(curve::add_multiples(wires, round, wires, options));
     }
@@ -193,24 +193,46 @@ class Preparer {
   const circuit::SparseMatrix* const c_;
   const Structure& structure_;
   Elimination elimination_;
-  Census census_;
+  const Census census_;
+  NewPreparedKey prepared_;
 };
+
+// The analysis holds the matrix C, the elimination's multiples, and arrays of wires and rows.
+std::uint64_t analysis_bytes_of(const ProvingKeyView& key, const PrepareOptions& options) {
+  constexpr std::uint64_t kTermBytes = sizeof(circuit::Term) + sizeof(curve::Multiple);
+  constexpr std::uint64_t kWireBytes = 64;
+  // The reference is held three times at the end, and each example has a hash of each value.
+  const std::uint64_t example_bytes =
+      options.examples.empty() ? 0 : 3 * sizeof(Fr) + 8 * options.examples.size();
+  return (options.c != nullptr ? options.c->terms.size() * kTermBytes : 0) +
+         key.wire_count * (kWireBytes + example_bytes) + key.domain_size() * sizeof(Structure::Row);
+}
+
+base::Result<double> cost_without_examples(const ProvingKeyView& key,
+                                           const circuit::SparseMatrix* c,
+                                           std::uint64_t memory_bytes) {
+  ZKP_TRY(const Structure structure, structure_of(key, c));
+  const Preparer preparer(key, c, structure);
+  return cost_of_proof(choose_plan(preparer.census(), memory_bytes), preparer.census());
+}
 
 }  // namespace
 
-base::Result<NewPreparedKey> prepare(const ProvingKeyView& key, const circuit::SparseMatrix* c,
-                                     std::uint64_t memory_bytes, const Job& job) {
-  // The analysis holds the matrix C, the elimination's multiples, and arrays of wires and rows.
-  constexpr std::uint64_t kTermBytes = sizeof(circuit::Term) + sizeof(curve::Multiple);
-  constexpr std::uint64_t kWireBytes = 64;
-  const std::uint64_t analysis_bytes = (c != nullptr ? c->terms.size() * kTermBytes : 0) +
-                                       key.wire_count * kWireBytes +
-                                       key.domain_size() * sizeof(Structure::Row);
-  if (analysis_bytes > memory_bytes) return NewPreparedKey{};
-  ZKP_TRY(const Structure structure, structure_of(key, c));
-  Preparer preparer(key, c, structure);
-  const Plan plan = choose_plan(preparer.census(), memory_bytes - analysis_bytes);
-  return std::move(preparer).run(plan, job);
+base::Result<Prepared> prepare(const ProvingKeyView& key, const PrepareOptions& options,
+                               const Job& job) {
+  const std::uint64_t analysis_bytes = analysis_bytes_of(key, options);
+  if (analysis_bytes > options.memory_bytes) return Prepared{};
+  const std::uint64_t memory_bytes = options.memory_bytes - analysis_bytes;
+  std::optional<double> cost_without;
+  if (!options.examples.empty()) {
+    ZKP_TRY(cost_without, cost_without_examples(key, options.c, memory_bytes));
+  }
+  ZKP_TRY(const Structure structure, structure_of(key, options.c, options.examples));
+  Preparer preparer(key, options.c, structure);
+  const Plan plan = choose_plan(preparer.census(), memory_bytes);
+  const double cost = cost_of_proof(plan, preparer.census());
+  ZKP_TRY(NewPreparedKey prepared, std::move(preparer).run(plan, job));
+  return Prepared{std::move(prepared), std::max(0.0, 1 - cost / cost_without.value_or(cost))};
 }
 
 base::Result<NewPreparedKey> prepare(const ProvingKeyView& key, const circuit::SparseMatrix* c,

@@ -9,8 +9,6 @@
 namespace zkp::prover::groth16 {
 namespace {
 
-constexpr std::uint64_t kAnyMemory = std::uint64_t{1} << 40;
-
 Proof unblinded(const ProvingKey& key, const circuit::Witness& witness, const PreparedKey* prepared,
                 const backend::Kernels& backend = kernels(), ProveTimings* timings = nullptr) {
   base::SeededRandom random(1);
@@ -29,37 +27,82 @@ Proof answer(const ProvingKey& key, const circuit::Witness& share, const Prepare
       .reveal();
 }
 
-// Expects the plain key's results from preparations with random long wires and table widths.
+circuit::Witness random_vector(std::size_t size, base::Random& random) {
+  circuit::Witness values(size);
+  for (field::Uint256& value : values.reveal_mutable()) value = Fr::random(random).to_standard();
+  return values;
+}
+
+// Returns sets of examples: none, the witness itself, a vector that equals it nowhere, one that is
+// all 0, and several that equal it in random wires. Only the second is a witness.
+std::vector<std::vector<circuit::Witness>> example_sets(const circuit::Witness& witness,
+                                                        base::Random& random) {
+  std::vector<std::vector<circuit::Witness>> sets(5);
+  sets[1].push_back(circuit::Witness::copy_of(witness.reveal()));
+  sets[2].push_back(random_vector(witness.size(), random));
+  sets[3].emplace_back(witness.size());
+  for (int i = 0; i < 3; ++i) {
+    const auto values =
+        sets[4].emplace_back(random_vector(witness.size(), random)).reveal_mutable();
+    for (std::size_t wire = 0; wire < values.size(); ++wire) {
+      if (random.next_u64() % 3 != 0) values[wire] = witness.reveal()[wire];
+    }
+  }
+  return sets;
+}
+
+// Replaces the guesses about wires and rows by random ones, and returns a random plan.
+Plan randomize(Structure& structure, Quotient quotient, base::Random& random) {
+  const auto change = [&] { return static_cast<Change>(random.next_u64() % 3); };
+  for (auto&& is_long : structure.is_long) is_long = random.next_u64() % 5 != 0;
+  for (Change& of_wire : structure.changes) of_wire = change();
+  for (Structure::Row& row : structure.rows) {
+    row.has_long = random.next_u64() % 2 != 0;
+    row.change = change();
+  }
+  const auto bits = [&] { return random.next_u64() % 3 == 0 ? 0 : 16 + random.next_u64() % 50; };
+  const auto rows = static_cast<RowReference>(std::min<std::uint64_t>(random.next_u64() % 6, 3));
+  return {quotient,
+          quotient == Quotient::coset ? RowReference::none : rows,
+          {bits(), bits()},
+          {bits(), bits()},
+          {bits(), bits()}};
+}
+
+// Expects the plain key's results from preparations with any reference, guesses and tables.
 void expect_same_points(const Instance& made, std::uint64_t seed, const backend::Kernels& backend) {
   base::SeededRandom random(seed);
   const ProvingKey key = key_of(made.system);
   const Proof plain = unblinded(key, made.witness, nullptr);
-  circuit::Witness share(made.witness.size());
-  for (field::Uint256& value : share.reveal_mutable()) value = Fr::random(random).to_standard();
+  const circuit::Witness share = random_vector(made.witness.size(), random);
   const Proof plain_answer = answer(key, share, nullptr);
 
-  const auto bits = [&] { return random.next_u64() % 3 == 0 ? 0 : 4 + random.next_u64() % 4; };
+  const auto sets = example_sets(made.witness, random);
   for (const Quotient quotient : {Quotient::coset, Quotient::domain, Quotient::folded}) {
+    const std::size_t set = (seed + static_cast<std::size_t>(quotient)) % sets.size();
+    Structure structure = structure_of(key, &made.system.c, sets[set]).value();
+    const Plan plan = randomize(structure, quotient, random);
     SCOPED_TRACE(testing::Message() << backend.name << ", seed " << seed << ", quotient "
-                                    << static_cast<int>(quotient));
-    Structure structure = structure_of(key, &made.system.c).value();
-    for (auto&& is_long : structure.is_long) is_long = random.next_u64() % 5 != 0;
-    for (Structure::Row& row : structure.rows) row.has_long = random.next_u64() % 2 != 0;
-    const Plan plan{quotient, bits(), bits(), bits()};
-    const StoredKey stored(prepare(key, &made.system.c, structure, plan, {backend, random}).value(),
-                           key);
+                                    << int(quotient) << ", set " << set << ", " << int(plan.rows));
+    StoredKey stored(prepare(key, &made.system.c, structure, plan, {backend, random}).value(), key);
     ProveTimings timings;
     EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend, &timings), plain);
-    EXPECT_EQ(timings.msm_h == 0, stored.prepared.c.has_value()) << "the key's points were used";
+    EXPECT_EQ(timings.msm_h == 0, !stored.prepared.c.empty()) << "the key's points were used";
     EXPECT_EQ(answer(key, share, &stored.prepared), plain_answer);
     const auto proof = prove(key, made.witness, {backend, random, {}, {}, &stored.prepared});
     EXPECT_TRUE(verify(key.verifying, *public_signals_of(key, made.witness), *proof).valid);
+
+    // Without these points, a proof uses the reference however much it differs.
+    stored.prepared.wires_without_reference.clear();
+    EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend), plain);
+    stored.prepared.max_long_products = 0;
+    EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend), plain);
   }
 }
 
 // About a third of the rows are empty in A or B. A quarter of the systems have no public signals.
 TEST(Prepare, GivesThePointsOfThePlainKeyForRandomSystems) {
-  for (std::uint32_t seed = 1; seed <= 12; ++seed) {
+  for (std::uint32_t seed = 1; seed <= 30; ++seed) {
     expect_same_points(random_instance(seed, 1 + seed * 5 % 28, seed % 4), seed, kernels());
   }
 }
@@ -83,10 +126,16 @@ TEST(Prepare, GivesTheSamePointsForExtremeSystems) {
   expect_same_points(padded, 5, kernels());
 }
 
+std::size_t column_count(const PreparedKey::Sum<G1Affine>& sum) {
+  std::size_t count = 0;
+  for (const auto& columns : sum) count += columns.numbers.size();
+  return count;
+}
+
 struct PreparedChain : testing::Test {
   static NewPreparedKey made_with(const circuit::SparseMatrix* c, const Job& job,
-                                  std::uint64_t memory_bytes = kAnyMemory) {
-    return prepare(key(), c, memory_bytes, job).value();
+                                  std::uint64_t memory_bytes = ~std::uint64_t{0}) {
+    return prepare(key(), {.c = c, .memory_bytes = memory_bytes}, job).value().key;
   }
   static const Instance& chain() {
     static const Instance made = power_chain(kRounds);
@@ -105,10 +154,9 @@ struct PreparedChain : testing::Test {
 TEST_F(PreparedChain, NeedsNoPointsForPaddingAndLinearConstraints) {
   const StoredKey stored(made_with(&chain().system.c, job), key());
   ASSERT_EQ(stored.prepared.quotient, Quotient::folded);
-  const auto& c = *stored.prepared.c;
   // Points remain for the first three wires, the wires and rows of the products, and the rows of
   // the two public wires.
-  EXPECT_EQ(c.table_numbers.size() + c.plain_numbers.size(), 3 + 3 * kRounds + 3 * kRounds + 2);
+  EXPECT_EQ(column_count(stored.prepared.c), 3 + 3 * kRounds + 3 * kRounds + 2);
   EXPECT_EQ(unblinded(key(), chain().witness, &stored.prepared),
             unblinded(key(), chain().witness, nullptr));
 }
@@ -150,7 +198,7 @@ TEST_F(PreparedChain, StaysWithinItsMemory) {
   EXPECT_LE(limited, full_size / 2);
   EXPECT_GT(limited, full_size / 20);
   const NewPreparedKey nothing = made_with(&chain().system.c, job, 0);
-  EXPECT_FALSE(nothing.a || nothing.b || nothing.c);
+  EXPECT_TRUE(nothing.a.empty() && nothing.b.empty() && nothing.c.empty());
 }
 
 TEST_F(PreparedChain, ReportsProgressAndStopsAtAnyTime) {
@@ -167,15 +215,14 @@ TEST_F(PreparedChain, ReportsProgressAndStopsAtAnyTime) {
     job.progress = [&](double fraction, const char*) {
       if (fraction >= at) source.request_stop();
     };
-    EXPECT_EQ(code_of(prepare(key(), &chain().system.c, kAnyMemory, job)),
-              base::ErrorCode::cancelled);
+    EXPECT_EQ(code_of(prepare(key(), {&chain().system.c}, job)), base::ErrorCode::cancelled);
   }
 }
 
 TEST_F(PreparedChain, RefusesAKeyThatWasChanged) {
   ProvingKey changed = key();
   changed.terms[5].wire = changed.wire_count;
-  EXPECT_EQ(code_of(prepare(changed, nullptr, kAnyMemory, job)), base::ErrorCode::data_loss);
+  EXPECT_EQ(code_of(prepare(changed, {}, job)), base::ErrorCode::data_loss);
 }
 
 TEST(Structure, GuessesThatPowersAreLongAndBitsAreShort) {

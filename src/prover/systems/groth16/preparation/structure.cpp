@@ -12,7 +12,7 @@ namespace {
 struct Factor {
   std::vector<std::uint32_t> wires;  // The sorted wires, without wire 0.
   Fr constant;                       // The coefficient of wire 0, times a fixed factor.
-  bool has_terms = false;
+  std::size_t term_count = 0;
 };
 
 // Calls use(row, a, b) for each row with terms.
@@ -23,17 +23,16 @@ base::Status for_each_row(const ProvingKeyView& key, const Use& use) {
     for (Factor& factor : factors) {
       factor.wires.clear();
       factor.constant = Fr::zero();
-      factor.has_terms = false;
+      factor.term_count = 0;
     }
     const std::uint32_t row = key.terms[next].row;
     do {
       const KeyTerm term = key.terms[next];
       if (row >= key.domain_size() || term.matrix > 1 || term.wire >= key.wire_count) {
-        return base::Error{base::ErrorCode::data_loss,
-                           "the proving key was changed while it was used"};
+        return key_was_changed();
       }
       Factor& factor = factors[term.matrix];
-      factor.has_terms = true;
+      ++factor.term_count;
       if (term.wire == 0) factor.constant += Fr{std::bit_cast<field::Uint256>(term.coefficient_r2)};
       if (term.wire != 0) factor.wires.push_back(term.wire);
       ++next;
@@ -133,15 +132,36 @@ base::Result<std::vector<bool>> guess_long_wires(const ProvingKeyView& key,
 
 }  // namespace
 
-base::Result<Structure> structure_of(const ProvingKeyView& key, const circuit::SparseMatrix* c) {
+base::Result<Structure> structure_of(const ProvingKeyView& key, const circuit::SparseMatrix* c,
+                                     std::span<const circuit::Witness> examples) {
   Structure structure;
   ZKP_TRY(structure.is_long, guess_long_wires(key, c));
+  for (const bool is_long : structure.is_long) {
+    structure.changes.push_back(is_long ? Change::full : Change::small);
+  }
+  if (!examples.empty()) {
+    Examples summary = summarize(examples);
+    structure.has_examples = true;
+    structure.reference = std::move(summary.reference);
+    structure.changes = std::move(summary.changes);
+    for (std::size_t wire = 0; wire < key.wire_count; ++wire) {
+      if (summary.is_long[wire]) structure.is_long[wire] = true;
+    }
+  }
   structure.rows.resize(key.domain_size());
-  const auto has_long = [&](const Factor& factor) {
-    return std::ranges::any_of(factor.wires, [&](std::uint32_t i) { return structure.is_long[i]; });
-  };
-  ZKP_CHECK(for_each_row(key, [&](std::size_t row, const Factor& a, const Factor& b) {
-    structure.rows[row] = {a.has_terms, b.has_terms, has_long(a) || has_long(b)};
+  ZKP_CHECK(for_each_row(key, [&](std::size_t index, const Factor& a, const Factor& b) {
+    Structure::Row& row = structure.rows[index];
+    row = {.has_a = a.term_count != 0,
+           .has_b = b.term_count != 0,
+           .has_constant_a = !a.constant.is_zero(),
+           .has_constant_b = !b.constant.is_zero()};
+    for (const Factor* factor : {&a, &b}) {
+      for (const std::uint32_t wire : factor->wires) {
+        row.has_long = row.has_long || structure.is_long[wire];
+        row.change = std::max(row.change, structure.changes[wire]);
+      }
+    }
+    structure.terms_of_a += a.term_count;
   }));
   return structure;
 }

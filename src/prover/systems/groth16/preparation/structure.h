@@ -2,15 +2,18 @@
 
 #include <vector>
 
-#include "prover/systems/groth16/keys.h"
+#include "prover/systems/groth16/preparation/examples.h"
 
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
-// The facts about a circuit that a preparation needs, from the matrices and never from a witness.
+// The facts about a circuit that a preparation needs. They come from the matrices and from public
+// examples, and never from a witness that was proved.
 struct Structure {
   struct Row {
-    bool has_a = false, has_b = false;  // The row has terms in that matrix.
-    bool has_long = false;              // One of the terms has a long wire.
+    bool has_a = false, has_b = false;                    // The row has terms in that matrix.
+    bool has_long = false;                                // One of the terms has a long wire.
+    bool has_constant_a = false, has_constant_b = false;  // That matrix has a term for wire 0.
+    Change change = Change::none;                         // The largest change of the row's wires.
 
     [[nodiscard]] bool has_product() const { return has_a && has_b; }
   };
@@ -19,10 +22,18 @@ struct Structure {
   // A guess at which wires are long. A long wire holds random field elements, as in Poseidon or on
   // curves, and a short wire bits or small numbers. A wrong guess costs time or memory.
   std::vector<bool> is_long;
+
+  // Without examples, the reference is (1, 0, 0, ...), which is stored without its zeros.
+  bool has_examples = false;
+  std::vector<field::Uint256> reference = {{1}};
+  std::vector<Change> changes;  // Each wire has an entry.
+  std::size_t terms_of_a = 0;
 };
 
 // Returns data_loss if the key's file has changed.
-// REQUIRES: `c` is the matrix C of the key's circuit, or null if it is unknown.
-base::Result<Structure> structure_of(const ProvingKeyView& key, const circuit::SparseMatrix* c);
+// REQUIRES: `c` is the matrix C of the key's circuit, or null if it is unknown. Each example has
+// a value less than r for each wire.
+base::Result<Structure> structure_of(const ProvingKeyView& key, const circuit::SparseMatrix* c,
+                                     std::span<const circuit::Witness> examples = {});
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -107,18 +107,22 @@ base::Result<base::SecretBytes> Groth16Key::prove_share(base::ByteView share,
   return private_proving::write_answer(answer);
 }
 
-base::Status Groth16Key::prepare(std::optional<base::ByteView> constraints,
-                                 std::uint64_t memory_bytes, const Job& job,
-                                 base::ArrayWriter& out) const {
+base::Result<double> Groth16Key::prepare(const KeyPreparation& preparation, const Job& job,
+                                         base::ArrayWriter& out) const {
+  const auto& [constraints, references, memory_bytes] = preparation;
+  for (const circuit::Witness& reference : references) {
+    ZKP_CHECK(about(base::Subject::wtns, public_signals_of(key_, reference)));
+  }
   std::optional<circuit::SparseMatrix> c;
   if (constraints) ZKP_CHECK(check_constraints(*constraints, file_, job));
   // Reading the matrix and deriving data from it can take three times the size of the file.
   if (constraints && 3 * constraints->size() <= memory_bytes) {
     ZKP_TRY(c, formats::read_r1cs_matrix_c(*constraints));
   }
-  ZKP_TRY(auto prepared, groth16::prepare(key_, c ? &*c : nullptr, memory_bytes, job));
-  write_prepared_key(std::move(prepared), out);
-  return {};
+  ZKP_TRY(auto prepared,
+          groth16::prepare(key_, {c ? &*c : nullptr, references, memory_bytes}, job));
+  write_prepared_key(std::move(prepared.key), out);
+  return prepared.saved_by_examples;
 }
 
 base::Status Groth16Key::use_cache(base::ArrayReader part, base::SharedBytes cache) const {

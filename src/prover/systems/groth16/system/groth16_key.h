@@ -24,8 +24,8 @@ class Groth16Key final : public StepwiseKey {
   std::unique_ptr<ProofInProgress> begin_proof(const circuit::Witness& witness, const Job& job,
                                                msm::MsmRunner& msms) const override;
   base::Result<base::SecretBytes> prove_share(base::ByteView share, const Job& job) const override;
-  base::Status prepare(std::optional<base::ByteView> constraints, std::uint64_t memory_bytes,
-                       const Job& job, base::ArrayWriter& out) const override;
+  base::Result<double> prepare(const KeyPreparation& preparation, const Job& job,
+                               base::ArrayWriter& out) const override;
   base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const override;
   [[nodiscard]] CacheState cache_state() const override;
 

@@ -1,0 +1,89 @@
+#include "prover/systems/groth16/preparation/examples.h"
+
+#include <algorithm>
+
+#include "prover/curve/msm_scalars.h"
+
+namespace zkp::prover::groth16::inline ZKP_CURVE {
+namespace {
+
+using field::Uint256;
+using Values = std::span<const Uint256>;
+
+// Unused levels or slots of a circuit all compute the same values, so padding repeats. A value that
+// depends on the inputs rarely occurs more often than this in one witness.
+constexpr std::size_t kMaxRepeatsOfData = 4;
+// Two examples agree in half of their random bits. So a short value counts as constant only if the
+// examples agree in this many neighbouring wires.
+constexpr std::size_t kNeighbours = 64;
+
+// Counts how often each value occurs in all examples together.
+class Repeats {
+ public:
+  explicit Repeats(std::span<const Values> examples) {
+    hashes_.reserve(examples.size() * examples[0].size());
+    for (const Values example : examples) {
+      std::ranges::transform(example, std::back_inserter(hashes_), hash_of);
+    }
+    std::ranges::sort(hashes_);
+  }
+  [[nodiscard]] std::size_t of(const Uint256& value) const {
+    return std::ranges::equal_range(hashes_, hash_of(value)).size();
+  }
+
+ private:
+  static std::uint64_t hash_of(const Uint256& value) {
+    return value[0] + 3 * value[1] + 5 * value[2] + 7 * value[3];
+  }
+
+  std::vector<std::uint64_t> hashes_;
+};
+
+// Returns the most frequent value. Among equally frequent ones, padding wins.
+Uint256 most_frequent(std::span<const Uint256> sorted, const Repeats& repeats) {
+  if (sorted.front() == sorted.back()) return sorted.front();
+  const auto rank = [&](const Uint256& value) {
+    return std::pair(std::ranges::equal_range(sorted, value).size(), repeats.of(value));
+  };
+  return std::ranges::max(sorted, {}, rank);
+}
+
+std::vector<Values> distinct(std::span<const circuit::Witness> examples) {
+  std::vector<Values> result;
+  for (const circuit::Witness& example : examples) {
+    const auto is_same = [&](Values other) { return std::ranges::equal(other, example.reveal()); };
+    if (std::ranges::none_of(result, is_same)) result.push_back(example.reveal());
+  }
+  return result;
+}
+
+}  // namespace
+
+Examples summarize(std::span<const circuit::Witness> all_examples) {
+  const std::vector<Values> examples = distinct(all_examples);
+  const std::size_t wire_count = examples[0].size();
+  const Repeats repeats(examples);
+  Examples summary{std::vector<Uint256>(wire_count), std::vector<Change>(wire_count),
+                   std::vector<bool>(wire_count)};
+  std::vector<bool> neighbours_differ(wire_count / kNeighbours + 1, examples.size() == 1);
+  std::vector<Uint256> values(examples.size());
+  for (std::size_t wire = 0; wire < wire_count; ++wire) {
+    std::ranges::transform(examples, values.begin(), [wire](Values of) { return of[wire]; });
+    std::ranges::sort(values);
+    summary.reference[wire] = most_frequent(values, repeats);
+    summary.is_long[wire] = std::ranges::any_of(
+        values, [](const Uint256& value) { return curve::signed_of(value).bits > 64; });
+    const bool differs = examples.size() == 1 ? repeats.of(values[0]) <= kMaxRepeatsOfData
+                                              : values.front() != values.back();
+    if (differs) neighbours_differ[wire / kNeighbours] = true;
+    if (differs && summary.is_long[wire]) summary.changes[wire] = Change::full;
+  }
+  for (std::size_t wire = 0; wire < wire_count; ++wire) {
+    if (!summary.is_long[wire] && neighbours_differ[wire / kNeighbours]) {
+      summary.changes[wire] = Change::small;
+    }
+  }
+  return summary;
+}
+
+}  // namespace zkp::prover::groth16::inline ZKP_CURVE
