@@ -41,11 +41,10 @@ base::Status KeyCache::install(InUse next, const engine::Options& options) {
   return {};
 }
 
-void KeyCache::use_beside(const std::string& key_path, const engine::Options& options,
-                          engine::Cache::ReadFile read_file) {
+void KeyCache::use_beside(const std::string& key_path, const engine::Options& options) {
   const std::string path = engine::cache_path_of(key_path);
   const base::Status used = without_exceptions([&]() -> base::Status {
-    ZKP_TRY(auto cache, engine::Cache::read_beside(key_path, options.threads, read_file));
+    ZKP_TRY(auto cache, engine::Cache::read_beside(key_path, options.threads, read));
     return cache ? install({*std::move(cache), path}, options) : base::Status();
   });
   if (used.ok()) return;

@@ -28,8 +28,7 @@ class KeyCache {
   base::Status use(base::SharedBytes file, const std::string& name,
                    const prover::engine::Options& options);
   // Uses the cache in KEY_PATH.prepared, if that file exists. If that fails, in_use() says why.
-  void use_beside(const std::string& key_path, const prover::engine::Options& options,
-                  prover::engine::Cache::ReadFile read_file = read);
+  void use_beside(const std::string& key_path, const prover::engine::Options& options);
 
   // Returns the cache, or not_found if there never was one, or the error of use_beside(). If the
   // cache has caused an invalid proof, frees it and returns data_loss.

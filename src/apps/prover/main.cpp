@@ -9,6 +9,8 @@
 #include "cli/output_files/output_files.h"
 #include "files/about_file.h"
 #include "files/user_file.h"
+#include "prover/engine/cache_beside_key.h"
+#include "statement/proof_systems.h"
 
 namespace zkp::apps {
 namespace {
@@ -19,13 +21,6 @@ struct Arguments {
   std::string zkey, witness, proof, public_signals;
 };
 
-void warn_if_unused(const bindings::KeyCache& cache) {
-  const auto in_use = cache.in_use();
-  if (in_use.ok() || in_use.error().code == base::ErrorCode::not_found) return;
-  fmt::print(stderr, "Warning: {}. It is ignored; `zkp zkey prepare` makes a new one\n",
-             in_use.error().message);
-}
-
 base::Status prove(const Arguments& arguments) {
   // Check the options first, so that their errors are not blamed on a file.
   ZKP_TRY(const auto options, bindings::default_options());
@@ -34,17 +29,18 @@ base::Status prove(const Arguments& arguments) {
                             {arguments.zkey, arguments.witness}, {}));
   ZKP_TRY(const auto zkey, files::UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
-  ZKP_TRY_FILE(const auto key, arguments.zkey,
-               bindings::groth16_for(zkey.bytes()).load_key(zkey.bytes()));
+  prover::engine::CacheBesideKey cache(arguments.zkey, options.threads);
+  ZKP_TRY_FILE(const auto key, arguments.zkey, cache.load_key(zkey.bytes(), statement::kGroth16));
   ZKP_TRY_FILE(const auto flaws, arguments.zkey,
                prover::engine::find_flaws({.zkey = zkey.bytes()}));
   for (const prover::safety::Flaw& flaw : prover::safety::public_flaws(flaws)) {
     fmt::print(stderr, "Warning: {}: {}\n", arguments.zkey, flaw.text);
   }
-  bindings::KeyCache cache(*key);
-  cache.use_beside(arguments.zkey, options, prover::engine::Cache::map_file);
   ZKP_TRY_FILE(const auto proof, arguments.witness, bindings::compact_proof(*key, wtns.bytes()));
-  warn_if_unused(cache);
+  if (const auto reason = cache.why_unused(*key)) {
+    fmt::print(stderr, "Warning: {}: {}. It is ignored; `zkp zkey prepare` makes a new one\n",
+               cache.path(), *reason);
+  }
   return out.save({base::as_bytes(proof.proof_json), base::as_bytes(proof.public_signals_json)});
 }
 

@@ -8,7 +8,7 @@
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/program/proof_memory.h"
-#include "prover/engine/prepared.h"
+#include "prover/engine/cache_beside_key.h"
 
 namespace zkp::apps {
 namespace {
@@ -16,46 +16,15 @@ namespace {
 namespace engine = prover::engine;
 using prover::ProofVerdict;
 
-// The cache that `zkp zkey prepare` has put beside a key, if there is one. A cache that cannot be
-// used is ignored, with a warning on standard error.
-class OptionalCache {
- public:
-  OptionalCache(const std::string& zkey_path, unsigned threads)
-      : path_(engine::cache_path_of(zkey_path)), threads_(threads) {
-    auto cache = engine::Cache::read_beside(zkey_path, threads);
-    if (cache.ok()) {
-      cache_ = *std::move(cache);
-    } else {
-      warn_of_unused(cache.error().message);
-    }
-  }
-
-  void use_for(const prover::LoadedKey& key) const {
-    if (!cache_) return;
-    const base::Status used = cache_->use_for(key, threads_);
-    if (!used.ok()) warn_of_unused(used.error().message);
-  }
-  void use_for(const prover::WitnessProgram& program) const {
-    if (cache_) cache_->use_for(program);
-  }
-  // Warns if the key dropped the cache after an invalid proof. REQUIRES: The key has made a proof.
-  void warn_if_refuted(const prover::LoadedKey& key) const {
-    if (key.cache_state() != prover::CacheState::refuted) return;
-    warn_of_unused("it gave an invalid proof, perhaps because it was made with another .r1cs");
-  }
-
- private:
-  void warn_of_unused(std::string_view reason) const {
-    say_warning(
-        "zkp: ",
-        fmt::format("{} is not used: {}. `zkp zkey prepare` makes a new one", path_, reason),
-        base::Reason::unusable_cache);
-  }
-
-  std::string path_;
-  unsigned threads_;
-  std::optional<engine::Cache> cache_;
-};
+// A cache that cannot be used is ignored, with a warning on standard error.
+void warn_if_unused(const engine::CacheBesideKey& cache, const prover::LoadedKey& key) {
+  const std::optional<std::string> reason = cache.why_unused(key);
+  if (!reason) return;
+  say_warning(
+      "zkp: ",
+      fmt::format("{} is not used: {}. `zkp zkey prepare` makes a new one", cache.path(), *reason),
+      base::Reason::unusable_cache);
+}
 
 // The files of a proof, except for the witness.
 struct ProofArguments {
@@ -115,15 +84,13 @@ base::Status prove(const ProveArguments& arguments, const Environment& environme
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   ZKP_TRY(const auto witness, read_witness_file(engine::curve_of_file(zkey.bytes()),
                                                 std::move(wtns), arguments.witness));
-  ZKP_TRY_FILE(const auto key, arguments.zkey,
-               engine::load_key(zkey.bytes(), arguments.threads, arguments.system));
+  engine::CacheBesideKey cache(arguments.zkey, arguments.threads);
+  ZKP_TRY_FILE(const auto key, arguments.zkey, cache.load_key(zkey.bytes(), arguments.system));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
-  const OptionalCache cache(arguments.zkey, arguments.threads);
-  cache.use_for(*key);
   ZKP_CHECK(save_proof(
       arguments, arguments.witness, out, environment,
       [&](const engine::Options& options) { return engine::prove(*key, witness, options); }));
-  cache.warn_if_refuted(*key);
+  warn_if_unused(cache, *key);
   return {};
 }
 
@@ -137,25 +104,22 @@ base::Status full_prove(const FullProveArguments& arguments, const Environment& 
                                       {arguments.zkey, arguments.files.wasm, arguments.files.input},
                                       environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
+  engine::CacheBesideKey cache(arguments.zkey, arguments.threads);
   // The key is checked while this thread calculates the witness.
-  const auto load = [&] {
-    return engine::load_key(zkey.bytes(), arguments.threads, arguments.system);
-  };
+  const auto load = [&] { return cache.load_key(zkey.bytes(), arguments.system); };
   const auto key = std::async(std::launch::async, load).share();
   ZKP_TRY(const auto read, read_witness_files(arguments.files));
-  const OptionalCache cache(arguments.zkey, arguments.threads);
   cache.use_for(*read.program);
   const auto await_key = [&]() -> base::Result<const prover::LoadedKey*> {
     if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
     warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
-    cache.use_for(**key.get());
     return key.get()->get();
   };
   ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, environment,
                        [&](const engine::Options& options) {
                          return engine::full_prove(await_key, *read.program, read.inputs, options);
                        }));
-  cache.warn_if_refuted(**key.get());
+  warn_if_unused(cache, **key.get());
   return {};
 }
 

@@ -34,8 +34,8 @@ constexpr std::size_t kChecksumEnd = offsetof(CacheHead, key);
 
 CacheHead head_of(ByteView file) { return base::load_le<CacheHead>(file.data()); }
 
-Digest digest_on(unsigned threads, ByteView bytes) {
-  return parallel::run_on(threads, [bytes] { return digest_of(bytes); });
+Digest digest_on(unsigned threads, ByteView bytes, Evict evict) {
+  return parallel::run_on(threads, [=] { return digest_of(bytes, evict); });
 }
 
 base::SharedBytes shared(base::Pages pages) {
@@ -88,7 +88,7 @@ Result<NewCache> prepare(const LoadedKey& key, const Preparation& preparation,
   return cache;
 }
 
-Result<Cache> Cache::read(base::SharedBytes file, unsigned threads) {
+Result<Cache> Cache::read(base::SharedBytes file, unsigned threads, Evict evict) {
   const ByteView bytes = file.bytes;
   if (!base::as_text(bytes).starts_with({kCacheMagic.data(), kCacheMagic.size()})) {
     return Error{ErrorCode::data_loss, "it is not the cache of a prepared key"};
@@ -100,7 +100,7 @@ Result<Cache> Cache::read(base::SharedBytes file, unsigned threads) {
     return Error{ErrorCode::data_loss,
                  fmt::format("it has the version {}, want {}", head.version, kCacheVersion)};
   }
-  if (digest_on(threads, bytes.subspan(kChecksumEnd)) != head.checksum) return damaged;
+  if (digest_on(threads, bytes.subspan(kChecksumEnd), evict) != head.checksum) return damaged;
   if (reinterpret_cast<std::uintptr_t>(bytes.data()) % base::kArrayAlignment == 0) {
     return Cache(std::move(file));
   }
@@ -115,17 +115,17 @@ Result<base::SharedBytes> Cache::map_file(const std::string& path) {
 }
 
 Result<std::optional<Cache>> Cache::read_beside(const std::string& key_path, unsigned threads,
-                                                ReadFile read_file) {
+                                                ReadFile read_file, Evict evict) {
   const std::string path = cache_path_of(key_path);
   if (std::error_code unknown; !std::filesystem::exists(path, unknown)) return {std::nullopt};
   ZKP_TRY(base::SharedBytes file, read_file(path));
-  auto cache = read(std::move(file), threads);
+  auto cache = read(std::move(file), threads, evict);
   if (!cache.ok()) return cache.error().with(base::Reason::unusable_cache, base::Subject::cache);
   return {*std::move(cache)};
 }
 
-Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads) const {
-  if (digest_on(threads, zkey) != head_of(file_.bytes).key) {
+Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads, Evict evict) const {
+  if (digest_on(threads, zkey, evict) != head_of(file_.bytes).key) {
     return Error{ErrorCode::data_loss, "it is of another key"};
   }
   base::ArrayReader arrays(file_.bytes.subspan(sizeof(CacheHead)));

@@ -47,17 +47,19 @@ base::Result<NewCache> prepare(const LoadedKey& key, const Preparation& preparat
 class Cache {
  public:
   // Keeps `file`, or a copy if its address is not a multiple of 64. Fails with data_loss if the
-  // file is damaged, is not a cache, or has an unknown version.
-  static base::Result<Cache> read(base::SharedBytes file, unsigned threads = 0);
+  // file is damaged, is not a cache, or has an unknown version. See digest_of() for `evict`.
+  static base::Result<Cache> read(base::SharedBytes file, unsigned threads = 0,
+                                  Evict evict = nullptr);
 
   using ReadFile = base::Result<base::SharedBytes> (*)(const std::string& path);
   static base::Result<base::SharedBytes> map_file(const std::string& path);
   // Reads the cache beside a key's file, if there is one. Fails like `read_file` and read().
   static base::Result<std::optional<Cache>> read_beside(const std::string& key_path,
-                                                        unsigned threads,
-                                                        ReadFile read_file = map_file);
+                                                        unsigned threads, ReadFile read_file,
+                                                        Evict evict = nullptr);
 
   [[nodiscard]] base::ByteView bytes() const { return file_.bytes; }
+  [[nodiscard]] const base::SharedBytes& file() const { return file_; }
   // Makes later proofs of `key` use this cache. If the cache is damaged or belongs to another key,
   // this fails with data_loss and leaves the key unchanged.
   base::Status use_for(const LoadedKey& key, unsigned threads = 0) const;
@@ -68,7 +70,8 @@ class Cache {
   // Returns a reader of the key's part of this cache, for LoadedKey::use_cache(). The reader points
   // into the cache. Fails with data_loss if the cache belongs to another key.
   [[nodiscard]] base::Result<base::ArrayReader> part_of_key(base::ByteView zkey,
-                                                            unsigned threads = 0) const;
+                                                            unsigned threads = 0,
+                                                            Evict evict = nullptr) const;
 
  private:
   explicit Cache(base::SharedBytes file) : file_(std::move(file)) {}

@@ -69,11 +69,13 @@ base::Status check_size(const LoadedKey& key, const circuit::Witness& witness) {
 }
 
 Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads,
-                                                  std::string_view system) {
+                                                  std::string_view system, KeyPoints points) {
   const ProofSystem& reader =
       system.empty() ? system_of_key(zkey) : system_named(curve_of_file(zkey), system);
-  return about(base::Subject::zkey,
-               parallel::run_on(threads, [&] { return reader.load_key(zkey); }));
+  const auto load = [&] {
+    return points == KeyPoints::unchecked ? reader.load_key(zkey) : reader.load_checked_key(zkey);
+  };
+  return about(base::Subject::zkey, parallel::run_on(threads, load));
 }
 
 Result<circuit::Witness> calculate_witness(const WitnessProgram& program,

@@ -23,10 +23,14 @@ struct Options {
   std::function<void(std::string_view line)> log = {};
 };
 
+// Says whether the lists of points in a key still have to be checked.
+enum class KeyPoints : std::uint8_t { unchecked, checked_before };
+
 // Loads a key, and fails like ProofSystem::load_key(). If `system` names a proof system, the keys
 // of other systems are refused. REQUIRES: `zkey` outlives the result.
 base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads = 0,
-                                                        std::string_view system = {});
+                                                        std::string_view system = {},
+                                                        KeyPoints points = KeyPoints::unchecked);
 
 // Reads a .wtns for this key. Fails like Curve::read_witness().
 inline base::Result<circuit::Witness> read_witness(const LoadedKey& key, base::ByteView wtns) {

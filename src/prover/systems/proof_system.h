@@ -104,6 +104,12 @@ class ProofSystem {
   // Checks a key and loads it. A key whose proofs would not hide the witness is refused.
   // REQUIRES: `zkey` outlives the result.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
+  // Does the same for a key that load_key() has accepted before, and may skip the checks that only
+  // find damage. Whatever the key contains, its proofs are still valid and hide the witness.
+  virtual base::Result<std::unique_ptr<const LoadedKey>> load_checked_key(
+      base::ByteView zkey) const {
+    return load_key(zkey);
+  }
   // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint
   // system. The subject of an error is the r1cs or the zkey. The check can be cancelled.
   virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <optional>
+
 #include "base/bytes.h"
 #include "base/result.h"
 #include "prover/formats/points.h"
@@ -11,8 +13,10 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // `checks` applies to sections 3 to 9. The points of the header are always checked completely.
 base::Result<ProvingKey> read_zkey(base::ByteView file, formats::PointChecks checks);
-// Does the same, but the lists remain in the file. REQUIRES: `file` outlives the result.
-base::Result<ProvingKeyView> view_zkey(base::ByteView file, formats::PointChecks checks);
+// Does the same, but the lists remain in the file. Without `checks`, their points are not read.
+// REQUIRES: `file` outlives the result.
+base::Result<ProvingKeyView> view_zkey(base::ByteView file,
+                                       std::optional<formats::PointChecks> checks);
 base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView file);
 base::Result<KeySizes> read_zkey_sizes(base::ByteView file);
 

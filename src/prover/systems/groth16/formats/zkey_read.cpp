@@ -66,7 +66,8 @@ base::Status check_multiples(const formats::Container& file, const ProvingKeyHea
 
 }  // namespace
 
-base::Result<ProvingKeyView> view_zkey(base::ByteView bytes, formats::PointChecks checks) {
+base::Result<ProvingKeyView> view_zkey(base::ByteView bytes,
+                                       std::optional<formats::PointChecks> checks) {
   ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
   ProvingKeyView key;
   ZKP_TRY(static_cast<ProvingKeyHeader&>(key), read_finite_header(layout));
@@ -74,7 +75,7 @@ base::Result<ProvingKeyView> view_zkey(base::ByteView bytes, formats::PointCheck
   const auto find_points = [&]<class Point>(base::ByteView section, std::string_view name,
                                             UnalignedSpan<Point>& list) {
     list = UnalignedSpan<Point>::from_bytes(section);
-    return formats::check_points(layout.file, list, checks, name);
+    return checks ? formats::check_points(layout.file, list, *checks, name) : base::Status();
   };
   ZKP_CHECK(find_points(layout.a, "A", key.a));
   ZKP_CHECK(find_points(layout.b1, "B1", key.b1));

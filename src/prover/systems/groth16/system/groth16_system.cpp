@@ -91,7 +91,15 @@ class Groth16System final : public ProofSystem {
 
   // The subgroup of the points in section B2 needs no check, because each proof is verified.
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const override {
-    ZKP_TRY(auto key, view_zkey(zkey, formats::PointChecks::curve));
+    return load(zkey, formats::PointChecks::curve);
+  }
+  base::Result<std::unique_ptr<const LoadedKey>> load_checked_key(
+      base::ByteView zkey) const override {
+    return load(zkey, std::nullopt);
+  }
+  static base::Result<std::unique_ptr<const LoadedKey>> load(
+      base::ByteView zkey, std::optional<formats::PointChecks> checks) {
+    ZKP_TRY(auto key, view_zkey(zkey, checks));
     return std::unique_ptr<const LoadedKey>(std::make_unique<Groth16Key>(std::move(key), zkey));
   }
 

@@ -1,0 +1,37 @@
+#include "prover/engine/cache_beside_key.h"
+
+#include "base/os/file.h"
+
+namespace zkp::prover::engine {
+
+CacheBesideKey::CacheBesideKey(const std::string& key_path, unsigned threads)
+    : path_(cache_path_of(key_path)), threads_(threads) {
+  auto cache = Cache::read_beside(key_path, threads, Cache::map_file, base::MappedFile::evict);
+  if (cache.ok()) {
+    cache_ = *std::move(cache);
+  } else {
+    problem_ = cache.error().message;
+  }
+}
+
+void CacheBesideKey::use_for(const WitnessProgram& program) const {
+  if (cache_) cache_->use_for(program);
+}
+
+base::Result<std::unique_ptr<const LoadedKey>> CacheBesideKey::load_key(base::ByteView zkey,
+                                                                        std::string_view system) {
+  if (!cache_) return engine::load_key(zkey, threads_, system);
+  const auto part = cache_->part_of_key(zkey, threads_, base::MappedFile::evict);
+  ZKP_TRY(auto key, engine::load_key(zkey, threads_, system,
+                                     part.ok() ? KeyPoints::checked_before : KeyPoints::unchecked));
+  const base::Status used = part.ok() ? key->use_cache(*part, cache_->file()) : part.error();
+  if (!used.ok()) problem_ = used.error().message;
+  return key;
+}
+
+std::optional<std::string> CacheBesideKey::why_unused(const LoadedKey& key) const {
+  if (key.cache_state() != CacheState::refuted) return problem_;
+  return "it gave an invalid proof, perhaps because it was made with another .r1cs";
+}
+
+}  // namespace zkp::prover::engine
