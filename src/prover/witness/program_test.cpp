@@ -219,6 +219,21 @@ TEST(Program, TheResultOfABlockCanComeFromEitherBranch) {
             7U);
 }
 
+TEST(Program, AddsConstantsToLocalsAndToResults) {
+  constexpr std::uint8_t kIsZero = 0x45, kSubtract = 0x6b, kMultiply = 0x6c;
+  const Code local = {TestModule::kGetLocal, 0};
+  const Code one = {TestModule::kConst, 0, kIsZero};  // The translator does not know its value.
+  const auto constant = [](std::uint8_t value) { return Code{TestModule::kConst, value}; };
+  EXPECT_EQ(result_of({local, constant(7), constant(3), {kMultiply, TestModule::kAdd}}).value(),
+            22U);
+  EXPECT_EQ(result_of({constant(9), constant(2), {kSubtract}, local, {kSubtract}}).value(), 6U);
+  const Code four = concatenated({constant(3), one, {TestModule::kAdd}});
+  EXPECT_EQ(result_of({constant(9), four, {TestModule::kAdd}}).value(), 13U);
+  EXPECT_EQ(result_of({constant(9), four, {kMultiply}, one, {kSubtract}}).value(), 35U);
+  EXPECT_THAT(result_of({{TestModule::kGetLocal, 1}}).error().message,
+              HasSubstr("a local that does not exist"));
+}
+
 TEST(Program, BranchesByATable) {
   const auto branch = [](std::uint8_t index) {
     return result_of({repeated({TestModule::kBlock, kResult}, 3),

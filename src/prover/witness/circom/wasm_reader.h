@@ -40,8 +40,10 @@ class WasmReader {
   [[nodiscard]] base::ByteView rest() const { return rest_; }
 
   std::uint8_t byte() {
-    const base::ByteView one = bytes(1);
-    return one.empty() ? std::uint8_t{0} : one[0];
+    if (rest_.empty()) return fail(), std::uint8_t{0};
+    const std::uint8_t first = rest_.front();
+    rest_ = rest_.subspan(1);
+    return first;
   }
   base::ByteView bytes(std::size_t count) {
     if (count > rest_.size()) return fail(), base::ByteView{};
@@ -50,7 +52,7 @@ class WasmReader {
     return taken;
   }
   // Reads an unsigned 32-bit LEB128 number of at most five bytes.
-  std::uint32_t u32() {
+  [[gnu::always_inline]] std::uint32_t u32() {
     std::uint64_t value = 0;
     for (unsigned shift = 0; shift < 35; shift += 7) {
       const std::uint8_t next = byte();
@@ -64,7 +66,9 @@ class WasmReader {
     return 0;
   }
   // These read a signed LEB128 number and return its two's complement.
-  std::uint32_t i32() { return static_cast<std::uint32_t>(signed_number<5>()); }
+  [[gnu::always_inline]] std::uint32_t i32() {
+    return static_cast<std::uint32_t>(signed_number<5>());
+  }
   std::uint64_t i64() { return signed_number<10>(); }
   // Skips a signed or unsigned LEB128 number of at most ten bytes.
   void skip_number() {
@@ -78,7 +82,7 @@ class WasmReader {
 
  private:
   template <unsigned kMaxBytes>
-  std::uint64_t signed_number() {
+  [[gnu::always_inline]] std::uint64_t signed_number() {
     std::uint64_t value = 0;
     for (unsigned shift = 0; shift < 7 * kMaxBytes; shift += 7) {
       const std::uint8_t next = byte();

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "base/os/large_pages.h"
 #include "prover/witness/circom/wasm_reader.h"
 #include "prover/witness/wasm/field_functions.h"
 
@@ -78,8 +79,29 @@ struct Value {
   std::int32_t offset = 0;
 };
 
+// Copies a value member by member. A processor stalls if one load reads several recent stores.
+void assign(Value& to, const Value& from) {
+  to.reg = from.reg;
+  to.offset = from.offset;
+}
+
 std::int32_t wrap_to_i32(std::int64_t value) {
   return static_cast<std::int32_t>(static_cast<std::uint32_t>(value));
+}
+
+// Returns a `opcode` b if that needs no instruction. Most addresses are a register plus constants.
+[[gnu::always_inline]] inline std::optional<Value> folded(std::uint8_t opcode, const Value& a,
+                                                          const Value& b) {
+  if (opcode == Opcode::add_32 && (a.reg == 0 || b.reg == 0)) {
+    return Value{a.reg == 0 ? b.reg : a.reg, wrap_to_i32(std::int64_t{a.offset} + b.offset)};
+  }
+  if (opcode == Opcode::subtract_32 && b.reg == 0) {
+    return Value{a.reg, wrap_to_i32(std::int64_t{a.offset} - b.offset)};
+  }
+  if (opcode == Opcode::multiply_32 && a.reg == 0 && (b.reg == 0 || a.offset == 1)) {
+    return Value{b.reg, wrap_to_i32(std::int64_t{a.offset} * b.offset)};
+  }
+  return std::nullopt;
 }
 
 class FunctionTranslator {
@@ -106,6 +128,7 @@ class FunctionTranslator {
     last_target_ = position();
     blocks_.push_back({.kind = Opcode::block, .has_result = type.has_result});
     while (!blocks_.empty()) {
+      if (!dead_) fold_addresses();
       const std::uint8_t opcode = code_.byte();
       if (code_.failed()) return invalid_module("a function has no end");
       ZKP_CHECK(dead_ ? skip(opcode) : step(opcode));
@@ -143,7 +166,9 @@ class FunctionTranslator {
   };
 
   [[nodiscard]] std::uint32_t position() const { return static_cast<std::uint32_t>(out_.size()); }
-  void emit(const Instruction& instruction) { out_.push_back(instruction); }
+  [[gnu::always_inline]] void emit(const Instruction& instruction) {
+    out_.emplace_back() = instruction;
+  }
 
   // Returns the register that belongs to a position on the operand stack.
   std::uint16_t register_of(std::size_t stack_position) {
@@ -157,7 +182,8 @@ class FunctionTranslator {
       has_underflow_ = true;
       return {};
     }
-    const Value value = stack_.back();
+    Value value;
+    assign(value, stack_.back());
     stack_.pop_back();
     return value;
   }
@@ -171,8 +197,8 @@ class FunctionTranslator {
   void push(Value value) {
     const std::uint16_t own = register_of(stack_.size());
     if (value.reg > locals_ && value.reg != own) {  // The register belongs to another position.
-      move(own, value);
-      value = {own, 0};
+      move_last_use(own, {value.reg, 0});
+      value.reg = own;
     }
     stack_.push_back(value);
   }
@@ -185,8 +211,8 @@ class FunctionTranslator {
   Instruction* source_of(const Value& value) {
     if (position() == last_target_ || value.reg <= locals_ || value.offset != 0) return nullptr;
     Instruction& last = out_.back();
-    const bool calculates =
-        last.kind == Kind::integer || last.kind == Kind::load || last.kind == Kind::constant;
+    const bool calculates = last.kind == Kind::integer || last.kind == Kind::load ||
+                            last.kind == Kind::constant || last.kind == Kind::field_to_integer;
     return calculates && last.to == value.reg ? &last : nullptr;
   }
   // Moves a value that is not needed again, or redirects the instruction that calculated it.
@@ -222,6 +248,35 @@ class FunctionTranslator {
   }
   void materialize_all() {
     for (std::size_t i = first_deferred(); i < stack_.size(); ++i) materialize(i);
+  }
+
+  // Translates the next instructions as long as they only combine constants and locals, as most of
+  // a program does. They emit nothing and cannot exceed a limit, so they need none of the checks in
+  // translate(). Whatever this loop leaves is translated by step().
+  void fold_addresses() {
+    std::array<Value, 8> values;
+    std::size_t count = 0;
+    WasmReader code = code_;
+    while (count < values.size() && stack_.size() + count < kMaxDeferred) {
+      WasmReader after = code;
+      const std::uint8_t opcode = after.byte();
+      if (opcode == Opcode::constant_32) {
+        values[count++] = {0, static_cast<std::int32_t>(after.i32())};
+      } else if (opcode == Opcode::local_get) {
+        const std::uint32_t index = after.u32();
+        if (index >= locals_) break;
+        values[count++] = {static_cast<std::uint16_t>(1 + index), 0};
+      } else {
+        const auto result =
+            count < 2 ? std::nullopt : folded(opcode, values[count - 2], values[count - 1]);
+        if (!result) break;
+        --count;
+        assign(values[count - 1], *result);
+      }
+      code = after;
+    }
+    code_ = code;
+    for (std::size_t i = 0; i < count; ++i) assign(stack_.emplace_back(), values[i]);
   }
 
   // Skips an instruction of dead code, which follows an unconditional branch.
@@ -532,22 +587,15 @@ class FunctionTranslator {
   }
 
   base::Status binary(std::uint8_t opcode) {
-    const Value b = pop();
-    const Value a = pop();
-    // Addresses are mostly a register plus constants.
-    if (opcode == Opcode::add_32 && (a.reg == 0 || b.reg == 0)) {
-      const std::uint16_t reg = a.reg == 0 ? b.reg : a.reg;
-      push(Value{reg, wrap_to_i32(std::int64_t{a.offset} + b.offset)});
+    Value b = pop();
+    Value a = pop();
+    if (const auto result = folded(opcode, a, b)) {
+      push(*result);
       return {};
     }
-    if (opcode == Opcode::subtract_32 && b.reg == 0) {
-      push(Value{a.reg, wrap_to_i32(std::int64_t{a.offset} - b.offset)});
-      return {};
-    }
-    if (opcode == Opcode::multiply_32 && a.reg == 0 && (b.reg == 0 || a.offset == 1)) {
-      push(Value{b.reg, wrap_to_i32(std::int64_t{a.offset} * b.offset)});
-      return {};
-    }
+    // The interpreter's shortcuts expect the latest result in the first operand.
+    const bool commutes = opcode == Opcode::add_32 || opcode == Opcode::multiply_32;
+    if (commutes && source_of({b.reg, 0}) != nullptr) std::swap(a, b);
     emit({.kind = Kind::integer,
           .detail = opcode,
           .to = push(),
@@ -612,15 +660,15 @@ class FunctionTranslator {
 
   base::Status call_field(const FieldFunction& function) {
     const FunctionType type = function.type();
-    Instruction instruction{.kind = function.kind,
-                            .detail = static_cast<std::uint8_t>(function.op)};
+    Instruction& instruction = out_.emplace_back();
+    instruction.kind = function.kind;
+    instruction.detail = static_cast<std::uint8_t>(function.op);
     for (std::size_t i = type.parameters; i-- > 0;) {
       const Value value = pop();
       instruction.registers[i] = value.reg;
       instruction.offsets[i] = value.offset;
     }
     if (type.has_result) instruction.to = push();
-    emit(instruction);
     return {};
   }
 
@@ -643,10 +691,12 @@ class FunctionTranslator {
 base::Result<Code> translate(const Module& module) {
   const std::vector<const FieldFunction*> field_functions = find_field_functions(module);
   Code code;
-  // circom's programs have about one instruction for every 40 bytes.
+  // circom's programs have one instruction for every 8 to 40 bytes. Unused room is not touched.
   std::size_t bytes = 0;
   for (const base::ByteView body : module.bodies) bytes += body.size();
-  code.instructions.reserve(bytes / 32);
+  code.instructions.reserve(std::min(bytes / 8, kMaxInstructions));
+  base::ask_for_large_pages(code.instructions.data(),
+                            code.instructions.capacity() * sizeof(Instruction));
   for (std::size_t i = module.imports.size(); i < module.type_of.size(); ++i) {
     FunctionTranslator translator(module, field_functions, code.instructions);
     ZKP_TRY(const Function function, translator.translate(static_cast<std::uint32_t>(i)));
