@@ -22,7 +22,7 @@ namespace zkp::prover::witness::inline ZKP_CURVE {
 
 // A witness program. It is thread-safe, and copies refer to the same state.
 //
-// A program is interpreted at first. unroll() makes it 7 to 50 times faster by compiling it into
+// A program is interpreted at first. unroll() makes it 3 to 20 times faster by compiling it into
 // "steps": a straight list of operations without loops, calls or memory accesses. Inputs that the
 // steps do not cover, such as those that the circuit rejects, still go to the interpreter.
 class Program {

@@ -9,6 +9,7 @@
 
 #include "prover/formats/wtns.h"
 #include "prover/witness/circom/test_module.h"
+#include "prover/witness/machine/machine.h"
 
 namespace zkp::prover::witness {
 namespace {
@@ -275,6 +276,16 @@ TEST_F(Hostile, ShortCallsCountTowardsTheTimeout) {
   const auto witness = calculate(program, inputs_of(kWeighed), {.limits = {.time = 0ms}});
   ASSERT_FALSE(witness.ok());
   EXPECT_EQ(witness.error().code, ErrorCode::deadline_exceeded);
+}
+
+TEST_F(Hostile, ShortCallsEndWhenTheTimeIsOver) {
+  const Program program = Program::read(TestModule().assemble()).value();
+  const MachineOptions options{.time = 20ms};
+  Machine machine = Machine::start(program.image(), options).value();
+  const auto end = std::chrono::steady_clock::now() + 10s;
+  while (machine.call(program.image().get_witness, {0}).ok()) {
+    ASSERT_LT(std::chrono::steady_clock::now(), end);
+  }
 }
 
 TEST_F(Hostile, CancellationEndsAnEndlessLoop) {

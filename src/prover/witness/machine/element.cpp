@@ -2,6 +2,8 @@
 
 #include <limits>
 
+#include "prover/witness/machine/short_operators.h"
+
 namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
@@ -33,75 +35,25 @@ void set_integer(Element& to, std::int64_t value) {
 }
 
 // Returns the limbs modulo r, because the program may have stored any 256-bit number.
-Uint256 reduced_limbs(const Element& element) {
-  static_assert(kFieldBits < 256, "reducing any 256-bit number in this way needs a spare bit");
-  const Uint256 limbs{element.limbs[0], element.limbs[1], element.limbs[2], element.limbs[3]};
-  if (field::less_than(limbs, Fr::kModulus)) return limbs;
-  return Fr::montgomery_multiply(Fr::kR, limbs);
+[[gnu::always_inline]] inline Uint256 reduced_limbs(const Element& element) {
+  static_assert(kFieldBits >= 250, "a few subtractions must be enough");
+  Uint256 limbs{element.limbs[0], element.limbs[1], element.limbs[2], element.limbs[3]};
+  while (limbs[3] >= Fr::kModulus[3] && !field::less_than(limbs, Fr::kModulus)) [[unlikely]] {
+    limbs = field::reduce_once(limbs, Fr::kModulus);
+  }
+  return limbs;
 }
 
-// Tries the fast path for short operands, and returns whether it has set `result`.
-bool apply_short(FieldOperator op, std::int64_t a, std::int64_t b, Element& result) {
-  switch (op) {
-    case FieldOperator::add:
-      set_integer(result, a + b);
-      return true;
-    case FieldOperator::subtract:
-      set_integer(result, a - b);
-      return true;
-    case FieldOperator::multiply:
-      set_integer(result, a * b);
-      return true;
-    case FieldOperator::equal:
-      set_integer(result, a == b ? 1 : 0);
-      return true;
-    case FieldOperator::not_equal:
-      set_integer(result, a != b ? 1 : 0);
-      return true;
-    case FieldOperator::less:
-      set_integer(result, a < b ? 1 : 0);
-      return true;
-    case FieldOperator::greater:
-      set_integer(result, a > b ? 1 : 0);
-      return true;
-    case FieldOperator::less_or_equal:
-      set_integer(result, a <= b ? 1 : 0);
-      return true;
-    case FieldOperator::greater_or_equal:
-      set_integer(result, a >= b ? 1 : 0);
-      return true;
-    case FieldOperator::negate:
-      set_integer(result, -a);
-      return true;
-    default:
-      break;
-  }
-  if (a < 0 || b < 0) return false;
-  switch (op) {
-    case FieldOperator::bit_and:
-      set_integer(result, a & b);
-      return true;
-    case FieldOperator::bit_or:
-      set_integer(result, a | b);
-      return true;
-    case FieldOperator::bit_xor:
-      set_integer(result, a ^ b);
-      return true;
-    case FieldOperator::integer_divide:
-    case FieldOperator::modulo:
-      if (b == 0) return false;
-      set_integer(result, op == FieldOperator::modulo ? a % b : a / b);
-      return true;
-    case FieldOperator::shift_right:
-      set_integer(result, b < 32 ? a >> b : 0);
-      return true;
-    case FieldOperator::shift_left:
-      if (b > 31) return false;
-      set_integer(result, a << b);
-      return true;
-    default:
-      return false;
-  }
+// These implement Element::standard() and montgomery(). They are inlined into the frequent
+// operators, because a call would return the limbs through memory.
+[[gnu::always_inline]] inline Uint256 standard_of(const Element& element) {
+  if (!element.is_long()) return from_signed(element.value);
+  const Uint256 stored = reduced_limbs(element);
+  return (element.form & Element::kMontgomery) != 0 ? Fr{stored}.to_standard() : stored;
+}
+[[gnu::always_inline]] inline Fr montgomery_of(const Element& element) {
+  if ((element.form & Element::kMontgomery) != 0) return Fr{reduced_limbs(element)};
+  return Fr::from_standard(element.standard());
 }
 
 bool prefers_montgomery(const Element& element) {
@@ -110,24 +62,41 @@ bool prefers_montgomery(const Element& element) {
 
 void set_sum(Element& result, const Element& a, const Element& b) {
   if (prefers_montgomery(a) || prefers_montgomery(b)) {
-    set_montgomery(result, a.montgomery() + b.montgomery());
+    set_montgomery(result, montgomery_of(a) + montgomery_of(b));
   } else {
     // Addition works in either form.
-    set_standard(result, (Fr{a.standard()} + Fr{b.standard()}).limb);
+    set_standard(result, (Fr{standard_of(a)} + Fr{standard_of(b)}).limb);
   }
 }
 
 void set_difference(Element& result, const Element& a, const Element& b) {
   if (prefers_montgomery(a) || prefers_montgomery(b)) {
-    set_montgomery(result, a.montgomery() - b.montgomery());
+    set_montgomery(result, montgomery_of(a) - montgomery_of(b));
   } else {
-    set_standard(result, (Fr{a.standard()} - Fr{b.standard()}).limb);
+    set_standard(result, (Fr{standard_of(a)} - Fr{standard_of(b)}).limb);
+  }
+}
+
+// A product is in Montgomery form only if a factor is, which saves conversions where a circuit
+// works with integers and their bits.
+void set_product(Element& result, const Element& a, const Element& b) {
+  const auto is_bit = [](const Element& x) { return !x.is_long() && (x.value & ~1) == 0; };
+  if (is_bit(a) || is_bit(b)) {
+    const Element& bit = is_bit(a) ? a : b;
+    const Element& other = is_bit(a) ? b : a;
+    const Element product = bit.value == 0 ? Element{} : other;
+    result = product;
+  } else if (prefers_montgomery(a) || prefers_montgomery(b)) {
+    set_montgomery(result, montgomery_of(a) * montgomery_of(b));
+  } else {
+    // With one factor in each form, Montgomery's multiplication gives the standard form.
+    set_standard(result, (montgomery_of(a) * Fr{standard_of(b)}).limb);
   }
 }
 
 bool are_equal(const Element& a, const Element& b) {
-  if ((a.form & b.form & Element::kMontgomery) != 0) return a.montgomery() == b.montgomery();
-  return a.standard() == b.standard();
+  if ((a.form & b.form & Element::kMontgomery) != 0) return montgomery_of(a) == montgomery_of(b);
+  return standard_of(a) == standard_of(b);
 }
 
 }  // namespace
@@ -138,21 +107,8 @@ Element Element::from_standard(const Uint256& value) {
   return element;
 }
 
-bool Element::is_true() const {
-  if (!is_long()) return value != 0;
-  return (limbs[0] | limbs[1] | limbs[2] | limbs[3]) != 0;
-}
-
-Uint256 Element::standard() const {
-  if (!is_long()) return from_signed(value);
-  const Uint256 stored = reduced_limbs(*this);
-  return (form & kMontgomery) != 0 ? Fr{stored}.to_standard() : stored;
-}
-
-Fr Element::montgomery() const {
-  if ((form & kMontgomery) != 0) return Fr{reduced_limbs(*this)};
-  return Fr::from_standard(standard());
-}
+Uint256 Element::standard() const { return standard_of(*this); }
+Fr Element::montgomery() const { return montgomery_of(*this); }
 
 std::uint32_t Element::to_integer() const {
   if (!is_long()) return static_cast<std::uint32_t>(value);
@@ -162,9 +118,11 @@ std::uint32_t Element::to_integer() const {
 }
 
 bool apply(FieldOperator op, const Element& a, const Element& b, Element& result) {
-  if (!a.is_long() && (is_unary(op) || !b.is_long()) &&
-      apply_short(op, a.value, is_unary(op) ? 0 : b.value, result)) {
-    return true;
+  if (!a.is_long() && (is_unary(op) || !b.is_long())) {
+    if (const auto integer = apply_short(op, a.value, is_unary(op) ? 0 : b.value)) {
+      set_integer(result, *integer);
+      return true;
+    }
   }
   const auto set_bool = [&](bool value) { set_integer(result, value ? 1 : 0); };
   switch (op) {
@@ -175,7 +133,7 @@ bool apply(FieldOperator op, const Element& a, const Element& b, Element& result
       set_difference(result, a, b);
       break;
     case FieldOperator::multiply:
-      set_montgomery(result, a.montgomery() * b.montgomery());
+      set_product(result, a, b);
       break;
     case FieldOperator::divide:
       set_montgomery(result, a.montgomery() * b.montgomery().inverse());

@@ -25,7 +25,10 @@ struct [[gnu::packed]] Element {
   static Element from_standard(const Uint256& value);  // REQUIRES: `value` is less than r.
 
   [[nodiscard]] bool is_long() const { return (form & kLong) != 0; }
-  [[nodiscard]] bool is_true() const;  // Every element except 0 is true.
+  // Every element except 0 is true.
+  [[nodiscard]] bool is_true() const {
+    return is_long() ? (limbs[0] | limbs[1] | limbs[2] | limbs[3]) != 0 : value != 0;
+  }
   [[nodiscard]] Uint256 standard() const;
   [[nodiscard]] field::Fr montgomery() const;
   // Returns the lower 32 bits of the signed number that the element stands for.

@@ -31,6 +31,23 @@ TEST(Element, NumbersNotLessThanRAreReduced) {
   }
 }
 
+TEST(Element, ProductsAreRightInEveryForm) {
+  using field::Fr;
+  std::vector<Element> factors;
+  for (const std::int32_t value : {0, 1, 2, -1, 1 << 30}) factors.push_back({.value = value});
+  for (const Fr& value : {Fr::zero(), Fr::one(), -Fr::from_u64(3), Fr::from_u64(7).power(90)}) {
+    factors.push_back(stored(Element::kLong, value.to_standard()));
+    factors.push_back(stored(Element::kLong | Element::kMontgomery, value.limb));
+  }
+  for (const Element& a : factors) {
+    for (const Element& b : factors) {
+      Element result = a;  // The result may replace a factor.
+      ASSERT_TRUE(apply(FieldOperator::multiply, result, b, result));
+      EXPECT_EQ(result.montgomery(), a.montgomery() * b.montgomery());
+    }
+  }
+}
+
 TEST(Integers, DivisionIsTheInverseOfMultiplication) {
   // Extreme digits make long division misestimate the digits of the quotient.
   constexpr std::uint64_t kOnes = ~std::uint64_t{0};

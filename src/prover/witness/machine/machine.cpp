@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "prover/witness/machine/integer_operators.h"
+#include "prover/witness/machine/shortcuts.h"
 
 namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
@@ -58,7 +59,6 @@ base::Result<Machine> Machine::start(const Image& image, const MachineOptions& o
 base::Result<std::uint32_t> Machine::call(std::uint32_t function,
                                           std::initializer_list<std::uint32_t> arguments) {
   ZKP_ASSERT(image_->code.functions[function].type.parameters == arguments.size());
-  ZKP_CHECK(check_limits());  // Many short calls must not escape the timeout.
   auto* registers = reinterpret_cast<std::uint64_t*>(registers_.data());
   std::ranges::copy(arguments, registers + 1);
   ZKP_TRY(const std::uint64_t result, (this->*run_)(function, registers));
@@ -87,13 +87,8 @@ base::Status Machine::check_limits() const {
 template <bool kIsObserved>
 base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* const registers) {
   const Code& code = image_->code;
-  struct Caller {
-    const Instruction* next;
-    std::uint64_t* registers;
-  };
-  std::vector<Caller> callers;
+  std::vector<Caller>& callers = in_import_ ? callers_in_import_ : callers_;
   std::size_t depth = 0;  // The number of entries of `callers` that are in use.
-  std::int64_t budget = kInstructionsBetweenChecks;
   std::uint8_t* memory = memory_.data();
   std::uint64_t* r = registers;
   const std::uint64_t* const registers_end =
@@ -110,6 +105,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
     if (depth > kMaxCalls || callee.registers > registers_end - r) return false;
     r[0] = 0;
     std::fill(r + 1 + callee.type.parameters, r + 1 + callee.locals, 0);
+    budget_ -= callee.locals;
     if constexpr (kIsObserved) {
       const auto argument = callee.type.parameters > 0 ? r[1] : 0;
       observer_->enter(entered, static_cast<std::uint32_t>(argument), next, this->memory());
@@ -120,9 +116,13 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
   if (!enter(function, 0)) return too_deep();
 
   while (true) {
-    if (--budget < 0) {
+    if (!kIsObserved && next->shortcut != 0) {
+      next =
+          run_shortcuts(code, next, r, {memory, static_cast<std::size_t>(memory_bytes_)}, budget_);
+    }
+    if (--budget_ < 0) {
       ZKP_CHECK(check_limits());
-      budget = kInstructionsBetweenChecks;
+      budget_ = kInstructionsBetweenChecks;
     }
     const Instruction& i = *next++;
     const auto value = [&](std::size_t operand) {
@@ -249,7 +249,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
         const Element* const a = element(1);
         const Element* const b = is_unary(op) ? a : element(2);
         if (result == nullptr || a == nullptr || b == nullptr) return out_of_bounds();
-        if (op == FieldOperator::power) budget -= kPowerCost;
+        if (op == FieldOperator::power) budget_ -= kPowerCost;
         if (!apply(op, *a, *b, *result)) return trap("it divides by zero");
         break;
       }
@@ -266,7 +266,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
           return out_of_bounds();
         }
         std::memmove(memory + address(0), memory + address(1), static_cast<std::size_t>(size));
-        budget -= address(2);
+        budget_ -= address(2);
         break;
       }
       case Kind::field_is_true:

@@ -26,7 +26,8 @@ struct MachineOptions {
 
 // The interpreter that runs a witness program's functions. Each machine has its own memory, which
 // is initialized from the .wasm. Programs are not trusted: every memory access is checked, and
-// time, memory and the depth of calls are limited.
+// time, memory and the depth of calls are limited. Unless it is observed, a machine leaves most
+// instructions to shortcuts.h.
 class Machine {
  public:
   // REQUIRES: `image` and `options` outlive the machine.
@@ -40,6 +41,9 @@ class Machine {
   // REQUIRES: the function has as many parameters as there are arguments.
   base::Result<std::uint32_t> call(std::uint32_t function,
                                    std::initializer_list<std::uint32_t> arguments);
+
+  // Fails like call() if the time is over or a stop is requested.
+  base::Status check_limits() const;
 
   // Reports all later execution to the observer. REQUIRES: the observer outlives the machine.
   void set_observer(Observer& observer);
@@ -61,13 +65,18 @@ class Machine {
   }
 
  private:
+  // Where a function continues after a call. `next` is null if run() was the caller.
+  struct Caller {
+    const Instruction* next;
+    std::uint64_t* registers;
+  };
+
   Machine(const Image& image, const MachineOptions& options, base::Pages memory,
           base::Pages registers);
 
   // The loop is compiled twice, so that an ordinary calculation does not check for an observer.
   template <bool kIsObserved>
   base::Result<std::uint64_t> run(std::uint32_t function, std::uint64_t* registers);
-  base::Status check_limits() const;
   base::Status check_access(std::uint32_t address, std::size_t size) const;
   base::Status import(Import import, const std::array<std::uint32_t, 3>& arguments,
                       std::uint64_t* registers);
@@ -81,6 +90,11 @@ class Machine {
   base::Pages memory_;
   base::Pages registers_;
   std::uint64_t memory_bytes_;
+  // The stacks of calls are kept, because each wire is read with a call of its own.
+  std::vector<Caller> callers_, callers_in_import_;
+  // The number of instructions until the limits are checked. It lasts from call to call, so that
+  // many short calls neither escape the timeout nor read the clock each time.
+  std::int64_t budget_ = 0;
   std::vector<std::string> messages_;  // The error messages that the program has printed.
   std::string line_;                   // The log line so far, until the program ends it.
   FailedChecks failed_checks_;

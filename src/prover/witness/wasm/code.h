@@ -81,8 +81,14 @@ struct Instruction {
   std::uint16_t to = 0;
   // An operand is the sum of a register and an offset. Register 0 is always 0.
   std::array<std::uint16_t, 3> registers{};
+  // The shortcut that begins at this instruction, or 0 (see machine/shortcuts.h). Some shortcuts
+  // cover a number of similar instructions, which is `shortcut_length`.
+  std::uint8_t shortcut = 0, shortcut_length = 0;
   std::array<std::int32_t, 3> offsets{};
+
+  friend bool operator==(const Instruction&, const Instruction&) = default;
 };
+static_assert(sizeof(Instruction) == 24);
 
 struct Function {
   std::uint32_t start = 0, end = 0;  // The positions of its first instruction, and after its last.
