@@ -78,12 +78,28 @@ base::Result<Uint256> read_wire(Machine& machine, const Image& image, std::uint3
   return element.standard();
 }
 
+// Returns the signal of a wire in the program's memory, or null if read_wire() has to ask for it.
+const Element* find_wire(base::ByteView memory, const Image& image, std::uint32_t wire) {
+  if (!image.wires_are_signals) return nullptr;
+  const auto label =
+      base::load_le<std::uint32_t>(&memory[image.signals->labels_address + 4 * wire]);
+  const std::uint32_t address = image.signals->address_of(label);
+  if (address + std::uint64_t{Element::kBytes} > memory.size()) return nullptr;
+  return reinterpret_cast<const Element*>(&memory[address]);
+}
+
 // The program is not trusted, so its output is checked.
 base::Result<circuit::Witness> read_witness(Machine& machine, const Image& image) {
+  constexpr std::uint32_t kWiresBetweenChecks = 1 << 16;
   circuit::Witness witness(image.witness_size);
   std::uint32_t wire = 0;
   for (Uint256& value : witness.reveal_mutable()) {
-    ZKP_TRY(value, read_wire(machine, image, wire));
+    if (wire % kWiresBetweenChecks == 0) ZKP_CHECK(machine.check_limits());
+    if (const Element* signal = find_wire(machine.memory(), image, wire)) {
+      value = signal->is_long() ? signal->standard() : from_signed(signal->value);
+    } else {
+      ZKP_TRY(value, read_wire(machine, image, wire));
+    }
     if (!field::less_than(value, Fr::kModulus) || (wire == 0 && value != Uint256{1})) {
       return Error{ErrorCode::internal,
                    "the circuit's program returned an invalid witness: wire 0 is not 1, or a value "

@@ -62,6 +62,36 @@ TEST(Program, ReportsItsSizes) {
   EXPECT_EQ(program.input_count(), 7U);
 }
 
+// Returns weigh.wasm with another number in place of the 40 by which getWitness multiplies a label.
+base::Bytes weigh_with_element_bytes(std::uint8_t bytes) {
+  base::Bytes wasm = test_file("weigh.wasm");
+  const Module module =
+      read_module(wasm, {.module_bytes = 1 << 20, .memory_bytes = 1 << 30}).value();
+  const base::ByteView body =
+      module.bodies[module.exports.at("getWitness") - module.imports.size()];
+  const auto factor = std::ranges::search(body, base::Bytes{TestModule::kConst, 40});
+  wasm.at(static_cast<std::size_t>(&factor.back() - wasm.data())) = bytes;
+  return wasm;
+}
+
+TEST(Program, SkipsGetWitnessOnlyIfItIsThatOfCircom) {
+  EXPECT_TRUE(weigh_program().image().wires_are_signals);
+  const Program program = Program::read(weigh_with_element_bytes(0)).value();
+  EXPECT_THAT(calculate(program, inputs_of(kWeighed)).value().reveal(),
+              testing::Each(field::Uint256{1}));
+}
+
+TEST(Program, TheSignalOfAWireMustBeInTheMemory) {
+  base::Bytes wasm = test_file("weigh.wasm");
+  const Image image = weigh_program().image();
+  const base::Bytes labels =
+      initial_bytes(image.data, image.signals->labels_address, 4 * image.witness_size);
+  const auto stored = std::ranges::search(wasm, labels);
+  ASSERT_FALSE(stored.empty());
+  stored.back() = 1;  // The last wire's label is now above 2^24.
+  EXPECT_THAT(calculation_error(wasm, kWeighed).message, HasSubstr("out of bounds"));
+}
+
 TEST(Program, TheOrderOfTheInputsDoesNotMatter) {
   const Program program = weigh_program();
   const auto one = calculate(program, inputs_of(R"({"b": 7, "a": [1, 2, 3, 4, 5, 6]})"));

@@ -116,6 +116,27 @@ std::optional<SignalMemory> find_signals(const Module& module, const Code& code,
   return std::nullopt;
 }
 
+// Returns whether getWitness has exactly the instructions that circom writes for these signals.
+bool only_looks_up_signals(const Code& code, const Interface& found) {
+  constexpr std::uint8_t kLoad = 0x28, kMultiply = 0x6c, kShiftLeft = 0x74;
+  const auto labels = static_cast<std::int32_t>(found.signals->labels_address);
+  const auto signals = static_cast<std::int32_t>(found.signals->address);
+  const auto buffer = static_cast<std::int32_t>(found.buffer_address - kElementHeadBytes);
+  const auto expected = std::to_array<Instruction>({
+      {.kind = Kind::integer, .detail = kShiftLeft, .to = 3, .registers = {1}, .offsets = {0, 2}},
+      {.kind = Kind::load, .detail = kLoad, .to = 3, .registers = {3}, .offsets = {labels}},
+      {.kind = Kind::integer, .detail = kMultiply, .to = 3, .registers = {3}, .offsets = {0, 40}},
+      {.kind = Kind::move, .to = 2, .registers = {3}, .offsets = {signals}},
+      {.kind = Kind::field_copy, .registers = {0, 2}, .offsets = {buffer}},
+      {.kind = Kind::field_to_limbs, .offsets = {buffer}},
+      {.kind = Kind::leave},
+  });
+  const Function& function = code.functions[found.get_witness];
+  return std::ranges::equal(
+      std::span(code.instructions).subspan(function.start, function.end - function.start),
+      expected);
+}
+
 // Returns whether the first wires are the first signals: the constant 1, outputs and all inputs.
 bool begins_with_all_inputs(const Module& module, const Counter& counter, const Interface& found) {
   const std::uint64_t count = found.inputs.end_of_numbers();
@@ -165,6 +186,7 @@ base::Result<Interface> read_circom_2(const Module& module, const Code& code) {
         DeclaredInputs::from_hash_table(initial_bytes(module.data, table, size), found.input_count);
     found.inputs_are_wires = begins_with_all_inputs(module, *counter, found);
     found.signals = find_signals(module, code, *counter, found);
+    found.wires_are_signals = found.signals && only_looks_up_signals(code, found);
   }
   return found;
 }

@@ -52,10 +52,12 @@ struct Interface {
   std::optional<Lookups> lookups;
   // Where the signals are in memory. This is unset if the program lacks circom's usual layout.
   std::optional<SignalMemory> signals;
+  // Whether get_witness only looks up a wire in `signals`, so that it need not be called.
+  bool wires_are_signals = false;
 };
 
 // Finds the interface without running the program. Fails with invalid_argument if the module does
-// not come from circom, or was compiled for another prime.
+// not come from circom, or was compiled for another prime. REQUIRES: `code` has no shortcuts yet.
 base::Result<Interface> read_interface(const Module& module, const Code& code,
                                        const ModuleLimits& limits);
 
