@@ -185,6 +185,21 @@ TEST(StepsFile, SizesOfInputsCannotOverflow) {
   EXPECT_FALSE(steps.is_valid());
 }
 
+TEST(StepsFile, EveryPlaceOfAStepMustExist) {
+  const auto is_valid = [](StepKind kind, Step step) {
+    step.kind = static_cast<std::uint8_t>(kind);
+    return Steps{.witness_size = 9, .small_places = 3, .wide_places = 5, .steps = {step}}
+        .is_valid();
+  };
+  EXPECT_TRUE(is_valid(StepKind::wide_select, {.c = 2, .to = 4, .a = 4, .b = 4}));
+  for (const Step step : {Step{.c = 3}, Step{.to = 5}, Step{.a = 5}, Step{.b = 5}}) {
+    EXPECT_FALSE(is_valid(StepKind::wide_select, step));
+  }
+  EXPECT_TRUE(is_valid(StepKind::write_small, {.to = 8, .b = UINT32_MAX}));
+  EXPECT_FALSE(is_valid(StepKind::write_small, {.to = 9}));
+  EXPECT_FALSE(is_valid(static_cast<StepKind>(255), {}));
+}
+
 TEST(StepsFile, TheLeastRecentlyUsedFilesAreRemoved) {
   const base::TemporaryFolder folder;
   for (const char* name : {"a.steps", "b.steps", "other"}) {

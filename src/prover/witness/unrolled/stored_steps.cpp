@@ -1,5 +1,7 @@
 #include "prover/witness/unrolled/stored_steps.h"
 
+#include "base/os/large_pages.h"
+
 namespace zkp::prover::witness::inline ZKP_CURVE {
 namespace {
 
@@ -27,7 +29,10 @@ std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
   steps->inputs = in.copy<Signal>();
   steps->small_constants = in.copy<std::int64_t>();
   steps->wide_constants = in.copy<Uint256>();
-  steps->steps = in.copy<Step>();
+  const auto stored = in.view<Step>();
+  steps->steps.reserve(stored.size());
+  base::ask_for_large_pages(steps->steps.data(), stored.size_bytes());
+  steps->steps.assign(stored.begin(), stored.end());
   if (head.size() != 1 || head[0].version != kStepsVersion) return nullptr;
   steps->witness_size = head[0].witness_size;
   steps->small_places = head[0].small_places;

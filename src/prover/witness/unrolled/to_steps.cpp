@@ -495,27 +495,33 @@ bool Steps::is_valid() const {
   if (small_constants.size() > small_places || input_count + wide_constants.size() > wide_places) {
     return false;
   }
-  const auto exists = [&](std::uint32_t member, Use use) {
+  const auto end_of = [&](Use use) -> std::uint64_t {
     switch (use) {
       case Use::nothing:
-        return true;
+        return std::numeric_limits<std::uint64_t>::max();
       case Use::small:
-        return member < small_places;
+        return small_places;
       case Use::wide:
-        return member < wide_places;
+        return wide_places;
       case Use::wire:
-        return member < witness_size;
+        return witness_size;
       case Use::number:
-        return member < kFieldBits;
+        return kFieldBits;
     }
-    return false;
+    return 0;
   };
+  // Each member of a step must be below a limit for its kind. The limits of unknown kinds stay 0.
+  struct Ends {
+    std::uint64_t to, a, b, c;
+  };
+  std::vector<Ends> ends_by_kind(256);
+  for (std::size_t kind = 0; kind <= static_cast<std::size_t>(StepKind::check); ++kind) {
+    const Uses uses = uses_of(static_cast<StepKind>(kind));
+    ends_by_kind[kind] = {end_of(uses.to), end_of(uses.a), end_of(uses.b), end_of(uses.c)};
+  }
   return std::ranges::all_of(steps, [&](const Step& step) {
-    const auto kind = static_cast<StepKind>(step.kind);
-    if (kind > StepKind::check) return false;
-    const Uses uses = uses_of(kind);
-    return exists(step.to, uses.to) && exists(step.a, uses.a) && exists(step.b, uses.b) &&
-           exists(step.c, uses.c);
+    const Ends& ends = ends_by_kind[step.kind];
+    return step.to < ends.to && step.a < ends.a && step.b < ends.b && step.c < ends.c;
   });
 }
 
