@@ -33,15 +33,20 @@ void declare_calculation(CLI::App& command, CalculateArguments& arguments) {
   add_file_argument(command, "witness", arguments.witness, "Witness to write (.wtns)");
 }
 
+base::Status save_witness(OutputFiles& out, const prover::WitnessProgram& program,
+                          const prover::circuit::Witness& witness) {
+  return out.save_pieces([&](std::size_t /*file*/, const base::Append& append) {
+    return tools_of(program.curve()).witnesses().write_wtns(witness, append);
+  });
+}
+
 base::Status calculate(const CalculateArguments& arguments, const Environment& environment) {
   ZKP_TRY(auto out,
           OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
                             {arguments.files.wasm, arguments.files.input}, environment.stop));
-  ZKP_TRY(auto read, read_witness_files(arguments.files));
+  ZKP_TRY(const auto read, read_witness_files(arguments.files));
   ZKP_TRY(const auto witness, calculate_witness(read, arguments.files, environment));
-  const prover::Curve& curve = read.program->curve();
-  read = {};  // The memory is freed before the witness is copied.
-  return out.save({curve.write_witness(witness).reveal()});
+  return save_witness(out, *read.program, witness);
 }
 
 struct DebugArguments : CalculateArguments {
@@ -131,9 +136,7 @@ base::Status debug_witness(DebugArguments arguments, const Environment& environm
   ZKP_CHECK(debugger.read_constraints());
   const auto witness = debugger.calculate(environment);
   if (witness.ok()) {
-    return arguments.is_dry_run
-               ? base::Status()
-               : out.save({read.program->curve().write_witness(*witness).reveal()});
+    return arguments.is_dry_run ? base::Status() : save_witness(out, *read.program, *witness);
   }
   // A division by zero is a trap, whose code is `internal`.
   const base::ErrorCode code = witness.error().code;

@@ -1,5 +1,6 @@
 #include "prover/formats/wtns.h"
 
+#include <algorithm>
 #include <array>
 
 #include "prover/formats/generic/container.h"
@@ -35,15 +36,22 @@ base::Result<circuit::Witness> read_wtns(base::ByteView bytes, bool* was_reduced
   return witness;
 }
 
-base::SecretBytes write_wtns(const circuit::Witness& witness) {
-  const std::array sizes = {kWtnsHeaderBytes, witness.size() * sizeof(Uint256)};
-  base::SecretBytes bytes(ContainerWriter::file_size(sizes));
-  ContainerWriter writer(bytes.reveal_mutable(), kWtnsFile, sizes.size());
+base::Bytes wtns_head(std::size_t wire_count) {
+  const std::array sizes = {kWtnsHeaderBytes, wire_count * sizeof(Uint256)};
+  base::Bytes head(ContainerWriter::file_size(sizes) - sizes[1]);
+  ContainerWriter writer(head, kWtnsFile, sizes.size());
   writer.begin_section(kWtnsHeader, sizes[0]);
   write_prime<Fr>(writer);
-  writer.write_u32(static_cast<std::uint32_t>(witness.size()));
+  writer.write_u32(static_cast<std::uint32_t>(wire_count));
   writer.begin_section(kValues, sizes[1]);
-  for (const Uint256& value : witness.reveal()) writer.write(bytes_of(value));
+  return head;
+}
+
+base::SecretBytes write_wtns(const circuit::Witness& witness) {
+  const base::Bytes head = wtns_head(witness.size());
+  base::SecretBytes bytes(head.size() + witness.size() * sizeof(Uint256));
+  auto next = std::ranges::copy(head, bytes.reveal_mutable().begin()).out;
+  for (const Uint256& value : witness.reveal()) next = std::ranges::copy(bytes_of(value), next).out;
   return bytes;
 }
 

@@ -10,5 +10,7 @@ namespace zkp::prover::formats::inline ZKP_CURVE {
 // reduce them. `was_reduced` is set if a value was not below r.
 base::Result<circuit::Witness> read_wtns(base::ByteView file, bool* was_reduced = nullptr);
 base::SecretBytes write_wtns(const circuit::Witness& witness);
+// Returns the bytes of a .wtns before its values. These follow as they are in a Witness' memory.
+base::Bytes wtns_head(std::size_t wire_count);
 
 }  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -54,6 +54,9 @@ class WitnessTools {
 
   virtual base::Result<std::unique_ptr<const Constraints>> read_constraints(
       base::ByteView r1cs) const = 0;
+  // Writes the same bytes as Curve::write_witness(), without a copy of the witness.
+  virtual base::Status write_wtns(const circuit::Witness& witness,
+                                  const base::Append& out) const = 0;
   // Writes the same text as `snarkjs wtns export json`.
   virtual base::Status export_json(const circuit::Witness& witness,
                                    const base::Append& out) const = 0;

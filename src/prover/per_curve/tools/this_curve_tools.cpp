@@ -10,6 +10,7 @@
 #include "prover/explain/source_lines.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/r1cs_export.h"
+#include "prover/formats/wtns.h"
 #include "prover/per_curve/circom_program.h"
 #include "prover/per_curve/setups/key_setups.h"
 #include "prover/per_curve/this_curve.h"
@@ -87,6 +88,12 @@ class ThisCurveWitnessTools final : public WitnessTools {
     }
     add("\n]");
     return out(piece.reveal());
+  }
+
+  base::Status write_wtns(const circuit::Witness& witness, const base::Append& out) const override {
+    ZKP_CHECK(out(formats::wtns_head(witness.size())));
+    const auto values = witness.reveal();
+    return out({reinterpret_cast<const std::uint8_t*>(values.data()), values.size_bytes()});
   }
 
   base::Status check_inputs(const WitnessProgram& program,
