@@ -2,10 +2,11 @@
 //
 //   node test/perf/prepared.mjs [--rounds N] [--threads N] [--old ZKP] [--rapidsnark PROVER] [--peer COMMAND] FOLDER...
 //
-// FOLDER has circuit.zkey and witness.wtns, and may have circuit.r1cs and circuit.wasm. The key is prepared unless
-// circuit.zkey.prepared is there. --old: an earlier zkp. --peer: a program that gets the folder, loads its key, and prints
-// the milliseconds of a proof. All programs run in turn, first with a loaded key, then as whole processes, of which snarkjs
-// verifies a proof. Prints medians, quartiles, and ratios of the medians. Needs GNU time.
+// FOLDER has circuit.zkey and witness.wtns. It may have circuit.r1cs, circuit.wasm, and reference.json with the inputs of
+// another user. The key is prepared unless circuit.zkey.prepared is there. --old: an earlier zkp, which gets a cache of its own,
+// old.prepared. --peer: a program that gets the folder, loads its key, and prints the milliseconds of a proof. All programs run
+// in turn, first with a loaded key, then as whole processes, of which snarkjs verifies a proof. Prints medians, quartiles, and
+// ratios of the medians. Needs GNU time.
 import { execFileSync, execSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -61,7 +62,14 @@ function measureFolder(folder, work) {
   symlinkSync(zkey, plain); // without a cache beside it
   run(zkp, "zkey", "export", "verificationkey", zkey, key);
   const given = ["r1cs", "wasm"].map((kind) => [`--${kind}`, join(folder, `circuit.${kind}`)]).filter(([, path]) => existsSync(path));
-  const preparation = existsSync(cache) ? null : timed(work, zkp, "zkey", "prepare", zkey, ...given.flat(), ...threads);
+  const prepare = ["zkey", "prepare", zkey, ...given.flat(), ...threads];
+  const reference = join(folder, "reference.json");
+  const references = existsSync(reference) ? ["--reference", reference] : [];
+  const preparation = existsSync(cache) ? null : timed(work, zkp, ...prepare, ...references);
+  const [oldKey, oldCache] = [join(work, "old.zkey"), resolve(folder, "old.prepared")];
+  if (options.old && !existsSync(oldCache)) run(options.old, ...prepare, "--output", oldCache);
+  symlinkSync(zkey, oldKey);
+  symlinkSync(oldCache, `${oldKey}.prepared`);
 
   const loaded = (program, ...more) => () => {
     const runs = statSync(zkey).size < 100e6 ? "3" : "1";
@@ -70,7 +78,7 @@ function measureFolder(folder, work) {
   const ms = compare(`${basename(folder)}, loaded`, {
     prepared: loaded(zkp, "--cache", cache),
     plain: loaded(zkp),
-    old: options.old && loaded(options.old),
+    old: options.old && loaded(options.old, "--cache", oldCache),
     peer: options.peer && (() => ({ ms: Number(execSync(`${options.peer} "$FOLDER"`, { env: { ...process.env, FOLDER: folder } })) })),
   });
   const whole = (command, itsKey, more = threads) => (verifies) => {
@@ -81,10 +89,11 @@ function measureFolder(folder, work) {
   compare(`${basename(folder)}, process`, {
     prepared: whole([zkp, "groth16", "prove"], zkey),
     plain: whole([zkp, "groth16", "prove"], plain),
-    old: options.old && whole([options.old, "groth16", "prove"], plain),
+    old: options.old && whole([options.old, "groth16", "prove"], oldKey),
     rapidsnark: options.rapidsnark && whole([options.rapidsnark], plain, []),
   });
-  console.log(`${basename(folder)}, cache: ${(statSync(cache).size / 2 ** 20).toFixed(0)} MiB`);
+  const size = (path) => `${(statSync(path).size / 2 ** 20).toFixed(0)} MiB`;
+  console.log(`${basename(folder)}, cache: ${size(cache)}${options.old ? `, old ${size(oldCache)}` : ""}`);
   if (!preparation) return;
   console.log(
     `${basename(folder)}, preparation: ${(preparation.ms / 1000).toFixed(1)} s, ${preparation.mib.toFixed(0)} MiB, the time of ` +
