@@ -85,7 +85,7 @@ typedef struct zkp_job zkp_job;
 typedef enum zkp_stage {
   ZKP_STAGE_WITNESS = 0,
   ZKP_STAGE_PROOF = 1,
-  ZKP_STAGE_PREPARATION = 2 /* Only zkp_key_prepare() has this stage. */
+  ZKP_STAGE_PREPARATION = 2 /* The preparation of a key has only this stage. */
 } zkp_stage;
 
 /* A call runs its callbacks on any of its threads, one at a time, and never after it has returned.
@@ -155,8 +155,8 @@ ZKP_API void zkp_program_free(zkp_program* program);
 /* --- prepared keys --------------------------------------------------------------------------- */
 
 /* A prepared key has a cache of precomputed data that speeds up proofs (docs/PREPARED_KEYS.md). A
- * cache has no secrets, and is the same for all CPUs. It can also hold the translation of a witness
- * program, which zkp_full_prove() then uses.
+ * cache has nothing of any witness that was proved, and is the same for all CPUs. It can also hold
+ * the translation of a witness program, which zkp_full_prove() then uses.
  *
  * It is safe to give a key a cache while other threads prove with it. A new cache replaces the old
  * one, and an error leaves the key unchanged. A cache that is damaged or for another key or version
@@ -167,6 +167,27 @@ ZKP_API void zkp_program_free(zkp_program* program);
  * Keys for other proof systems than Groth16 give ZKP_INVALID_ARGUMENT. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
                                                const zkp_program* program, const zkp_job* job);
+
+/* An example of the circuit's values: the bytes of an input.json or of a .wtns. */
+typedef struct zkp_reference {
+  const void* data;
+  size_t size;
+} zkp_reference;
+
+/* Works like zkp_key_prepare(), and later proofs pay only for the values in which their witnesses
+ * differ from the references. The cache reveals the references, so they must be made-up or public
+ * data. The time of a proof shows roughly how much its witness differs from them.
+ *
+ * References that are inputs need `program`. All references are checked before the long work, with
+ * the errors of zkp_calculate_witness() and zkp_prove(), except that a .wtns need not satisfy the
+ * constraints. The message of such an error begins with the index, as in "references[0]: ".
+ *
+ * `saving` may be null. It gets the predicted share of a proof's time, from 0 to 1, that the
+ * references save if the witness is like them. After an error, it is 0. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare_with_references(
+    zkp_key* key, const void* r1cs, size_t r1cs_size, const zkp_program* program,
+    const zkp_reference* references, size_t reference_count, const zkp_job* job, double* saving);
+
 /* Returns the number of proofs with one key after which the application should prepare that key.
  * The library never prepares a key by itself. */
 ZKP_API unsigned zkp_proofs_before_preparing(void);

@@ -1,5 +1,7 @@
 // Implements the functions of zkp.h for prepared keys.
 #include <optional>
+#include <span>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -10,6 +12,9 @@
 
 namespace zkp::bindings {
 namespace {
+
+namespace engine = prover::engine;
+using prover::circuit::Witness;
 
 // Errors show this text in place of a path.
 constexpr const char* kCacheInMemory = "the cache in memory";
@@ -38,6 +43,60 @@ base::Status check_replaceable(const char* path) {
       fmt::format("{} is {}, which a cache does not replace", path, files::describe(kind))};
 }
 
+base::Result<Witness> read_wtns(const prover::LoadedKey& key, base::ByteView wtns) {
+  ZKP_TRY(const auto file, files::HeldFile::borrow(wtns, files::Kind::wtns));
+  ZKP_TRY(Witness witness, engine::read_witness(key, file.bytes()));
+  ZKP_CHECK(engine::check_size(key, witness));
+  // The engine checks this too, but does not say which reference is wrong.
+  if (witness.reveal()[0] != prover::field::Uint256{1}) {
+    return base::fault_in(base::Subject::wtns, base::Reason::malformed,
+                          "want the value 1 for wire 0");
+  }
+  return witness;
+}
+
+// Reads a witness, or calculates it from the circuit's inputs. `program` may be null.
+base::Result<Witness> read_reference(const zkp_reference& reference, const prover::LoadedKey& key,
+                                     const prover::WitnessProgram* program,
+                                     const engine::Options& options) {
+  ZKP_CHECK(require(reference.data, "data"));
+  const base::ByteView bytes(static_cast<const std::uint8_t*>(reference.data), reference.size);
+  if (files::kind_of_content(bytes) == files::Kind::wtns) return read_wtns(key, bytes);
+  ZKP_TRY(const auto json,
+          about(base::Subject::inputs, files::HeldFile::borrow(bytes, files::Kind::json)));
+  ZKP_TRY(const auto inputs, engine::curve_of_file(key.file()).read_inputs(json.text(), nullptr));
+  if (program == nullptr) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       "inputs need the witness program (.wasm), and none is given"}
+        .with(base::Reason::wrong_arguments, base::Subject::wasm);
+  }
+  return engine::calculate_witness(*program, inputs, options);
+}
+
+base::Result<std::vector<Witness>> read_references(std::span<const zkp_reference> references,
+                                                   const prover::LoadedKey& key,
+                                                   const prover::WitnessProgram* program,
+                                                   const engine::Options& options) {
+  if (program != nullptr) ZKP_CHECK(engine::check_one_circuit(key, *program));
+  std::vector<Witness> witnesses;
+  for (const zkp_reference& reference : references) {
+    ZKP_TRY_FILE(Witness witness, fmt::format("references[{}]", witnesses.size()),
+                 read_reference(reference, key, program, options));
+    witnesses.push_back(std::move(witness));
+  }
+  return witnesses;
+}
+
+// Makes the key use a new cache, and returns what the references save.
+base::Result<double> give_new_cache(zkp_key& key, const engine::Preparation& preparation,
+                                    const zkp_job* job) {
+  return run_job(job, [&](const engine::Options& options) -> base::Result<double> {
+    ZKP_TRY(auto cache, engine::prepare(*key.held.key, preparation, options));
+    ZKP_CHECK(key.held.cache->use(std::move(cache.file), kCacheInMemory, options));
+    return cache.saved_by_references;
+  });
+}
+
 }  // namespace
 }  // namespace zkp::bindings
 
@@ -45,9 +104,21 @@ using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has n
 
 zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
                            const zkp_program* program, const zkp_job* job) {
-  const auto step = [&](const zkp::prover::engine::Options& options) -> zkp::base::Status {
+  return zkp_key_prepare_with_references(key, r1cs, r1cs_size, program, nullptr, 0, job, nullptr);
+}
+
+zkp_error* zkp_key_prepare_with_references(zkp_key* key, const void* r1cs, size_t r1cs_size,
+                                           const zkp_program* program,
+                                           const zkp_reference* references, size_t reference_count,
+                                           const zkp_job* job, double* saving) {
+  if (saving != nullptr) *saving = 0;
+  // A failed precondition means an assertion in a reference, and later a key of another system.
+  zkp_code precondition_code = ZKP_UNSATISFIED;
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_TRY(const auto options, options_of(job));
     ZKP_CHECK(require(key, "key"));
-    zkp::prover::engine::Preparation preparation;
+    if (reference_count != 0) ZKP_CHECK(require(references, "references"));
+    engine::Preparation preparation;
     std::optional<zkp::files::HeldFile> constraints;
     if (r1cs != nullptr || r1cs_size != 0) {
       ZKP_TRY(constraints, borrow(r1cs, r1cs_size, zkp::files::Kind::r1cs, "r1cs"));
@@ -57,13 +128,19 @@ zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
     if (job != nullptr && job->preparation_memory_bytes != 0) {
       preparation.memory_bytes = job->preparation_memory_bytes;
     }
-    ZKP_TRY(auto cache, zkp::prover::engine::prepare(*key->held.key, preparation, options));
-    return key->held.cache->use(std::move(cache.file), kCacheInMemory, options);
+    ZKP_TRY(const auto witnesses, read_references({references, reference_count}, *key->held.key,
+                                                  preparation.program, options));
+    preparation.references = witnesses;
+    precondition_code = ZKP_INVALID_ARGUMENT;
+    ZKP_TRY(const double saved, give_new_cache(*key, preparation, job));
+    if (saving != nullptr) *saving = saved;
+    return {};
   };
-  return call(ZKP_INVALID_ARGUMENT, [&] { return run_job(job, step); });
+  const zkp::base::Status status = without_exceptions(work);
+  return to_handle(status, precondition_code);
 }
 
-unsigned zkp_proofs_before_preparing() { return zkp::prover::engine::kProofsBeforePreparing; }
+unsigned zkp_proofs_before_preparing() { return engine::kProofsBeforePreparing; }
 
 zkp_error* zkp_key_use_cache(zkp_key* key, const void* cache, size_t size, const zkp_job* job) {
   const auto work = [&]() -> zkp::base::Status {

@@ -14,11 +14,24 @@ namespace zkp::bindings::calls {
 namespace {
 
 using testing::HasSubstr;
+using testing::StartsWith;
+
+// This value of x has the letters of kMadeUpBytes as its bytes.
+constexpr const char* kMadeUp = R"({"x": "0x7820666f2065756c61762070752d6564616d2061", "y": "2"})";
+constexpr std::string_view kMadeUpBytes = "a made-up value of x";
 
 class Prepared : public testing::Test {
  protected:
   Outcome prepare(const zkp_job* with_job = nullptr) const {
     return finish(zkp_key_prepare(key, r1cs.data(), r1cs.size(), program, with_job));
+  }
+  Outcome prepare_with(const std::vector<std::string>& files, const zkp_program* with_program,
+                       const zkp_job* with_job = nullptr) {
+    std::vector<zkp_reference> references;
+    for (const std::string& file : files) references.push_back({file.data(), file.size()});
+    return finish(zkp_key_prepare_with_references(key, r1cs.data(), r1cs.size(), with_program,
+                                                  references.data(), references.size(), with_job,
+                                                  &saving));
   }
   static Outcome check(const zkp_key* handle) { return finish(zkp_key_check_cache(handle)); }
   static Outcome use(zkp_key* handle, std::string_view cache, const zkp_job* with_job = nullptr) {
@@ -45,6 +58,7 @@ class Prepared : public testing::Test {
   const Loaded<zkp_key> key = key_from(zkey);
   const Loaded<zkp_program> program = open_program(kProduct + "product.wasm");
   const Loaded<zkp_job> job = new_job();
+  double saving = -1;
   std::vector<double> fractions;
   std::function<void()> on_progress = [] {};
 };
@@ -164,6 +178,84 @@ TEST_F(Prepared, RefusesTheFilesOfAnotherCircuit) {
   EXPECT_EQ(check(key), ZKP_NOT_FOUND);
 }
 
+TEST_F(Prepared, ReferencesAreInputsOrWitnesses) {
+  ASSERT_EQ(prepare_with({kMadeUp, std::string(kProductInputs)}, program, watched_job()), ZKP_OK);
+  EXPECT_TRUE(std::ranges::is_sorted(fractions));
+  EXPECT_THAT(saving, testing::AllOf(testing::Ge(0), testing::Lt(1)));
+  const std::string cache = export_cache(key).bytes;
+  EXPECT_TRUE(proves(key));
+  EXPECT_TRUE(proves_product(full_prove(key, program, R"({"x": 2, "y": 3})"), 15));
+  EXPECT_EQ(full_prove(key, program, kMadeUp), ZKP_OK);
+  EXPECT_EQ(check(key), ZKP_OK);
+
+  const std::string packed = piped_through("gzip", calculate(program, kMadeUp).bytes);
+  ASSERT_EQ(prepare_with({packed, wtns}, program), ZKP_OK);
+  EXPECT_EQ(export_cache(key).bytes, cache);
+  EXPECT_EQ(prepare_with({wtns}, nullptr), ZKP_OK);
+
+  ASSERT_EQ(prepare_with({}, program), ZKP_OK);
+  EXPECT_EQ(saving, 0);
+  EXPECT_NE(export_cache(key).bytes, cache);
+}
+
+TEST_F(Prepared, ACacheRevealsItsReferenceAndNoWitnessThatWasProved) {
+  // The forms are the bytes of x, and the first bytes of its Montgomery form, x * 2^256 mod r.
+  constexpr std::string_view kSecret =
+      R"({"x": "0x7820666f2065756c6176207465726365732061", "y": "2"})";
+  const std::string forms[] = {"a secret value of x",
+                               "\xe2\x92\x9a\x35\x7f\x0e\x09\x9d\x2e\x14\xc0\x02"};
+  for (int i = 0; i < 3; ++i) ASSERT_EQ(full_prove(key, program, kSecret), ZKP_OK);
+  for (const auto& references : {std::vector<std::string>(), std::vector<std::string>{kMadeUp}}) {
+    ASSERT_EQ(prepare_with(references, program), ZKP_OK);
+    const std::string cache = export_cache(key).bytes;
+    EXPECT_EQ(cache.find(kMadeUpBytes) == std::string::npos, references.empty());
+    for (const std::string& form : forms) EXPECT_EQ(cache.find(form), std::string::npos);
+    ASSERT_EQ(full_prove(key, program, kSecret), ZKP_OK);
+  }
+}
+
+TEST_F(Prepared, AnErrorNamesItsReferenceAndComesBeforeTheWork) {
+  constexpr std::size_t kFirstValueAt = 76;
+  std::string without_one = wtns;
+  without_one[kFirstValueAt] = 2;
+  for (const auto& [wrong, blame] : std::map<std::string, std::string>{
+           {R"({"x": 1})", "wrong_input inputs"},
+           {"{", "wrong_input inputs"},
+           {zkey, "wrong_file inputs"},
+           {read(kCount + ".wtns"), "mismatch wtns"},
+           {wtns.substr(0, 100), "damaged_file wtns"},
+           {without_one, "malformed wtns"},
+       }) {
+    saving = -1;
+    const Outcome outcome = prepare_with({wtns, wrong}, program, watched_job());
+    EXPECT_EQ(outcome, ZKP_INVALID_ARGUMENT);
+    EXPECT_EQ(outcome.blame, blame);
+    EXPECT_THAT(outcome.message, StartsWith("references[1]: "));
+    EXPECT_EQ(saving, 0);
+  }
+  const Outcome without_program = prepare_with({kMadeUp}, nullptr, job);
+  EXPECT_EQ(without_program.blame, "wrong_arguments wasm");
+  EXPECT_THAT(without_program.message, StartsWith("references[0]: "));
+  EXPECT_EQ(prepare_with({kMadeUp}, open_program(kWeigh + ".wasm"), job).blame, "mismatch wasm");
+  EXPECT_TRUE(fractions.empty());
+  EXPECT_EQ(check(key), ZKP_NOT_FOUND);
+}
+
+TEST_F(Prepared, OnlyAFailedAssertionOfAReferenceIsUnsatisfied) {
+  const auto prepare_key = [](zkp_key* handle, const zkp_program* with, std::string_view file) {
+    const zkp_reference reference = {file.data(), file.size()};
+    return finish(
+        zkp_key_prepare_with_references(handle, nullptr, 0, with, &reference, 1, nullptr, nullptr));
+  };
+  const Outcome failed = prepare_key(open_key(kCount + ".zkey"), open_program(kCount + ".wasm"),
+                                     R"({"n": 1, "index": 2})");
+  EXPECT_EQ(failed, ZKP_UNSATISFIED);
+  EXPECT_EQ(failed.blame, "unsatisfied inputs");
+  EXPECT_THAT(failed.message, StartsWith("references[0]: "));
+  EXPECT_EQ(prepare_key(open_key(kProduct + "product_plonk.zkey"), nullptr, wtns),
+            ZKP_INVALID_ARGUMENT);
+}
+
 TEST_F(Prepared, SavingNeverOverwritesCircuitFiles) {
   ASSERT_EQ(prepare(), ZKP_OK);
   for (const std::string& content : {zkey, piped_through("gzip", zkey), r1cs}) {
@@ -233,10 +325,13 @@ TEST_F(Prepared, AKeyGetsCachesWhileItProves) {
 TEST_F(Prepared, NullArgumentsGiveErrors) {
   ASSERT_EQ(prepare(), ZKP_OK);
   zkp_job_set_preparation_memory(nullptr, 1);
+  const zkp_reference empty = {nullptr, 0};
   EXPECT_EQ(export_cache(nullptr), ZKP_INVALID_ARGUMENT);
   for (zkp_error* error : {
            zkp_key_prepare(nullptr, nullptr, 0, nullptr, nullptr),
            zkp_key_prepare(key, nullptr, 1, nullptr, nullptr),
+           zkp_key_prepare_with_references(key, nullptr, 0, nullptr, nullptr, 1, nullptr, nullptr),
+           zkp_key_prepare_with_references(key, nullptr, 0, nullptr, &empty, 1, nullptr, nullptr),
            zkp_key_use_cache(nullptr, "", 0, nullptr),
            zkp_key_use_cache(key, nullptr, 0, nullptr),
            zkp_key_use_cache_file(nullptr, "", nullptr),
