@@ -15,7 +15,7 @@ import {
   withAddon,
   zkey,
 } from "./native.mjs";
-import { product } from "./product.mjs";
+import { bytesOf, modulo, product, reveals, SECRET, toWtns, witnessOf } from "./product.mjs";
 import { load } from "./source.mjs";
 
 const { InProcess } = await load("provers/node/in_process.ts");
@@ -120,7 +120,8 @@ test("a request names the file that is wrong, and keeps to its memory", withAddo
 test("the addon stops a preparation", withAddon, async () => {
   const [key, stop] = [await addon.loadKey(zkey), addon.newStop()];
   addon.requestStop(stop);
-  await assert.rejects(addon.prepare(key, stop, 2 ** 30, undefined, undefined, ignore), /cancelled/);
+  const asked = addon.prepare(key, stop, 2 ** 30, undefined, undefined, [], ignore);
+  await assert.rejects(asked, /cancelled/);
   await assert.rejects(endOf({ ended: addon.prepareInIdleTime(key, stop, 2 ** 30) }), /cancelled/);
   assert.equal(addon.checkCache(key), false);
 });
@@ -145,6 +146,50 @@ test("a key that is used often is prepared once, and no file is written", withAd
   await endOf(idle[0]);
   await assertValid(await prove(key, 2));
   assert.deepEqual([hasCache(), idle.length, readdirSync(dirname(key))], [true, 1, ["circuit.zkey"]]);
+});
+
+/** The cache that a loaded key has now. */
+async function cacheIn(key) {
+  await addon.saveCache(key, join(folder, "current"));
+  return readFileSync(join(folder, "current"));
+}
+const references = [toWtns(bytesOf(witnessOf(3n ** 90n, 4n).map(modulo)))];
+
+test("a cache from idle time has nothing of any witness that was proved", withAddon, async () => {
+  const { native, idle, last } = start();
+  const inputs = text({ x: String(SECRET), y: "5" });
+  for (let i = 0; i < OFTEN; ++i) await native.fullProve(inputs, wasm, zkey, ignore);
+  await endOf(idle[0]);
+  const cache = await cacheIn(last.key);
+  assert.equal(reveals(cache, SECRET), false);
+  assert.ok(cache.equals(await cacheOf(zkey)));
+});
+
+test("a cache with references wins over one from idle time, in any order", withAddon, async () => {
+  const wanted = await cacheOf(zkey, { references });
+  assert.ok(reveals(wanted, 3n ** 90n));
+  for (const request of [{ references }, { cache: wanted }]) {
+    const early = start();
+    await early.prove(zkey, OFTEN);
+    await endOf(early.idle[0]);
+    await early.native.prepare(zkey, request);
+    await early.prove(zkey, OFTEN);
+    assert.ok((await cacheIn(early.last.key)).equals(wanted));
+    assert.equal(early.idle.length, 1);
+
+    // This preparation begins before the request, and gets no time until the request has ended.
+    let resume;
+    const paused = new Promise((resolve) => (resume = resolve));
+    const prepareInIdleTime = (...args) => paused.then(() => addon.prepareInIdleTime(...args));
+    const late = start({}, { prepareInIdleTime });
+    await late.prove(zkey, OFTEN);
+    await late.native.prepare(zkey, request);
+    resume();
+    await endOf(late.idle[0]).catch(ignore);
+    await late.prove(zkey, OFTEN);
+    assert.ok((await cacheIn(late.last.key)).equals(wanted));
+    assert.equal(late.idle.length, 1);
+  }
 });
 
 test("a wrong cache beside a key is reported once, and rebuilt in memory", withAddon, async (t) => {

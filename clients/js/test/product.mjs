@@ -25,6 +25,12 @@ export const numbersOf = (bytes) =>
   Array.from({ length: bytes.length / 32 }, (_, i) => toNumber(bytes.subarray(32 * i, 32 * i + 32)));
 export const bytesOf = (numbers) => new Uint8Array(Buffer.concat(numbers.map(toBytes)));
 
+/** Tests prove this value, and then look for it. */
+export const SECRET = 5n ** 100n;
+/** Whether the buffer has the value, in standard or in Montgomery form. */
+export const reveals = (buffer, value) =>
+  [value, modulo(value << 256n)].some((form) => buffer.includes(toBytes(form)));
+
 /** The .wtns file with these bytes as its values. */
 export function toWtns(values) {
   const numbers = (...list) => Buffer.from(Uint32Array.from(list).buffer);

@@ -55,6 +55,12 @@ export async function sloppy(verbose: boolean, { proof, publicSignals }: FullPro
   await groth16.verify({}, proof, publicSignals);
 }
 
+export async function prepared(inputs: CircuitSignals, witness: Uint8Array): Promise<boolean> {
+  const references = [inputs, witness, "made-up.json"] as const;
+  await ours.prepareKey("circuit.zkey", { references, onSaving: (saving) => saving.toFixed() });
+  return ours.prepareKey("circuit.zkey", { cache: new URL("https://example.org/key.prepared") });
+}
+
 export async function ceremony(templates: Record<string, string>) {
   const [first, second] = [{ type: "mem" }, { type: "mem" }];
   const hash: Uint8Array = await snarkjs.powersOfTau.newAccumulator({ name: "bn128" }, 8, first, console);

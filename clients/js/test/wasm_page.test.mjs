@@ -154,6 +154,52 @@ test("cacheKeys keeps a key and its cache for later pages, until the key changes
   assert.deepEqual([await visit(), entries.size], [[true, ["HEAD", "GET"]], 0], "nothing tells its version");
 });
 
+test("a stored cache is made again only for other references", withWasm, async (context) => {
+  useStorage(context);
+  const key = serve("referred.zkey", zkeyBytes, { ETag: '"1"' });
+  async function isMade(references) {
+    const [page, progress] = [await newPage({ cacheKeys: true }), []];
+    const onProgress = (fraction) => progress.push(fraction);
+    await page.prepareKey(key, { wasm: "product.wasm", references, onProgress });
+    assert.equal(await page.isValid(key), true);
+    return progress.length > 1;
+  }
+  const witness = serve("reference.wtns", readFileSync(testdata("product.wtns")));
+  const [first, second] = [[{ x: 1, y: 2 }], [new URL(witness, globalThis.location.href)]];
+  const made = [];
+  for (const references of [undefined, first, first, undefined, first, second]) {
+    made.push(await isMade(references));
+  }
+  assert.deepEqual(made, [true, true, false, false, false, true]);
+});
+
+test("a cache from a URL outlasts a cancellation, and can be kept", withWasm, async (context) => {
+  const entries = useStorage(context);
+  const warn = context.mock.method(console, "warn", () => {});
+  const key = serve("named.zkey", zkeyBytes, { ETag: '"1"' });
+  const maker = await newPage({ cacheKeys: true });
+  await maker.prepareKey(key, { wasm: "product.wasm", references: [{ x: 1, y: 2 }] });
+  const [, [stored]] = entries.values();
+  const cache = serve("named.prepared", new Uint8Array(stored), { ETag: '"1"' });
+  entries.clear();
+
+  const page = await newPage();
+  const absent = page.prepareKey(key, { cache: "absent" });
+  await assert.rejects(absent, { reason: "download_failed", subject: "cache" });
+  assert.deepEqual([await page.prepareKey(key, { cache }), await page.isValid(key)], [true, true]);
+  assert.deepEqual(requestsFor(cache), ["GET"]);
+  const stop = new AbortController();
+  await assert.rejects(page.prove(key, { signal: stop.signal, onProgress: () => stop.abort() }));
+  assert.deepEqual([await page.isValid(key), requestsFor(cache)], [true, ["GET"]]);
+
+  for (const expected of ["GET", "HEAD"]) {
+    const later = await newPage({ cacheKeys: true });
+    await later.prepareKey(key, { cache });
+    assert.deepEqual([await later.isValid(key), requestsFor(cache)], [true, [expected]]);
+  }
+  assert.equal(warn.mock.callCount(), 0);
+});
+
 test("cacheKeys does no harm where the browser refuses to store", withWasm, async (context) => {
   const key = serve("refused.zkey", zkeyBytes, { ETag: '"1"' });
   assert.equal(await (await newPage({ cacheKeys: true })).isValid(key), true);

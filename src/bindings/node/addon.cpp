@@ -7,6 +7,7 @@
 #include <node_api.h>
 #include <tuple>
 #include <utility>
+#include <vector>
 #include <zkp.h>
 
 #include "bindings/c/for_javascript.h"
@@ -17,7 +18,7 @@ namespace zkp::bindings::node {
 namespace {
 
 // Increment this when the functions change: the addon and its client are in different packages.
-constexpr std::uint32_t kInterfaceVersion = 5;
+constexpr std::uint32_t kInterfaceVersion = 6;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
@@ -111,9 +112,7 @@ napi_value size_of(Arguments& arguments) {
   } else if (const auto program = arguments.resource<zkp_program>(0)) {
     size = zkp_program_memory_bytes(program.get());
   }
-  napi_value number = nullptr;
-  napi_create_double(arguments.env(), static_cast<double>(size), &number);
-  return number;
+  return to_javascript(arguments.env(), static_cast<double>(size));
 }
 
 napi_value free_handle(Arguments& arguments) {
@@ -175,26 +174,48 @@ napi_value request_stop(Arguments& arguments) {
 }
 
 // Starts to prepare a key. The arguments are (key, stop, memoryBytes, r1cs, program).
-napi_value start_preparation(Arguments& arguments, CallOptions options) {
+napi_value start_preparation(Arguments& arguments, std::vector<std::shared_ptr<Bytes>> references,
+                             CallOptions options) {
   if (const auto stop = arguments.resource<std::stop_source>(1)) options.stop = *stop;
   auto work = [key = arguments.resource<zkp_key>(0), memory_bytes = arguments.size(2),
                r1cs = arguments.optional_resource<Bytes>(3),
-               program = arguments.optional_resource<zkp_program>(4)](zkp_job* job) {
+               program = arguments.optional_resource<zkp_program>(4),
+               references = std::move(references)](zkp_job* job) -> Outcome {
     // Zero would select the default limit.
     zkp_job_set_preparation_memory(job, std::max<std::size_t>(memory_bytes, 1));
-    return outcome_of(zkp_key_prepare(key.get(), r1cs ? r1cs->data() : nullptr,
-                                      r1cs ? r1cs->size() : 0, program.get(), job));
+    std::vector<zkp_reference> views;
+    views.reserve(references.size());
+    for (const auto& bytes : references) views.push_back({bytes->data(), bytes->size()});
+    double saving = 0;
+    zkp_error* const error = zkp_key_prepare_with_references(
+        key.get(), r1cs ? r1cs->data() : nullptr, r1cs ? r1cs->size() : 0, program.get(),
+        views.data(), views.size(), job, &saving);
+    if (error != nullptr) return failure_of(error);
+    return saving;
   };
   return start(arguments, std::move(work), options);
 }
 
 napi_value prepare(Arguments& arguments) {
-  return start_preparation(arguments,
-                           {.listener = arguments.function(5), .listens_to_progress = true});
+  return start_preparation(arguments, arguments.resources<Bytes>(5),
+                           {.listener = arguments.function(6), .listens_to_progress = true});
 }
 
+// A cache reveals its references, so a preparation that nobody has asked for has none.
 napi_value prepare_in_idle_time(Arguments& arguments) {
-  return start_preparation(arguments, {.in_idle_time = true});
+  return start_preparation(arguments, {}, {.in_idle_time = true});
+}
+
+napi_value use_cache(Arguments& arguments) {
+  const auto key = arguments.resource<zkp_key>(0);
+  if (arguments.is_text(1)) {
+    return start(arguments, [key, path = arguments.path(1)](const zkp_job* job) {
+      return outcome_of(zkp_key_use_cache_file(key.get(), path.c_str(), job));
+    });
+  }
+  return start(arguments, [key, bytes = arguments.resource<Bytes>(1)](const zkp_job* job) {
+    return outcome_of(zkp_key_use_cache(key.get(), bytes->data(), bytes->size(), job));
+  });
 }
 
 napi_value check_cache(Arguments& arguments) {
@@ -333,6 +354,7 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<request_stop>("requestStop"),
       method<prepare>("prepare"),
       method<prepare_in_idle_time>("prepareInIdleTime"),
+      method<use_cache>("useCache"),
       method<check_cache>("checkCache"),
       method<check_safety>("checkSafety"),
       method<save_cache>("saveCache"),

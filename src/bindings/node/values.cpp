@@ -33,6 +33,12 @@ napi_value make_value(napi_env env, bool truth) {
   return value;
 }
 
+napi_value make_value(napi_env env, double number) {
+  napi_value value = nullptr;
+  napi_create_double(env, number, &value);
+  return value;
+}
+
 napi_value make_value(napi_env env, Resource resource) {
   auto handle = std::make_unique<Handle>(std::move(resource));
   const auto finalize = [](napi_env, void* data, void*) { delete static_cast<Handle*>(data); };
@@ -131,12 +137,21 @@ std::span<char> Arguments::array(std::size_t index) {
   return {static_cast<char*>(data), length};
 }
 
-Resource* Arguments::handle(std::size_t index) {
+std::vector<napi_value> Arguments::elements(std::size_t index) {
+  std::uint32_t length = 0;
+  if (napi_get_array_length(env_, values_[index], &length) != napi_ok) refuse("want an array");
+  std::vector<napi_value> found(length);
+  for (std::uint32_t i = 0; i < length; ++i) napi_get_element(env_, values_[index], i, &found[i]);
+  return found;
+}
+
+Resource* Arguments::handle_in(napi_value value) {
+  napi_valuetype type = napi_undefined;
   bool is_handle = false;
   void* data = nullptr;
-  if (!has_type(index, napi_object) ||
-      napi_check_object_type_tag(env_, values_[index], &kHandleTag, &is_handle) != napi_ok ||
-      !is_handle || napi_unwrap(env_, values_[index], &data) != napi_ok) {
+  if (napi_typeof(env_, value, &type) != napi_ok || type != napi_object ||
+      napi_check_object_type_tag(env_, value, &kHandleTag, &is_handle) != napi_ok || !is_handle ||
+      napi_unwrap(env_, value, &data) != napi_ok) {
     refuse("want a handle");
     return nullptr;
   }

@@ -8,6 +8,7 @@
 #include <stop_token>
 #include <string>
 #include <variant>
+#include <vector>
 #include <zkp.h>
 
 #include "bindings/node/bytes.h"
@@ -31,9 +32,10 @@ struct Failure {
   std::string_view subject = {};
 };
 
-using Outcome = std::variant<bool, Resource, Proof, Failure>;
+using Outcome = std::variant<bool, double, Resource, Proof, Failure>;
 
-// Returns a boolean, a handle, {proof, publicSignals} or an Error, or null if `env` is ending.
+// Returns a boolean, a number, a handle, {proof, publicSignals} or an Error, or null if `env` is
+// ending.
 napi_value to_javascript(napi_env env, Outcome outcome);
 
 // Reads the arguments of one call. If an argument has the wrong type, its accessor throws a
@@ -53,13 +55,19 @@ class Arguments {
   napi_value function(std::size_t index);
   // Returns the bytes of a Uint8Array, which stay valid only until JavaScript runs again.
   std::span<char> array(std::size_t index);
-  Resource* handle(std::size_t index);
+  Resource* handle(std::size_t index) { return handle_in(values_[index]); }
 
   template <typename T>
   std::shared_ptr<T> resource(std::size_t index) {
-    if (const auto* found = std::get_if<std::shared_ptr<T>>(handle(index))) return *found;
-    refuse("the handle is freed, or of another kind");
-    return nullptr;
+    return resource_in<T>(values_[index]);
+  }
+
+  // Returns the resources of an array of handles.
+  template <typename T>
+  std::vector<std::shared_ptr<T>> resources(std::size_t index) {
+    std::vector<std::shared_ptr<T>> found;
+    for (napi_value element : elements(index)) found.push_back(resource_in<T>(element));
+    return found;
   }
 
   // Works like resource(), but returns null if the argument is `undefined`.
@@ -70,9 +78,18 @@ class Arguments {
 
  private:
   bool has_type(std::size_t index, napi_valuetype wanted) const;
+  std::vector<napi_value> elements(std::size_t index);
+  Resource* handle_in(napi_value value);
+
+  template <typename T>
+  std::shared_ptr<T> resource_in(napi_value value) {
+    if (const auto* found = std::get_if<std::shared_ptr<T>>(handle_in(value))) return *found;
+    refuse("the handle is freed, or of another kind");
+    return nullptr;
+  }
 
   napi_env env_;
-  std::array<napi_value, 6> values_ = {};
+  std::array<napi_value, 7> values_ = {};
   bool ok_ = true;
 };
 

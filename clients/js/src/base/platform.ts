@@ -19,6 +19,10 @@ export interface NativeProof {
 export interface NativePreparation {
   r1cs?: NativeFile;
   wasm?: NativeFile;
+  /** Each is the content of an input.json or of a .wtns. */
+  references?: Uint8Array[];
+  /** An existing cache, which is used instead of making one. */
+  cache?: NativeFile;
   saveTo?: string;
   memoryBytes?: number;
   signal?: AbortSignal;
@@ -46,8 +50,8 @@ export interface NativeProver {
   prove(witness: Uint8Array, zkey: NativeFile, system: System, options?: ProverOptions): Promise<NativeProof>;
   /** Only in process. Returns a .wtns file. */
   calculateWitness?(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array>;
-  /** Only in process. */
-  prepare?(zkey: NativeFile, preparation: NativePreparation): Promise<void>;
+  /** Only in process. Returns what the references save, if it has made a cache. */
+  prepare?(zkey: NativeFile, preparation: NativePreparation): Promise<number | undefined>;
   /** Frees what is cached. Calls under way finish, and later ones work. */
   release(): Promise<void>;
 }

@@ -1,9 +1,10 @@
 // Files as streams, and keys that outlast the page in the Cache API, if the browser lets them.
 import { blamed } from "../base/errors.js";
 import { piecesOf } from "../formats/unpack.js";
-import type { Source } from "../provers/wasm/host.js";
+import type { CacheSource, Source } from "../provers/wasm/host.js";
 
 const [KEYS, CACHES] = ["zkp-network keys", "zkp-network prepared keys"];
+const REFERENCES_HEADER = "Zkp-References";
 
 function failDownload(error: unknown): never {
   throw (error as Error)?.name === "AbortError" ? error : blamed(error, { reason: "download_failed" });
@@ -50,7 +51,7 @@ function versionOf({ headers }: Response): string | undefined {
   return headers.get("ETag") ?? (modified ? `${modified} ${headers.get("Content-Length")}` : undefined);
 }
 
-/** Uses a stored key only after its server has said that it is the current one. */
+/** Uses a stored file only after its server has said that it is the current one. */
 export async function openKept(url: string, signal: AbortSignal): Promise<Source> {
   const stored = await inStore(KEYS, (store) => store.match(url, { ignoreVary: true }));
   if (stored) {
@@ -67,14 +68,21 @@ export async function openKept(url: string, signal: AbortSignal): Promise<Source
 }
 
 /** The module checks that it belongs to the key. */
-export async function openCache(keyUrl: string): Promise<Source | undefined> {
+export async function openCache(keyUrl: string): Promise<CacheSource | undefined> {
   const stored = await inStore(CACHES, (store) => store.match(keyUrl));
-  return stored && sourceOfResponse(`the stored cache of ${keyUrl}`, stored);
+  if (!stored) return undefined;
+  const referencesDigest = stored.headers.get(REFERENCES_HEADER) || undefined;
+  return { ...sourceOfResponse(`the stored cache of ${keyUrl}`, stored), referencesDigest };
 }
 
-export async function keepCache(keyUrl: string, exportCache: () => Promise<Uint8Array>): Promise<void> {
+export async function keepCache(
+  keyUrl: string,
+  exportCache: () => Promise<Uint8Array>,
+  referencesDigest = "",
+): Promise<void> {
   await inStore(CACHES, async (store) => {
     const cache = await exportCache();
-    await store.put(keyUrl, new Response(cache as BodyInit, { headers: { "Content-Length": `${cache.length}` } }));
+    const headers = { "Content-Length": `${cache.length}`, [REFERENCES_HEADER]: referencesDigest };
+    await store.put(keyUrl, new Response(cache as BodyInit, { headers }));
   });
 }

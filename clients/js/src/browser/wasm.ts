@@ -131,7 +131,7 @@ export function browserHost(): ModuleHost {
     open: download,
     openKey: (url, signal) => (currentSettings().cacheKeys ? openKept : download)(url, signal),
     openCache: async (url) => (currentSettings().cacheKeys ? openCache(url) : undefined),
-    keepCache: async (url, exportCache) => (currentSettings().cacheKeys ? keepCache(url, exportCache) : undefined),
+    keepCache: async (...args) => (currentSettings().cacheKeys ? keepCache(...args) : undefined),
     async saverOf() {
       throw new ZkpError(
         "no_prover",

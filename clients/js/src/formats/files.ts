@@ -6,8 +6,10 @@ import { platform } from "../base/platform.js";
 import type { InputFile, MemoryFile, NamedFile, OutputFile, PagedFile, ZKArtifact } from "../base/types.js";
 
 const PAGE_BYTES = 2 ** 22;
+const FILE_TYPES = new Set<unknown>(["mem", "bigMem", "file"]);
 
-const classOf = (value: unknown): string => Object.prototype.toString.call(value).slice("[object ".length, -1);
+export const classOf = (value: unknown): string =>
+  Object.prototype.toString.call(value).slice("[object ".length, -1);
 const typeOf = (file: unknown): unknown => (file as { type?: unknown } | undefined)?.type;
 
 export const isPaged = (file: InputFile): file is PagedFile => typeOf(file) === "bigMem";
@@ -40,6 +42,10 @@ export function pathIn(file: unknown): string | undefined {
   const bytes = bytesIn(fileName);
   return bytes ? new TextDecoder().decode(bytes) : pathIn(fileName);
 }
+
+/** Whether the value is meant as a file. Its content may still be missing. */
+export const isFile = (value: unknown): value is InputFile =>
+  pathIn(value) !== undefined || bytesIn(value) !== undefined || FILE_TYPES.has(typeOf(value));
 
 /** The path or the bytes of a file. */
 export function artifactOf(file: InputFile): ZKArtifact {

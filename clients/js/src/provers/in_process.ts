@@ -3,6 +3,9 @@ import { blamed, blameOf, ZkpError, type Subject } from "../base/errors.js";
 import { warnOnce } from "../base/log.js";
 import type { NativeFile } from "../base/platform.js";
 
+/** The library's name for a cache that has no path. */
+export const CACHE_IN_MEMORY = "the cache in memory";
+
 export const MAX_FILES = 128;
 export const MAX_VERIFIERS = { entries: 64, bytes: 64 * 2 ** 20 };
 

@@ -1,8 +1,9 @@
 import { orAborted } from "../base/abort.js";
 import { ZkpError } from "../base/errors.js";
 import { platform, whyNoLibrary } from "../base/platform.js";
-import type { InputFile } from "../base/types.js";
-import { artifactOf } from "../formats/files.js";
+import type { CircuitInputs, InputFile, ZKArtifact } from "../base/types.js";
+import { artifactOf, classOf } from "../formats/files.js";
+import { filesOfReferences, readReferences } from "../formats/references.js";
 import { where } from "./place.js";
 
 export interface PrepareOptions {
@@ -10,6 +11,19 @@ export interface PrepareOptions {
   r1cs?: InputFile;
   /** The cache then also holds the fast form of this program, for the first witnesses of later processes. */
   wasm?: InputFile;
+  /**
+   * Examples of the circuit's values. Later proofs pay only for what differs from them. Each is an
+   * object with inputs, or a file with inputs or a witness. Inputs need `wasm`.
+   * The cache reveals them, so they must be made-up or public data.
+   */
+  references?: readonly (CircuitInputs | InputFile)[];
+  /**
+   * Gets the predicted share of a proof's time, from 0 to 1, that the references save if the
+   * witness is like them. It is called once, and only if a cache with references has been made.
+   */
+  onSaving?: (saving: number) => void;
+  /** Uses this cache, such as one from `zkp zkey prepare`, instead of making one. */
+  cache?: InputFile;
   /** Writes the cache to this file. Processes that load `vote.zkey` by its path use `vote.zkey.prepared`. */
   saveTo?: string | URL;
   /** What the preparation may allocate. The cache has at most half of it. Default: as much as ZKP_CACHE_MB. */
@@ -20,27 +34,60 @@ export interface PrepareOptions {
   onProgress?: (progress: number) => void;
 }
 
-/**
- * Makes the later proofs of a key faster, for as long as it stays loaded. Takes the time of 10 to 200 proofs.
- * Returns false, and does nothing, if proofs are not made in this process and there is nothing to save.
- */
-export async function prepareKey(zkey: InputFile, options: PrepareOptions = {}): Promise<boolean> {
-  const { memoryBytes, signal, onProgress } = options;
+const ONLY_FOR_NEW_CACHES = ["r1cs", "references", "saveTo", "memoryBytes"] as const;
+
+function checkOptions(options: PrepareOptions): void {
+  const { memoryBytes } = options;
   if (memoryBytes !== undefined && !(Number.isSafeInteger(memoryBytes) && memoryBytes > 0)) {
     throw new ZkpError("invalid_argument", `memoryBytes is ${memoryBytes}, want a whole number of at least 1`);
   }
+  for (const name of ["onProgress", "onSaving"] as const) {
+    if (options[name] && typeof options[name] !== "function") {
+      throw new TypeError(`expected a function in ${name}, got ${classOf(options[name])}`);
+    }
+  }
+  const unusable = ONLY_FOR_NEW_CACHES.find((name) => options[name] !== undefined);
+  if (options.cache !== undefined && unusable) {
+    const message = `${unusable} is for making a cache, so it cannot be combined with cache`;
+    throw new ZkpError("invalid_argument", message, { reason: "wrong_arguments" });
+  }
+}
+
+function fileIn(
+  options: PrepareOptions,
+  name: "r1cs" | "wasm" | "cache" | "saveTo",
+): ZKArtifact | undefined {
+  const file = options[name];
+  try {
+    return file === undefined ? undefined : artifactOf(file);
+  } catch (error) {
+    throw new TypeError(`${name}: ${(error as Error).message}`);
+  }
+}
+
+/**
+ * Makes the later proofs of a key faster, for as long as it stays loaded. Making a cache takes the
+ * time of 10 to 300 proofs. Returns false, and does nothing, if proofs are not made in this process
+ * and there is nothing to save.
+ */
+export async function prepareKey(zkey: InputFile, options: PrepareOptions = {}): Promise<boolean> {
+  checkOptions(options);
+  const { memoryBytes, signal, onProgress, onSaving, references: given = [] } = options;
   const key = artifactOf(zkey);
-  const [r1cs, wasm, saveTo] = [options.r1cs, options.wasm, options.saveTo].map((file) =>
-    file === undefined ? undefined : artifactOf(file),
-  );
+  const [r1cs, wasm] = [fileIn(options, "r1cs"), fileIn(options, "wasm")];
+  const [cache, saveTo] = [fileIn(options, "cache"), fileIn(options, "saveTo")];
+  const files = filesOfReferences(given);
   if (typeof saveTo === "object") throw new TypeError("expected a path or a URL in saveTo, got a file in memory");
   signal?.throwIfAborted();
   if (saveTo === undefined && !["native", "wasm"].includes((await where()).place)) return false;
 
   const native = await platform().findNative();
   if (native?.prepare) {
+    const references = await orAborted(readReferences(files), signal);
+    const preparation = { r1cs, wasm, references, cache, saveTo, memoryBytes, signal, onProgress };
     signal?.throwIfAborted();
-    await orAborted(native.prepare(key, { r1cs, wasm, saveTo, memoryBytes, signal, onProgress }), signal);
+    const saving = await orAborted(native.prepare(key, preparation), signal);
+    if (onSaving && saving !== undefined && references.length > 0) onSaving(saving);
     return true;
   }
   if (saveTo === undefined) return false;

@@ -6,7 +6,7 @@ import type { LibraryFunction, NativeProof } from "../../base/platform.js";
 import { findNativeFile, isInUsualPlace, NATIVE_PACKAGE } from "./native_package.js";
 import { optionalRequire } from "./packages.js";
 
-const INTERFACE_VERSION = 5;
+const INTERFACE_VERSION = 6;
 
 /** Stands for something in the memory of the addon. */
 export interface Handle<Kind extends string = string> {
@@ -39,16 +39,20 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
   /** For one preparation. It need not be freed. */
   newStop(): Handle<"stop">;
   requestStop(stop: Handle<"stop">): void;
+  /** Returns what the references save. Each is an input.json or a .wtns. */
   prepare(
     key: Handle<"key">,
     stop: Handle<"stop">,
     memoryBytes: number,
     r1cs: Bytes | undefined,
     program: Handle<"program"> | undefined,
+    references: Bytes[],
     onPercent: Log,
-  ): Promise<unknown>;
+  ): Promise<number>;
   /** With the lowest priority, and pauses while the process has other calls. Does not keep the event loop alive. */
   prepareInIdleTime(key: Handle<"key">, stop: Handle<"stop">, memoryBytes: number): Promise<unknown>;
+  /** Copies the cache, and replaces that of the key. */
+  useCache(key: Handle<"key">, cache: string | Bytes): Promise<unknown>;
   /** Whether the key has a cache, or why it has ignored or dropped one. */
   checkCache(key: Handle<"key">): boolean | Error;
   /** An error has a line for each flaw of an unsafe key. */

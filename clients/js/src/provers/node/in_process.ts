@@ -15,7 +15,15 @@ import { Queue } from "../../base/queue.js";
 import type { System } from "../../base/systems.js";
 import type { ProverOptions } from "../../base/types.js";
 import { Cache, type Lease } from "../cache.js";
-import { about, MAX_FILES, MAX_VERIFIERS, nameOf, warnOfCache, type FileKind } from "../in_process.js";
+import {
+  about,
+  CACHE_IN_MEMORY,
+  MAX_FILES,
+  MAX_VERIFIERS,
+  nameOf,
+  warnOfCache,
+  type FileKind,
+} from "../in_process.js";
 import type { Addon, Bytes, Handle } from "./addon.js";
 import { copyIn, moveOut } from "./bytes.js";
 import { absolutePath } from "./files.js";
@@ -110,36 +118,71 @@ export class InProcess implements NativeProver, Library {
     });
   }
 
-  prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
-    const { wasm, signal, onProgress, memoryBytes = this.limits.cacheBytes } = preparation;
-    const [r1cs, saveTo] = [absolutePath(preparation.r1cs), absolutePath(preparation.saveTo)];
+  prepare(zkey: NativeFile, preparation: NativePreparation): Promise<number | undefined> {
+    const { wasm } = preparation;
+    const [r1cs, cache] = [absolutePath(preparation.r1cs), absolutePath(preparation.cache)];
+    const absolute = { ...preparation, r1cs, saveTo: absolutePath(preparation.saveTo) };
     const files: { key: NativeFile; program?: NativeFile } = { key: zkey, program: wasm };
-    const report = (percent: string) => signal?.aborted || onProgress?.(Number(percent) / 100);
-    return this.run(this.preparations, files, async ({ key, program }) => {
-      if (saveTo !== undefined) await about(saveTo, () => access(dirname(saveTo), constants.W_OK)); // before the work
-      const stop = this.addon.newStop();
-      const requestStop = () => this.addon.requestStop(stop);
-      const constraints = r1cs === undefined ? undefined : await this.copyOfConstraints(r1cs);
-      try {
-        signal?.throwIfAborted();
-        signal?.addEventListener("abort", requestStop);
-        this.idle.stop(key);
-        await logging(report, (safeReport) =>
-          about(nameOf("key", zkey), () =>
-            this.addon.prepare(key, stop, memoryBytes, constraints, program, safeReport),
-          ),
-        );
-      } finally {
-        signal?.removeEventListener("abort", requestStop);
-        if (constraints) await this.addon.free(constraints);
-      }
-      signal?.throwIfAborted();
-      if (saveTo !== undefined) await about(saveTo, () => this.addon.saveCache(key, saveTo));
+    return this.run(this.preparations, files, async (handles) => {
+      if (cache === undefined) return this.makeCache(nameOf("key", zkey), handles, absolute);
+      await this.useCache(handles.key, cache, preparation);
+      return undefined;
     });
   }
 
   async release(): Promise<void> {
     await Promise.all([this.files.clear(), this.verifiers.clear()]);
+  }
+
+  /** Returns what the references save. `name` is that of the key. */
+  private async makeCache(
+    name: string,
+    { key, program }: { key: Handle<"key">; program?: Handle<"program"> },
+    preparation: NativePreparation,
+  ): Promise<number> {
+    const { r1cs, saveTo, signal, onProgress, memoryBytes = this.limits.cacheBytes } = preparation;
+    // A folder that cannot be written is reported before the work.
+    if (saveTo !== undefined) await about(saveTo, () => access(dirname(saveTo), constants.W_OK));
+    const report = (percent: string) => signal?.aborted || onProgress?.(Number(percent) / 100);
+    const stop = this.addon.newStop();
+    const requestStop = () => this.addon.requestStop(stop);
+    const constraints = r1cs === undefined ? undefined : await this.copyOfConstraints(r1cs);
+    const references: Bytes[] = [];
+    let saving;
+    try {
+      for (const bytes of preparation.references ?? []) {
+        references.push(await copyIn(this.addon, bytes));
+      }
+      signal?.throwIfAborted();
+      signal?.addEventListener("abort", requestStop);
+      this.idle.stop(key);
+      const prepare = (onPercent: Log) =>
+        this.addon.prepare(key, stop, memoryBytes, constraints, program, references, onPercent);
+      saving = await logging(report, (safeReport) => about(name, () => prepare(safeReport)));
+    } finally {
+      signal?.removeEventListener("abort", requestStop);
+      for (const copy of [constraints, ...references]) if (copy) await this.addon.free(copy);
+    }
+    signal?.throwIfAborted();
+    if (saveTo !== undefined) await about(saveTo, () => this.addon.saveCache(key, saveTo));
+    return saving;
+  }
+
+  private async useCache(
+    key: Handle<"key">,
+    cache: NativeFile,
+    { signal, onProgress }: NativePreparation,
+  ): Promise<void> {
+    const file = typeof cache === "string" ? cache : await copyIn(this.addon, cache);
+    try {
+      signal?.throwIfAborted();
+      this.idle.stop(key);
+      const name = typeof cache === "string" ? cache : CACHE_IN_MEMORY;
+      await about(name, () => this.addon.useCache(key, file), "cache");
+    } finally {
+      if (typeof file !== "string") await this.addon.free(file);
+    }
+    if (!signal?.aborted) onProgress?.(1);
   }
 
   private copyOfConstraints(r1cs: NativeFile): Promise<Bytes> {

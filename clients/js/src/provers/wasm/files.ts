@@ -2,9 +2,17 @@ import { ZkpError } from "../../base/errors.js";
 import type { Log } from "../../base/log.js";
 import type { NativeFile } from "../../base/platform.js";
 import { Cache, type Lease, type Loaded, type Wanted } from "../cache.js";
-import { about, MAX_FILES, nameOf, subjectOf, warnOfCache, type FileKind } from "../in_process.js";
-import { sourceOf, type Host, type Source } from "./host.js";
-import { megabytes, type Held } from "./messages.js";
+import {
+  about,
+  CACHE_IN_MEMORY,
+  MAX_FILES,
+  nameOf,
+  subjectOf,
+  warnOfCache,
+  type FileKind,
+} from "../in_process.js";
+import { sourceOf, type CacheSource, type Host, type Source } from "./host.js";
+import { megabytes, type Held, type RemoteFile } from "./messages.js";
 import type { Team } from "./team.js";
 import type { CallOptions, Thread } from "./thread.js";
 
@@ -21,6 +29,8 @@ export interface LoadedFile extends Loaded {
   held: Held;
   /** The file from which a key has its cache. */
   cacheName?: string;
+  /** Identifies the references of that cache, if they are known. */
+  referencesDigest?: string;
   /** Its cache has given an invalid proof. */
   isRefuted?: boolean;
 }
@@ -59,9 +69,11 @@ export class Files {
   /** Of the loaded programs that are not yet translated. */
   private readonly witnesses = new Map<Held, { thread: Thread; count: number }>();
 
+  /** `namedCaches` maps the path of a key to that of the cache that the application has named. */
   constructor(
     private readonly host: Host,
     private readonly team: Team,
+    private readonly namedCaches: ReadonlyMap<string, string>,
   ) {
     this.cache = new Cache({ entries: MAX_FILES, bytes: host.cacheBytes });
     this.maxBytes = Math.min(MAX_HELD_BYTES, host.memoryBytes / 2);
@@ -70,6 +82,18 @@ export class Files {
   lease(request: Request): Promise<Lease<LoadedFile>> {
     const { kind, file } = request;
     return about(nameOf(kind, file), async () => this.cache.lease(await this.wanted(request)), subjectOf(kind));
+  }
+
+  /** Replaces the key's cache. After an error, the key is as it was. */
+  async useCache(key: LoadedFile, cache: NativeFile, onProgress?: Log<number>): Promise<void> {
+    const { open, openKey = open } = this.host;
+    const name = typeof cache === "string" ? cache : CACHE_IN_MEMORY;
+    const read = async () => {
+      const source =
+        typeof cache === "string" ? await openKey(cache, this.team.signal) : sourceOf(cache, name);
+      await this.readCache(key, { ...source, pieces: counted(source, onProgress) });
+    };
+    await about(name, read, "cache");
   }
 
   countWitness({ held }: LoadedFile): void {
@@ -126,7 +150,7 @@ export class Files {
         },
       };
       if (kind === "program") this.witnesses.set(held, { thread, count: 0 });
-      if (kind === "key" && typeof file === "string") await this.useCache(loaded, file);
+      if (kind === "key" && typeof file === "string") await this.findCache(loaded, file);
       return loaded;
     } catch (error) {
       stop();
@@ -136,17 +160,24 @@ export class Files {
     }
   }
 
-  private async useCache(key: LoadedFile, keyPath: string): Promise<void> {
-    const { thread, held } = key;
-    const source = await this.host.openCache(keyPath);
-    if (!source) return;
-    const use = () => thread.offer(source, (remote) => thread.run("useCache", [held.id, remote]));
+  private async findCache(key: LoadedFile, keyPath: string): Promise<void> {
+    const named = this.namedCaches.get(keyPath);
     try {
-      held.memoryBytes = await about(source.name, use);
-      key.cacheName = source.name;
+      if (named !== undefined) return await this.useCache(key, named);
+      const source = await this.host.openCache(keyPath);
+      if (source) await about(source.name, () => this.readCache(key, source));
     } catch (error) {
       this.team.signal.throwIfAborted();
       warnOfCache((error as Error).message);
     }
+  }
+
+  private async readCache(key: LoadedFile, source: CacheSource): Promise<void> {
+    const { thread, held } = key;
+    const use = (remote: RemoteFile) => thread.run("useCache", [held.id, remote]);
+    held.memoryBytes = await thread.offer(source, use);
+    key.cacheName = source.name;
+    key.referencesDigest = source.referencesDigest;
+    key.isRefuted = false;
   }
 }

@@ -18,6 +18,12 @@ export interface RunningWorker {
   terminate(): unknown;
 }
 
+/** The cache of a prepared key. */
+export interface CacheSource extends Source {
+  /** Identifies the references with which this host has made it, if it had any. */
+  referencesDigest?: string;
+}
+
 /** A policy or the engine forbids workers. */
 export class WorkerRefused extends ZkpError {}
 
@@ -44,12 +50,16 @@ export interface Host {
   /** How a cache recognises what `load` makes of the file. */
   wanted<Value extends Loaded>(name: string, path: string, load: () => Promise<Value>): Promise<Wanted<Value>>;
   open(path: string, signal: AbortSignal): Promise<Source>;
-  /** The same, but may keep the file for later pages. */
+  /** The same for a key or a cache, which it may keep for later pages. */
   openKey?(path: string, signal: AbortSignal): Promise<Source>;
   /** The cache of the prepared key at `keyPath`, if there is one. */
-  openCache(keyPath: string): Promise<Source | undefined>;
+  openCache(keyPath: string): Promise<CacheSource | undefined>;
   /** May keep the cache for openCache(). */
-  keepCache?(keyPath: string, exportCache: () => Promise<Uint8Array>): Promise<void>;
+  keepCache?(
+    keyPath: string,
+    exportCache: () => Promise<Uint8Array>,
+    referencesDigest?: string,
+  ): Promise<void>;
   /** The function that writes a cache to `path`. Fails now if it is clear that this will not work. */
   saverOf(path: string): Promise<(cache: Uint8Array) => Promise<void>>;
 }

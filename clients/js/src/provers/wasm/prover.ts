@@ -1,21 +1,27 @@
 import { orAborted } from "../../base/abort.js";
 import { ZkpError } from "../../base/errors.js";
 import { logging, type Log } from "../../base/log.js";
-import type { NativeFile, NativePreparation, NativeProof, NativeProver } from "../../base/platform.js";
+import {
+  platform,
+  type NativeFile,
+  type NativePreparation,
+  type NativeProof,
+  type NativeProver,
+} from "../../base/platform.js";
 import { Queue } from "../../base/queue.js";
 import type { System } from "../../base/systems.js";
 import type { ProverOptions } from "../../base/types.js";
 import type { Lease } from "../cache.js";
-import { about, nameOf, warnOfCache } from "../in_process.js";
+import { about, CACHE_IN_MEMORY, nameOf, warnOfCache } from "../in_process.js";
 import { Files, MAX_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "./files.js";
 import { sourceOf, type Host, type Source } from "./host.js";
 import { WasmLibrary } from "./library.js";
-import { NO_RANDOMNESS, type RemoteFile } from "./messages.js";
+import { NO_RANDOMNESS, transferOf, type RemoteFile } from "./messages.js";
 import { Team } from "./team.js";
 
 const MAX_HELPERS = 16;
 const DEVICE_BYTES_PER_HELPER = 2 ** 29;
-/** Of a proof's progress. */
+/** The share of the key in the progress of a proof, or of the loading of a cache. */
 const SHARE_OF_LOADING = 0.2;
 const IDLE_AFTER_MS = 200;
 
@@ -31,6 +37,13 @@ interface Turn {
 async function both<A, B>(first: Promise<A>, second: Promise<B>): Promise<[A, B]> {
   await Promise.allSettled([first, second]);
   return [await first, await second];
+}
+
+/** Returns a text that differs for other references, or nothing if there are none. */
+async function digestOf(references: Uint8Array[]): Promise<string | undefined> {
+  if (references.length === 0) return undefined;
+  const parts = references.flatMap((bytes) => [`${bytes.length} `, bytes as BlobPart]);
+  return platform().sha256(new Blob(parts));
 }
 
 /** Gives the array away. */
@@ -52,6 +65,8 @@ export class WasmProver implements NativeProver {
   readonly library: WasmLibrary;
   private readonly helpers: number;
   private readonly turns = new Queue("proofs", 1);
+  /** They outlast a team, so that a key gets its cache again after a cancellation. */
+  private readonly namedCaches = new Map<string, string>();
   private current?: { team: Team; files: Files };
   private idleTimer?: ReturnType<typeof setTimeout>;
 
@@ -92,14 +107,24 @@ export class WasmProver implements NativeProver {
     return this.inTurn(nameOf("program", program), undefined, work);
   }
 
-  prepare(zkey: NativeFile, preparation: NativePreparation): Promise<void> {
+  prepare(zkey: NativeFile, preparation: NativePreparation): Promise<number | undefined> {
     const file = this.absolutePath(zkey);
     const [r1cs, wasm] = [this.absolutePath(preparation.r1cs), this.absolutePath(preparation.wasm)];
     const absolute = { ...preparation, r1cs, wasm, saveTo: this.absolutePath(preparation.saveTo) };
+    const cache = this.absolutePath(preparation.cache);
     return this.inTurn(nameOf("key", file), preparation.signal, async (turn) => {
-      await both(this.makeCache(turn, file, absolute), this.translate(turn, wasm));
+      const work =
+        cache === undefined
+          ? this.makeCache(turn, file, absolute)
+          : this.useCache(turn, file, cache, absolute);
+      const [saving] = await both(work, this.translate(turn, wasm));
+      return saving;
     }).catch((error: ZkpError) => {
-      if (error?.code === "too_large") error.message += ". If only the preparation is too large, lower memoryBytes";
+      const remedy =
+        cache === undefined
+          ? "If only the preparation is too large, lower memoryBytes"
+          : "If only the cache is too large, make it with a lower --memory-mb";
+      if (error?.code === "too_large") error.message += `. ${remedy}`;
       throw error;
     });
   }
@@ -112,37 +137,72 @@ export class WasmProver implements NativeProver {
     return typeof file === "string" ? this.host.absolutePath(file) : file;
   }
 
-  private async makeCache({ team, load }: Turn, file: NativeFile, preparation: NativePreparation): Promise<void> {
+  private async useCache(
+    { team, files, load }: Turn,
+    file: NativeFile,
+    cache: NativeFile,
+    { onProgress = () => {} }: NativePreparation,
+  ): Promise<undefined> {
+    if (typeof file === "string") this.namedCaches.delete(file);
+    await logging(onProgress, async (report) => {
+      const ofKey = (fraction: number) => report(SHARE_OF_LOADING * fraction);
+      const ofCache = (fraction: number) => {
+        if (fraction < 1) report(SHARE_OF_LOADING + (1 - SHARE_OF_LOADING) * fraction);
+      };
+      const key = await load({ kind: "key", file, thread: team.leader(), onProgress: ofKey });
+      await files.useCache(key, cache, ofCache);
+      if (typeof file === "string" && typeof cache === "string") this.namedCaches.set(file, cache);
+      report(1);
+    });
+  }
+
+  /** Returns what the references save, unless the key keeps the cache that it has. */
+  private async makeCache(
+    { team, load }: Turn,
+    file: NativeFile,
+    preparation: NativePreparation,
+  ): Promise<number | undefined> {
     const { host } = this;
-    const { r1cs, wasm, saveTo, onProgress = () => {}, memoryBytes = host.cacheBytes } = preparation;
+    const { r1cs, wasm, references = [], saveTo } = preparation;
+    const { onProgress = () => {}, memoryBytes = host.cacheBytes } = preparation;
     const save = saveTo === undefined ? undefined : await about(saveTo, () => host.saverOf(saveTo));
     const thread = team.leader();
     const key = await load({ kind: "key", file, thread });
     // A page asks on each visit, since it cannot know what was kept.
-    if (host.keepCache && key.cacheName && !key.isRefuted) return onProgress(1);
+    const digest = host.keepCache && (await digestOf(references));
+    const suits = !key.isRefuted && (digest === undefined || digest === key.referencesDigest);
+    if (host.keepCache && key.cacheName && suits) return void onProgress(1);
 
     const handleOf = async (file: NativeFile) => {
       const { held } = await load({ kind: "program", file, thread });
       return about(nameOf("program", file), () => thread.run("handleOfProgram", [held.id]));
     };
-    const program = save && wasm ? await handleOf(wasm) : 0; // only the addon takes a translation from a cache
+    // References may need the program. Only the addon takes its translation from a saved cache.
+    const program = wasm && (save || references.length > 0) ? await handleOf(wasm) : 0;
     const maxBytes = Math.min(memoryBytes, MAX_HELD_BYTES - key.held.fileBytes);
-    const prepare = (constraints?: RemoteFile) =>
-      logging(onProgress, (onProgress) =>
+    const prepare = (r1cs?: RemoteFile) => {
+      const copies = references.map((bytes) => new Uint8Array(bytes));
+      const task = { r1cs, program, references: copies, memoryBytes: maxBytes };
+      const transfer = copies.flatMap(transferOf);
+      return logging(onProgress, (onProgress) =>
         about(nameOf("key", file), () =>
-          thread.run("prepare", [key.held.id, constraints, program, maxBytes], { onProgress }),
+          thread.run("prepare", [key.held.id, task], { onProgress, transfer }),
         ),
       );
+    };
     const constraints =
       typeof r1cs === "string"
         ? await about(r1cs, () => host.open(r1cs, team.signal), "r1cs")
         : r1cs && sourceOf(r1cs, "the .r1cs in memory");
-    key.held.memoryBytes = await (constraints ? thread.offer(constraints, prepare) : prepare());
+    const made = await (constraints ? thread.offer(constraints, prepare) : prepare());
+    key.held.memoryBytes = made.keyBytes;
     key.cacheName = undefined;
+    if (typeof file === "string") this.namedCaches.delete(file);
 
     const exportCache = () => thread.run("exportCache", [key.held.id]);
     if (save) await about(saveTo!, async () => save(await exportCache()));
-    if (typeof file === "string") await host.keepCache?.(file, exportCache);
+    if (typeof file === "string") await host.keepCache?.(file, exportCache, digest);
+    return made.saving;
   }
 
   private async translate({ team, files, load }: Turn, file?: NativeFile): Promise<void> {
@@ -187,7 +247,7 @@ export class WasmProver implements NativeProver {
         thread.run("prove", [key.held.id, remote, helpers], { onProgress: whileProving });
       const { cacheProblem, ...proof } = await about(blamed, () => thread.offer(witness, prove));
       key.isRefuted = cacheProblem !== undefined;
-      if (cacheProblem) warnOfCache(`${key.cacheName ?? "the cache in memory"}: ${cacheProblem}`);
+      if (cacheProblem) warnOfCache(`${key.cacheName ?? CACHE_IN_MEMORY}: ${cacheProblem}`);
       return proof;
     });
   }
@@ -224,7 +284,7 @@ export class WasmProver implements NativeProver {
     clearTimeout(this.idleTimer);
     if (!this.current?.team.isAlive) {
       const team = new Team(this.host);
-      this.current = { team, files: new Files(this.host, team) };
+      this.current = { team, files: new Files(this.host, team, this.namedCaches) };
     }
     const { team, files } = this.current;
     const leases: Lease<LoadedFile>[] = [];

@@ -7,9 +7,27 @@ import { isSame, receive, type Read } from "./pieces.js";
 // By text: the library has one name for all caches, and the caller puts the right one in its place.
 const withoutCacheName = ({ message }: LibraryError): string => message.replace(/^the cache in memory: /, "");
 
+const NO_BLOCK: Block = { pointer: 0, size: 0 };
+
 export interface Proved extends NativeProof {
   /** Why the key has dropped its cache. */
   cacheProblem?: string;
+}
+
+export interface Preparation {
+  r1cs?: RemoteFile;
+  /** A handle, or 0. */
+  program: number;
+  /** Each is the content of an input.json or of a .wtns. */
+  references: Uint8Array[];
+  memoryBytes: number;
+}
+
+export interface Prepared {
+  /** The memory of the key with its new cache. */
+  keyBytes: number;
+  /** The share of a proof's time that the references save. */
+  saving: number;
 }
 
 /** What a worker does with its instance. The leader makes one proof at a time. A key's id is its handle. */
@@ -49,15 +67,27 @@ export class Operations {
     this.keys.delete(key);
   }
 
-  /** `program` is a handle, or 0. Returns the key's new size. */
-  async prepare(key: number, r1cs: RemoteFile | undefined, program: number, memoryBytes: number): Promise<number> {
+  async prepare(key: number, preparation: Preparation): Promise<Prepared> {
+    const { r1cs, program, references, memoryBytes } = preparation;
     const { instance } = this;
-    const prepare = (constraints: Block = { pointer: 0, size: 0 }) => {
+    const blocks: Block[] = [];
+    const keep = (block: Block) => blocks[blocks.push(block) - 1];
+    try {
+      const constraints = r1cs ? keep(await receive(instance, this.read, r1cs)) : NO_BLOCK;
+      // A zkp_reference is a pointer and a size of 32 bits each.
+      const words = references
+        .map((bytes) => keep(instance.moveIn(bytes)))
+        .flatMap(({ pointer, size }) => [pointer, size]);
+      const list = keep(instance.moveIn(new Uint8Array(Uint32Array.from(words).buffer)));
+      const output = keep(instance.allocate(Float64Array.BYTES_PER_ELEMENT));
       instance.exports.zkp_job_set_preparation_memory(instance.job, BigInt(Math.max(1, Math.floor(memoryBytes))));
-      instance.call("zkp_key_prepare", [key, constraints, program, instance.job]);
-    };
-    await (r1cs ? this.withFile(r1cs, prepare) : prepare());
-    return this.sizeOf(key);
+      const files = [key, constraints, program, list.pointer, references.length];
+      instance.call("zkp_key_prepare_with_references", [...files, instance.job, output.pointer]);
+      const [saving] = new Float64Array(instance.view(output).slice().buffer);
+      return { keyBytes: this.sizeOf(key), saving };
+    } finally {
+      for (const block of blocks) instance.free(block);
+    }
   }
 
   /** Returns the key's new size. */

@@ -1,0 +1,51 @@
+// The references of a prepared key, as users bring them: inputs, or files with inputs or a witness.
+import { blamed, blameOf, ZkpError } from "../base/errors.js";
+import { warnOnConsole } from "../base/log.js";
+import type { CircuitInputs, ZKArtifact } from "../base/types.js";
+import { bytesOf } from "./artifact.js";
+import { artifactOf, classOf, isFile } from "./files.js";
+import { toDecimals } from "./inputs.js";
+
+const nameOf = (index: number): string => `references[${index}]`;
+
+function fileOf(reference: unknown, name: string): ZKArtifact {
+  if (isFile(reference)) return artifactOf(reference);
+  if (classOf(reference) !== "Object") {
+    throw new TypeError(`expected an object with inputs, or a file, got ${classOf(reference)}`);
+  }
+  const warn = (warning: string) => warnOnConsole(`${name}: ${warning}`);
+  return new TextEncoder().encode(JSON.stringify(toDecimals(reference as CircuitInputs, warn)));
+}
+
+/** Turns inputs into files in memory at once, because the caller may change them afterwards. */
+export function filesOfReferences(references: unknown): ZKArtifact[] {
+  if (!Array.isArray(references)) {
+    throw new TypeError(`expected an array in references, got ${classOf(references)}`);
+  }
+  return Array.from(references, (reference: unknown, index) => {
+    try {
+      return fileOf(reference, nameOf(index));
+    } catch (error) {
+      throw blamed(new TypeError(`${nameOf(index)}: ${(error as Error).message}`), blameOf(error));
+    }
+  });
+}
+
+/** Returns the content of each file. An error names the first reference that cannot be read. */
+export async function readReferences(files: ZKArtifact[]): Promise<Uint8Array[]> {
+  const contents: Uint8Array[] = [];
+  for (const [index, file] of files.entries()) {
+    try {
+      contents.push(await bytesOf(file));
+    } catch (cause) {
+      const code = cause instanceof ZkpError ? cause.code : "native";
+      const isJson = typeof file === "string" && /\.json(\.gz)?($|[?#])/i.test(file);
+      throw new ZkpError(code, `${nameOf(index)}: ${(cause as Error).message}`, {
+        reason: blameOf(cause).reason,
+        subject: isJson ? "inputs" : "wtns",
+        cause,
+      });
+    }
+  }
+  return contents;
+}
