@@ -1,12 +1,14 @@
 // What a page can do with the package, without a bundler.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 
 import { assertProves, assertSnarkjsAccepts, attempt, changeWorkers, configure, openPage } from "./project.mjs";
 import { installed, PRODUCT, project, published, SEMAPHORE, startSite, testdata } from "./project.mjs";
+import { top } from "./project.mjs";
 import { ISOLATION } from "./site.mjs";
 
 const MOST_MODULE_BYTES = 500_000;
@@ -249,6 +251,31 @@ async function testKeeping(test, browser) {
       await cache.put(request, new Response((await response.blob()).slice(0, -1), response));
     });
     assert.equal((await warningsOfNextPage()).length, 1);
+  });
+
+  await test("several workers prove with a cache from a URL that has a reference", async (t) => {
+    const folder = join(project, "caches");
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, "reference.json"), JSON.stringify(SEMAPHORE.inputs));
+    const [zkey, wasm] = ["zkey", "wasm"].map((ending) => join(published, `semaphore-1.${ending}`));
+    const options = ["--wasm", wasm, "--reference", "reference.json", "-o", "key.prepared"];
+    const prepare = ["zkey", "prepare", zkey, ...options];
+    execFileSync(join(top, "build/release/bin/zkp"), prepare, { cwd: folder, stdio: "pipe" });
+
+    const site = await startSite(t, { "/": folder });
+    // A cache that gives an invalid proof is dropped with a warning.
+    await openPage(browser, site, () => {
+      console.warn = (text) => (globalThis.warnings ??= []).push(text);
+      Object.defineProperty(navigator, "hardwareConcurrency", { value: 3 });
+    });
+    const use = ({ zkey, wasm }, cache) => globalThis.zkp.prepareKey(zkey, { wasm, cache });
+    assert.equal(await browser.run(use, SEMAPHORE, "key.prepared"), true);
+    const unlike = { secret: 9, merkleProofLength: 1, merkleProofSiblings: [8], scope: 7 };
+    for (const changes of [{}, { scope: 4 }, unlike, { scope: 5 }]) {
+      await assertProves(browser, { ...SEMAPHORE, inputs: { ...SEMAPHORE.inputs, ...changes } });
+    }
+    assert.deepEqual(await browser.run(() => globalThis.warnings ?? []), []);
+    assert.equal(downloadsOf(site, "/key.prepared"), 1);
   });
 }
 

@@ -114,4 +114,90 @@ export async function checkPreparedKeys() {
       assert.ok(!existsSync(cache));
     }
   });
+
+  await checkReferences({ otherWitness: wtns });
+}
+
+async function checkReferences({ otherWitness }) {
+  compileCircuit(circuitPath("padded"));
+  const [r1cs, wasm, zkey] = ["padded.r1cs", "padded_js/padded.wasm", "padded.zkey"].map(file);
+  const cache = `${zkey}.prepared`;
+  zkpOk("groth16", "setup", r1cs, zkey);
+  const key = await snarkjs.zKey.exportVerificationKey(zkey);
+  function batch(name, ...used) {
+    const items = Array.from({ length: 16 }, (_, i) => String(used[i] ?? 0));
+    writeFileSync(file(name), JSON.stringify({ items }));
+    return file(name);
+  }
+  const full = (first) => Array.from({ length: 16 }, (_, i) => first + i);
+  const [first, second] = [batch("first.json", 1), batch("second batch.json", 2, 3)];
+  const [like, unlike] = [batch("like.json", 5n ** 100n), batch("unlike.json", ...full(20))];
+  const witness = file("first.wtns");
+  await snarkjs.wtns.calculate(readJson("first.json"), wasm, witness);
+  const named = (...references) => references.flatMap((path) => ["--reference", path]);
+
+  function prepare(...options) {
+    const { status, stdout, stderr } = zkp("zkey", "prepare", zkey, ...options);
+    assert.equal(status, 0, stderr);
+    assert.doesNotMatch(stderr, /zkp:/);
+    return { stdout, bytes: readFileSync(cache) };
+  }
+
+  for (const [name, options] of [
+    ["inputs as its reference", ["--r1cs", r1cs, "--wasm", wasm, ...named(first)]],
+    ["a witness as its reference, and no other file", named(witness)],
+    ["several references", ["--r1cs", r1cs, "--wasm", wasm, ...named(witness, second, first)]],
+  ]) {
+    await check(`snarkjs accepts like and unlike proofs of a key that has ${name}`, async () => {
+      const { stdout } = prepare(...options);
+      assert.match(stdout, /saves about [3-9]\d % of the time of a proof whose witness is like it/);
+      assert.match(stdout, /The cache reveals the reference/);
+      for (const inputs of [first, like, unlike]) {
+        const outputs = ["padded-proof.json", "padded-public.json"];
+        const files = [inputs, wasm, zkey, ...outputs.map(file)];
+        const { status, stderr } = zkp("groth16", "fullprove", ...files);
+        assert.deepEqual([status, stderr], [0, ""]);
+        assert.ok(await snarkjs.groth16.verify(key, readJson(outputs[1]), readJson(outputs[0])));
+      }
+    });
+  }
+
+  await check("a cache depends on the values of all references, and not on their form", () => {
+    const cacheOf = (...references) => prepare("--wasm", wasm, ...named(...references)).bytes;
+    writeFileSync(`${witness}.gz`, gzipSync(readFileSync(witness)));
+    assert.ok(cacheOf(first).equals(cacheOf(`${witness}.gz`)));
+    assert.ok(!cacheOf(first, second).equals(cacheOf(first)));
+    assert.ok(!cacheOf(first, second).equals(cacheOf(second)));
+  });
+
+  await check("prepare says if references save nothing, and is silent without any", () => {
+    const other = batch("other.json", ...full(40));
+    assert.match(prepare("--wasm", wasm, ...named(unlike)).stdout, /shows little padding/);
+    assert.match(prepare("--wasm", wasm, ...named(unlike, other)).stdout, /too little in common/);
+    assert.doesNotMatch(prepare("--wasm", wasm).stdout, /reference/);
+  });
+
+  await check("prepare names the reference that is wrong, and keeps the earlier cache", () => {
+    const before = readFileSync(cache);
+    writeFileSync(file("short.json"), '{"items": [1]}');
+    writeFileSync(file("broken.json"), "{");
+    writeFileSync(file("cut.wtns"), readFileSync(witness).subarray(0, 200));
+    const asSecond = (path) => ["--wasm", wasm, ...named(witness, path)];
+    for (const [options, message, reason, subject] of [
+      [named(first), /first\.json: add --wasm/],
+      [asSecond(file("short.json")), /short\.json: .*items/, "wrong_input", "inputs"],
+      [asSecond(file("broken.json")), /broken\.json/, "wrong_input", "inputs"],
+      [asSecond(batch("refused.json", 13)), /refused\.json: /, "unsatisfied", "inputs"],
+      [asSecond(file("absent.json")), /absent\.json/, "missing_file", "inputs"],
+      [asSecond(file("cut.wtns")), /cut\.wtns/, "damaged_file", "wtns"],
+      [asSecond(otherWitness), /prepared\.wtns: the witness has \d+ values/, "mismatch", "wtns"],
+    ]) {
+      const { status, stdout } = zkp("zkey", "prepare", zkey, ...options, "--json");
+      const { error } = JSON.parse(stdout);
+      assert.notEqual(status, 0);
+      assert.match(error.message, message);
+      if (reason) assert.deepEqual([error.reason, error.subject], [reason, subject]);
+      assert.ok(readFileSync(cache).equals(before));
+    }
+  });
 }

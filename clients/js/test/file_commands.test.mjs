@@ -43,6 +43,7 @@ test("keys have the bytes of snarkjs' keys, and give valid proofs", withWasm, ()
 });
 
 test("outputs, messages and exit statuses are those of zkp", withBoth, () => {
+  const references = ["--reference", wtns, "--reference", "-"];
   const lines = [
     ["powersoftau", "new", "bn128", "5", "0.ptau"],
     ["powersoftau", "beacon", "0.ptau", "1.ptau", "0a0b", "17", "-n=Ann\\Zoë"],
@@ -51,6 +52,8 @@ test("outputs, messages and exit statuses are those of zkp", withBoth, () => {
     ["plonk", "setup", r1cs, "2.ptau", "plonk.zkey"],
     ["zkey", "beacon", zkey, "next.zkey", "0c", "10"],
     ["zkey", "export", "verificationkey", "next.zkey", "/dev/stdout"],
+    ["zkey", "prepare", zkey, "-o", "cache", "--wasm", wasm, ...references],
+    ["zkey", "prepare", zkey, "-o", "refused", "--reference", "-"],
     ["r1cs", "print", r1cs, testdata("product.sym")],
     ["groth16", "verify", "absent.json"],
     ["groth16", "prove", ptau, wtns],
@@ -61,8 +64,12 @@ test("outputs, messages and exit statuses are those of zkp", withBoth, () => {
   ];
   const [ours, theirs] = [workplace(), workplace([program])];
   const withoutProgress = (result) => ({ ...result, stderr: result.stderr.replace(/^.*\[[#-]{20}\].*\n/gm, "") });
-  for (const line of lines) assert.deepEqual(withoutProgress(ours.run(line)), withoutProgress(theirs.run(line)), line.join(" "));
+  for (const line of lines) {
+    const resultOf = ({ run }) => withoutProgress(run(line, { input }));
+    assert.deepEqual(resultOf(ours), resultOf(theirs), line.join(" "));
+  }
   assert.deepEqual(ours.files(), theirs.files());
+  assert.ok(ours.files().cache);
 });
 
 test("a witness goes through pipes", withWasm, () => {

@@ -42,9 +42,11 @@ class DispatchedProofs : public testing::Test {
     EXPECT_GT(local_.sent_bytes, sent);
     EXPECT_GT(progress_, 0.9);
   }
-  base::Bytes cache_of(std::optional<base::ByteView> constraints) {
+  base::Bytes cache_of(std::optional<base::ByteView> constraints,
+                       std::span<const circuit::Witness> references = {}) {
     base::SeededRandom random(2);
-    const auto made = prepare(*key_, {.constraints = constraints}, {kernels_, random}).value().file;
+    const Preparation preparation{.constraints = constraints, .references = references};
+    const auto made = prepare(*key_, preparation, {kernels_, random}).value().file;
     return {made.bytes.begin(), made.bytes.end()};
   }
   void use(base::Bytes cache) {
@@ -80,6 +82,26 @@ TEST_F(DispatchedProofs, UseTheCacheOfAKey) {
     expect_same_proof();
     EXPECT_EQ(key_->cache_state(), CacheState::in_use);
   }
+}
+
+TEST_F(DispatchedProofs, UseACacheWithAReference) {
+  load("product.zkey");
+  // The reference differs from the witness in none of the wires, in some, and in all but wire 0.
+  for (const std::size_t changed : {std::size_t{0}, std::size_t{2}, witness_.size() - 1}) {
+    SCOPED_TRACE(changed);
+    circuit::Witness reference = formats::read_wtns(formats::test_file("product.wtns")).value();
+    for (field::Uint256& value : reference.reveal_mutable().last(changed)) value[2] = 7;
+    for (const bool with_constraints : {false, true}) {
+      use(cache_of(with_constraints ? std::optional<base::ByteView>(r1cs_) : std::nullopt,
+                   {&reference, 1}));
+      // An MSM whose scalars are all 0 sends nothing, so only the proofs are compared.
+      for (int proof = 0; proof < 2; ++proof) {
+        EXPECT_EQ(prove_with(&local_).value().proof_json, prove_with(nullptr).value().proof_json);
+      }
+      EXPECT_EQ(key_->cache_state(), CacheState::in_use);
+    }
+  }
+  EXPECT_GT(local_.sent_bytes, 0U);
 }
 
 TEST_F(DispatchedProofs, RefuteAForgedCache) {
