@@ -9,6 +9,8 @@
 //
 // --flag goes to the browser. --client is in the place of clients/js/dist. --folder keeps the circuits for the next run, in
 // folders with circuit.wasm, circuit.zkey, input.json and perhaps circuit.r1cs; --circuits can name any that are there.
+// If such a folder has circuit.zkey.prepared, the prepared proofs use that cache, whatever
+// --prepared says. So `--folder ~/circuits --circuits vote` measures your files in ~/circuits/vote.
 // Needs `scripts/ci browsers` to have run, Linux, and a machine that does nothing else.
 import assert from "node:assert/strict";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -70,10 +72,13 @@ async function prove(url, inputs) {
   return { result, ms, blockedMs };
 }
 
-// In the page.
-async function prepare(r1cs) {
+// In the page. A warning would say that the key has dropped its cache.
+async function prepare(files) {
+  globalThis.warnings = [];
+  console.warn = (text) => globalThis.warnings.push(text);
   const begin = performance.now();
-  if (!(await globalThis.library.prepareKey("/circuit.zkey", { wasm: "/circuit.wasm", ...r1cs }))) throw new Error("not prepared");
+  const all = { wasm: "/circuit.wasm", ...files };
+  if (!(await globalThis.library.prepareKey("/circuit.zkey", all))) throw new Error("not prepared");
   return performance.now() - begin;
 }
 
@@ -103,9 +108,12 @@ async function measure(prover, circuit, isIsolated) {
     const figures = { ...(await proveOnce()), ...used() };
     figures.loadedMb = site.requests.reduce((sum, { bytes }) => sum + bytes / 1e6, 0);
     if (Number(options.later) > 0) Object.assign(figures, await proveAgain("later", used));
-    if (Number(options.later) > 0 && prover === "zkp" && options.prepared.split(",").includes(circuit.name)) {
-      figures.prepareMs = await browser.run(prepare, circuit.hasR1cs ? { r1cs: "/circuit.r1cs" } : {});
+    if (Number(options.later) > 0 && prover === "zkp" && circuit.preparation) {
+      figures.prepareMs = await browser.run(prepare, circuit.preparation);
+      figures.firstPreparedMs = (await proveOnce()).ms;
       Object.assign(figures, await proveAgain("prepared", used));
+      const warnings = await browser.run(() => globalThis.warnings);
+      assert.deepEqual(warnings.filter((text) => text.includes("prepareKey")), []);
     }
     return { figures, results };
   } finally {
@@ -126,6 +134,7 @@ const ROWS = [
   ["their CPU time, ms", "laterCpuMs"],
   ["peak memory after them, MiB", "laterMib"],
   ["`prepareKey`, ms", "prepareMs"],
+  ["the proof after it, ms", "firstPreparedMs"],
   ["prepared, against later proofs, ms", "preparedMs", "laterMs"],
   ["prepared, against the first proof, ms", "preparedMs", "ms"],
   ["their CPU time, against later proofs, ms", "preparedCpuMs", "laterCpuMs"],
@@ -148,9 +157,16 @@ function print(title, runs) {
   }
 }
 
+/** The options of prepareKey(), or nothing if the circuit is not to be prepared. */
+function preparationOf(name, folder) {
+  if (existsSync(join(folder, "circuit.zkey.prepared"))) return { cache: "/circuit.zkey.prepared" };
+  if (!options.prepared.split(",").includes(name)) return undefined;
+  return existsSync(join(folder, "circuit.r1cs")) ? { r1cs: "/circuit.r1cs" } : {};
+}
+
 async function compare(name, folder) {
   const inputs = JSON.parse(readFileSync(join(folder, "input.json"), "utf8"));
-  const circuit = { name, folder, inputs, hasR1cs: existsSync(join(folder, "circuit.r1cs")) };
+  const circuit = { folder, inputs, preparation: preparationOf(name, folder) };
   const key = await snarkjs.zKey.exportVerificationKey(join(folder, "circuit.zkey"));
   let expectedSignals;
   for (const isIsolated of isolations) {
