@@ -162,7 +162,7 @@ ZKP_API void zkp_program_free(zkp_program* program);
  * one, and an error leaves the key unchanged. A cache that is damaged or for another key or version
  * gives ZKP_INVALID_ARGUMENT. */
 
-/* Makes a cache and uses it, which takes as long as 10 to 200 proofs. `r1cs` and `program` may be
+/* Makes a cache and uses it, which takes as long as 10 to 300 proofs. `r1cs` and `program` may be
  * null, but most keys gain more with the .r1cs. To pause the call, block in its progress callback.
  * Keys for other proof systems than Groth16 give ZKP_INVALID_ARGUMENT. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,

@@ -170,7 +170,7 @@ test("a stored cache is made again only for other references", withWasm, async (
   for (const references of [undefined, first, first, undefined, first, second]) {
     made.push(await isMade(references));
   }
-  assert.deepEqual(made, [true, true, false, false, false, true]);
+  assert.deepEqual(made, [true, true, false, true, true, true]);
 });
 
 test("a cache from a URL outlasts a cancellation, and can be kept", withWasm, async (context) => {
@@ -188,6 +188,7 @@ test("a cache from a URL outlasts a cancellation, and can be kept", withWasm, as
   await assert.rejects(absent, { reason: "download_failed", subject: "cache" });
   assert.deepEqual([await page.prepareKey(key, { cache }), await page.isValid(key)], [true, true]);
   assert.deepEqual(requestsFor(cache), ["GET"]);
+  await assert.rejects(page.prepareKey(key, { cache: "absent" }));
   const stop = new AbortController();
   await assert.rejects(page.prove(key, { signal: stop.signal, onProgress: () => stop.abort() }));
   assert.deepEqual([await page.isValid(key), requestsFor(cache)], [true, ["GET"]]);

@@ -38,8 +38,8 @@ base::Status prove(const Arguments& arguments) {
   }
   ZKP_TRY_FILE(const auto proof, arguments.witness, bindings::compact_proof(*key, wtns.bytes()));
   if (const auto reason = cache.why_unused(*key)) {
-    fmt::print(stderr, "Warning: {}: {}. It is ignored; `zkp zkey prepare` makes a new one\n",
-               cache.path(), *reason);
+    fmt::print(stderr, "Warning: {}. It is ignored; `zkp zkey prepare` makes a new one\n",
+               files::about_file(cache.path(), *reason).message);
   }
   return out.save({base::as_bytes(proof.proof_json), base::as_bytes(proof.public_signals_json)});
 }

@@ -36,16 +36,24 @@ base::Result<std::unique_ptr<const prover::WitnessProgram>> read_program(
   return program;
 }
 
+// A pipe can be read only once. It is taken for inputs if there is a program for them.
+bool is_witness_file(const std::string& path, bool has_program) {
+  std::error_code unknown;
+  if (path == "-" || !std::filesystem::is_regular_file(path, unknown)) return !has_program;
+  const auto kind = files::kind_of_file(path);
+  return kind.ok() && *kind == Kind::wtns;
+}
+
 // Reads a witness, or calculates it from the circuit's inputs. `program` may be null.
 base::Result<prover::circuit::Witness> read_reference(const std::string& path,
                                                       const prover::LoadedKey& key,
                                                       const prover::WitnessProgram* program,
                                                       const Environment& environment) {
   const prover::Curve& curve = prover::engine::curve_of_file(key.file());
-  if (const auto kind = files::kind_of_file(path); kind.ok() && *kind == Kind::wtns) {
+  if (is_witness_file(path, program != nullptr)) {
     ZKP_TRY(auto file, UserFile::open(path, Kind::wtns));
     ZKP_TRY(auto witness, read_witness_file(curve, std::move(file), path));
-    ZKP_CHECK(about_file(path, prover::engine::check_size(key, witness)));
+    ZKP_CHECK(about_file(path, prover::engine::check_reference(key, witness)));
     return witness;
   }
   ZKP_TRY(const auto file, UserFile::open_json(path, base::Subject::inputs));
@@ -53,7 +61,8 @@ base::Result<prover::circuit::Witness> read_reference(const std::string& path,
   if (program == nullptr) {
     return base::Error{
         base::ErrorCode::invalid_argument,
-        fmt::format("{}: add --wasm, which calculates the witness of these inputs", path)};
+        fmt::format("{}: add --wasm, which calculates the witness of these inputs", path)}
+        .with(base::Reason::wrong_arguments, base::Subject::wasm);
   }
   return about_file(
       path, prover::engine::calculate_witness(*program, inputs, engine_options(environment)));
@@ -119,8 +128,6 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   progress.end();
   if (!cache.ok()) {
     const base::ErrorCode code = cache.error().code;
-    if (cache.error().subject == base::Subject::wtns)
-      return about_file("--reference", cache.error());
     const bool is_about_r1cs =
         code == base::ErrorCode::conflict || code == base::ErrorCode::invalid_argument;
     return is_about_r1cs ? about_file(arguments.r1cs, cache.error()) : cache.error();

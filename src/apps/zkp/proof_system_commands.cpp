@@ -18,12 +18,16 @@ using prover::ProofVerdict;
 
 // A cache that cannot be used is ignored, with a warning on standard error.
 void warn_if_unused(const engine::CacheBesideKey& cache, const prover::LoadedKey& key) {
-  const std::optional<std::string> reason = cache.why_unused(key);
+  const std::optional<base::Error> reason = cache.why_unused(key);
   if (!reason) return;
-  say_warning(
-      "zkp: ",
-      fmt::format("{} is not used: {}. `zkp zkey prepare` makes a new one", cache.path(), *reason),
-      base::Reason::unusable_cache);
+  say_warning("zkp: ",
+              fmt::format("{} is not used: {}. `zkp zkey prepare` makes a new one", cache.path(),
+                          reason->message),
+              base::Reason::unusable_cache);
+}
+
+void warn_if_refuted(const engine::CacheBesideKey& cache, const prover::LoadedKey& key) {
+  if (key.cache_state() == prover::CacheState::refuted) warn_if_unused(cache, key);
 }
 
 // The files of a proof, except for the witness.
@@ -87,10 +91,11 @@ base::Status prove(const ProveArguments& arguments, const Environment& environme
   engine::CacheBesideKey cache(arguments.zkey, arguments.threads);
   ZKP_TRY_FILE(const auto key, arguments.zkey, cache.load_key(zkey.bytes(), arguments.system));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
+  warn_if_unused(cache, *key);
   ZKP_CHECK(save_proof(
       arguments, arguments.witness, out, environment,
       [&](const engine::Options& options) { return engine::prove(*key, witness, options); }));
-  warn_if_unused(cache, *key);
+  warn_if_refuted(cache, *key);
   return {};
 }
 
@@ -113,13 +118,14 @@ base::Status full_prove(const FullProveArguments& arguments, const Environment& 
   const auto await_key = [&]() -> base::Result<const prover::LoadedKey*> {
     if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
     warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
+    warn_if_unused(cache, **key.get());
     return key.get()->get();
   };
   ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, environment,
                        [&](const engine::Options& options) {
                          return engine::full_prove(await_key, *read.program, read.inputs, options);
                        }));
-  warn_if_unused(cache, **key.get());
+  warn_if_refuted(cache, **key.get());
   return {};
 }
 

@@ -46,12 +46,7 @@ base::Status check_replaceable(const char* path) {
 base::Result<Witness> read_wtns(const prover::LoadedKey& key, base::ByteView wtns) {
   ZKP_TRY(const auto file, files::HeldFile::borrow(wtns, files::Kind::wtns));
   ZKP_TRY(Witness witness, engine::read_witness(key, file.bytes()));
-  ZKP_CHECK(engine::check_size(key, witness));
-  // The engine checks this too, but does not say which reference is wrong.
-  if (witness.reveal()[0] != prover::field::Uint256{1}) {
-    return base::fault_in(base::Subject::wtns, base::Reason::malformed,
-                          "want the value 1 for wire 0");
-  }
+  ZKP_CHECK(engine::check_reference(key, witness));
   return witness;
 }
 

@@ -37,7 +37,7 @@ base::Status extend_to_table(std::vector<AffinePoint<Params>>& points, std::size
                              const ScaleOptions& options);
 
 // Returns the sum of scalars[i] times the point of column columns[i], like msm(). It reads no other
-// columns. The points must be in G1 or G2, or else the result is undefined.
+// columns. Points outside of G1 or G2 give a wrong sum.
 // REQUIRES: the table has fewer than 2^31 points, and each of the columns.
 template <class Params>
 base::Result<JacobianPoint<Params>> table_msm(const PointTable<Params>& table,

@@ -10,7 +10,7 @@ CacheBesideKey::CacheBesideKey(const std::string& key_path, unsigned threads)
   if (cache.ok()) {
     cache_ = *std::move(cache);
   } else {
-    problem_ = cache.error().message;
+    problem_ = cache.error();
   }
 }
 
@@ -23,15 +23,16 @@ base::Result<std::unique_ptr<const LoadedKey>> CacheBesideKey::load_key(base::By
   if (!cache_) return engine::load_key(zkey, threads_, system);
   const auto part = cache_->part_of_key(zkey, threads_, base::MappedFile::evict);
   ZKP_TRY(auto key, engine::load_key(zkey, threads_, system,
-                                     part.ok() ? KeyPoints::checked_before : KeyPoints::unchecked));
+                                     part.ok() ? PointCheck::skipped : PointCheck::needed));
   const base::Status used = part.ok() ? key->use_cache(*part, cache_->file()) : part.error();
-  if (!used.ok()) problem_ = used.error().message;
+  if (!used.ok()) problem_ = used.error();
   return key;
 }
 
-std::optional<std::string> CacheBesideKey::why_unused(const LoadedKey& key) const {
+std::optional<base::Error> CacheBesideKey::why_unused(const LoadedKey& key) const {
   if (key.cache_state() != CacheState::refuted) return problem_;
-  return "it gave an invalid proof, perhaps because it was made with another .r1cs";
+  return base::Error{base::ErrorCode::data_loss,
+                     "it gave an invalid proof, perhaps because it was made with another .r1cs"};
 }
 
 }  // namespace zkp::prover::engine

@@ -23,13 +23,13 @@ class CacheBesideKey {
 
   // Returns why the result of load_key() does not use the cache, or no longer does. Returns nothing
   // if it does, or if there is no cache.
-  [[nodiscard]] std::optional<std::string> why_unused(const LoadedKey& key) const;
+  [[nodiscard]] std::optional<base::Error> why_unused(const LoadedKey& key) const;
 
  private:
   std::string path_;
   unsigned threads_;
   std::optional<Cache> cache_;
-  std::optional<std::string> problem_;
+  std::optional<base::Error> problem_;
 };
 
 }  // namespace zkp::prover::engine

@@ -71,11 +71,18 @@ Result<NewCache> make_cache(const LoadedKey& key, const Preparation& preparation
 
 }  // namespace
 
+base::Status check_reference(const LoadedKey& key, const circuit::Witness& reference) {
+  ZKP_CHECK(check_size(key, reference));
+  if (reference.reveal()[0] == field::Uint256{1}) return {};
+  return base::fault_in(base::Subject::wtns, base::Reason::malformed,
+                        "want the value 1 for wire 0");
+}
+
 Result<NewCache> prepare(const LoadedKey& key, const Preparation& preparation,
                          const Options& options) {
   if (preparation.program != nullptr) ZKP_CHECK(check_one_circuit(key, *preparation.program));
   for (const circuit::Witness& reference : preparation.references) {
-    ZKP_CHECK(check_size(key, reference));
+    ZKP_CHECK(check_reference(key, reference));
   }
   const auto report = [&options](double fraction, const char* /*part*/) {
     if (options.progress) options.progress(Stage::key, fraction);

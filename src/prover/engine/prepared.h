@@ -7,7 +7,7 @@
 #include "prover/engine/prove.h"
 
 // The cache of a prepared key holds precomputed data that makes proofs faster, and the unrolled
-// witness program (docs/PREPARED_KEYS.md). It has no secrets, and is the same for all CPUs and
+// witness program (docs/PREPARED_KEYS.md). It has nothing from any proof, and is the same for all CPUs and
 // backends. All functions here are thread-safe.
 namespace zkp::prover::engine {
 
@@ -27,6 +27,10 @@ struct Preparation {
   std::uint64_t memory_bytes = std::uint64_t{4} << 30;
 };
 
+// Checks that a witness can be a reference for this key, as prepare() does. It need not satisfy the
+// circuit. Fails like check_size(), or with invalid_argument.
+base::Status check_reference(const LoadedKey& key, const circuit::Witness& reference);
+
 struct NewCache {
   base::SharedBytes file;
   // The predicted share of a proof's time that the references save, if its witness is like them.
@@ -38,7 +42,8 @@ struct NewCache {
 // stage `key`. The callback may block, which pauses the work. The errors are:
 //   conflict            The constraint system, the program or a reference is of another circuit.
 //   invalid_argument    The constraint system or a reference is malformed.
-//   resource_exhausted  This machine has less memory than `preparation` allows.
+//   resource_exhausted  This machine has less memory than `preparation` allows, or the references
+//                       need more than it allows.
 //   cancelled           A stop was requested.
 base::Result<NewCache> prepare(const LoadedKey& key, const Preparation& preparation,
                                const Options& options);

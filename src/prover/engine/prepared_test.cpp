@@ -1,10 +1,16 @@
 #include "prover/engine/prepared.h"
 
+#include <fstream>
+
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/os/test_files.h"
+#include "prover/engine/cache_beside_key.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/test_files.h"
 #include "prover/per_curve/circom_program.h"
+#include "prover/systems/groth16/formats/zkey.h"
 #include "prover/witness/circom/test_module.h"
 
 namespace zkp::prover::engine {
@@ -27,6 +33,11 @@ base::Result<Cache> read(const Bytes& file) {
 Bytes with_right_checksum(Bytes file) {
   base::store_le(&file[kChecksumAt], digest_of(base::ByteView(file).subspan(kCheckedAt)));
   return file;
+}
+
+Bytes claiming_key(Bytes cache, const Bytes& zkey) {
+  base::store_le(&cache[kCheckedAt], digest_of(zkey));
+  return with_right_checksum(std::move(cache));
 }
 
 // Returns the first bytes that are this number, in standard or in Montgomery form.
@@ -159,6 +170,10 @@ TEST_F(PreparedKeys, AReferenceMustFitTheKey) {
   reference.reveal_mutable()[2] = field::Fr::kModulus;
   EXPECT_EQ(error().code, ErrorCode::invalid_argument);
   EXPECT_EQ(error().subject, base::Subject::wtns);
+  reference.reveal_mutable()[2] = {};
+  EXPECT_EQ(
+      prepare(*key_, {.references = {&reference, 1}, .memory_bytes = 100}, options_).error().code,
+      ErrorCode::resource_exhausted);
 }
 
 TEST_F(PreparedKeys, AWrongWitnessRefutesNothing) {
@@ -198,6 +213,48 @@ TEST_F(PreparedKeys, StepsForOtherInputsAreRefutedAndNeverGiveAWitness) {
                                  calculate_witness(program(), inputs, options_)->reveal()));
   expect_right_proof(fresh);
   EXPECT_EQ(fresh.code().unrolled().trust, Trust::refuted);
+}
+
+TEST_F(PreparedKeys, AProcessChecksAKeyUnlessTheCacheBesideItIsItsOwn) {
+  const base::TemporaryFolder folder;
+  const auto why_unused = [&](const Bytes& zkey, const Bytes& cache) -> std::string {
+    const std::string path = folder.path() / "key.zkey";
+    if (!cache.empty()) std::ofstream(cache_path_of(path)) << base::as_text(cache);
+    const base::MappedFile file = base::mapped_file(zkey);
+    CacheBesideKey beside(path, 1);
+    const auto key = beside.load_key(file.bytes(), {});
+    if (!key.ok()) return key.error().message;
+    EXPECT_TRUE(prove(**key, witness_of(R"({"x": 6, "y": 7})"), options_).ok());
+    if (const auto reason = beside.why_unused(**key)) return reason->message;
+    return (*key)->cache_state() == CacheState::in_use ? "used" : "none";
+  };
+  Bytes cache = cache_of({.constraints = r1cs_});
+  EXPECT_EQ(why_unused(zkey_, {}), "none");
+  EXPECT_EQ(why_unused(zkey_, cache), "used");
+  EXPECT_EQ(why_unused(test_file("product_0000.zkey"), cache), "it is of another key");
+  Bytes damaged = zkey_;
+  const auto b1 = groth16::view_zkey(damaged, std::nullopt)->b1.bytes();
+  damaged[static_cast<std::size_t>(b1.data() - damaged.data())] ^= 1;
+  EXPECT_THAT(why_unused(damaged, cache), testing::HasSubstr("B1[0] is not on its curve"));
+  EXPECT_EQ(why_unused(damaged, claiming_key(cache, damaged)), "used");  // No proof reads B1.
+  cache.back() ^= 1;
+  EXPECT_EQ(why_unused(zkey_, cache), "it is damaged or incomplete");
+}
+
+TEST_F(PreparedKeys, WrongPointsThatWereNotCheckedGiveNoProof) {
+  const auto view = groth16::view_zkey(zkey_, std::nullopt).value();
+  const circuit::Witness witness = witness_of(R"({"x": 6, "y": 7})");
+  for (const base::ByteView list :
+       {view.a.bytes(), view.b2.bytes(), view.c.bytes(), view.h.bytes()}) {
+    for (const int byte : {0x01, 0xff}) {  // The points are off the curve, or not even reduced.
+      Bytes damaged = zkey_;
+      std::fill_n(damaged.begin() + (list.data() - zkey_.data()), list.size(), byte);
+      const auto key = load_key(damaged, 1, {}, PointCheck::skipped).value();
+      const auto proof = prove(*key, witness, options_);
+      ASSERT_FALSE(proof.ok());
+      EXPECT_EQ(proof.error().code, ErrorCode::failed_precondition);
+    }
+  }
 }
 
 TEST_F(PreparedKeys, FilesOfAnotherCircuitAreRefused) {

@@ -69,11 +69,11 @@ base::Status check_size(const LoadedKey& key, const circuit::Witness& witness) {
 }
 
 Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads,
-                                                  std::string_view system, KeyPoints points) {
+                                                  std::string_view system, PointCheck check) {
   const ProofSystem& reader =
       system.empty() ? system_of_key(zkey) : system_named(curve_of_file(zkey), system);
   const auto load = [&] {
-    return points == KeyPoints::unchecked ? reader.load_key(zkey) : reader.load_checked_key(zkey);
+    return check == PointCheck::needed ? reader.load_key(zkey) : reader.load_key_again(zkey);
   };
   return about(base::Subject::zkey, parallel::run_on(threads, load));
 }

@@ -24,13 +24,13 @@ struct Options {
 };
 
 // Says whether the lists of points in a key still have to be checked.
-enum class KeyPoints : std::uint8_t { unchecked, checked_before };
+enum class PointCheck : std::uint8_t { needed, skipped };
 
 // Loads a key, and fails like ProofSystem::load_key(). If `system` names a proof system, the keys
 // of other systems are refused. REQUIRES: `zkey` outlives the result.
 base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned threads = 0,
                                                         std::string_view system = {},
-                                                        KeyPoints points = KeyPoints::unchecked);
+                                                        PointCheck check = PointCheck::needed);
 
 // Reads a .wtns for this key. Fails like Curve::read_witness().
 inline base::Result<circuit::Witness> read_witness(const LoadedKey& key, base::ByteView wtns) {

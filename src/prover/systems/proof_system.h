@@ -106,8 +106,7 @@ class ProofSystem {
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
   // Does the same for a key that load_key() has accepted before, and may skip the checks that only
   // find damage. Whatever the key contains, its proofs are still valid and hide the witness.
-  virtual base::Result<std::unique_ptr<const LoadedKey>> load_checked_key(
-      base::ByteView zkey) const {
+  virtual base::Result<std::unique_ptr<const LoadedKey>> load_key_again(base::ByteView zkey) const {
     return load_key(zkey);
   }
   // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint

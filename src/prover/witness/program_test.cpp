@@ -313,9 +313,13 @@ TEST_F(Hostile, ShortCallsEndWhenTheTimeIsOver) {
   const MachineOptions options{.time = 20ms};
   Machine machine = Machine::start(program.image(), options).value();
   const auto end = std::chrono::steady_clock::now() + 10s;
-  while (machine.call(program.image().get_witness, {0}).ok()) {
-    ASSERT_LT(std::chrono::steady_clock::now(), end);
+  while (std::chrono::steady_clock::now() < end) {
+    const auto result = machine.call(program.image().get_witness, {0});
+    if (result.ok()) continue;
+    EXPECT_EQ(result.error().code, ErrorCode::deadline_exceeded);
+    return;
   }
+  FAIL() << "the calls went on";
 }
 
 TEST_F(Hostile, CancellationEndsAnEndlessLoop) {

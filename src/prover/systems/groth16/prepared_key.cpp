@@ -3,10 +3,10 @@
 #include <algorithm>
 
 // The arrays of a prepared key are, in this order:
-//   the head          quotient, max_long_products, and the reference's rows
+//   the head          quotient, max_long_products, the reference's rows, and falls_back_to_coset
 //   linear_check
 //   the reference     its values, and its constants. Without a reference, both arrays are empty.
-//   the sums          a, b, c and wires_without_reference
+//   the sums          a, b, c and without_reference
 // A sum begins with an array that has a Shape for each of its Columns. Their numbers and points
 // follow. Version 1 of the cache has a head of two numbers, no reference, and other sums.
 namespace zkp::prover::groth16::inline ZKP_CURVE {
@@ -86,7 +86,7 @@ bool is_well_formed(const PreparedKey& prepared, const ProvingKeyHeader& key) {
   const bool has_products = prepared.quotient == Quotient::domain;
   return is_well_formed(prepared.a, key.wire_count) && is_well_formed(prepared.b, key.wire_count) &&
          is_well_formed(prepared.c, has_products ? numbers.end : numbers.products) &&
-         is_well_formed(prepared.wires_without_reference, key.wire_count) &&
+         is_well_formed(prepared.without_reference, numbers.products) &&
          (prepared.linear_check.empty() || prepared.linear_check.size() == key.wire_count);
 }
 
@@ -108,7 +108,8 @@ base::Result<std::optional<Reference>> read_reference(base::ArrayReader& in, std
 void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out) {
   Reference reference = std::move(prepared.reference).value_or(Reference{});
   out.add(std::vector{static_cast<std::uint64_t>(prepared.quotient), prepared.max_long_products,
-                      static_cast<std::uint64_t>(reference.rows)});
+                      static_cast<std::uint64_t>(reference.rows),
+                      std::uint64_t{prepared.falls_back_to_coset}});
   out.add(std::move(prepared.linear_check));
   const std::size_t reference_count = reference.values.empty() ? 0 : 1;
   out.add(std::move(reference.values));
@@ -116,13 +117,13 @@ void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out) {
   write_sum<G1Affine>(std::move(prepared.a), out);
   write_sum<G2Affine>(std::move(prepared.b), out);
   write_sum<G1Affine>(std::move(prepared.c), out);
-  write_sum<G1Affine>(std::move(prepared.wires_without_reference), out);
+  write_sum<G1Affine>(std::move(prepared.without_reference), out);
 }
 
 base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const ProvingKeyHeader& key) {
   const auto head = in.copy<std::uint64_t>();
   const bool is_version_1 = head.size() == 2;
-  if ((!is_version_1 && head.size() != 3) ||
+  if ((!is_version_1 && head.size() != 4) ||
       head[0] > static_cast<std::uint64_t>(Quotient::folded)) {
     return malformed_preparation();
   }
@@ -135,11 +136,12 @@ base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const Proving
     ZKP_TRY(prepared.b, read_sum_of_version_1<G2Affine>(in));
     ZKP_TRY(prepared.c, read_sum_of_version_1<G1Affine>(in));
   } else {
+    prepared.falls_back_to_coset = head[3] != 0;
     ZKP_TRY(prepared.reference, read_reference(in, head[2], key));
     ZKP_TRY(prepared.a, read_sum<G1Affine>(in));
     ZKP_TRY(prepared.b, read_sum<G2Affine>(in));
     ZKP_TRY(prepared.c, read_sum<G1Affine>(in));
-    ZKP_TRY(prepared.wires_without_reference, read_sum<G1Affine>(in));
+    ZKP_TRY(prepared.without_reference, read_sum<G1Affine>(in));
   }
   if (!in.is_complete() || !is_well_formed(prepared, key)) return malformed_preparation();
   return prepared;

@@ -78,7 +78,10 @@ struct BasicPreparedKey {
   std::optional<Reference> reference;
   // If the rows use the reference, the points of the wires in c are only right with it. A proof that
   // does without the reference takes these instead. If they are missing, each proof uses it.
-  Sum<G1Affine> wires_without_reference;
+  Sum<G1Affine> without_reference;
+  // If this is set, without_reference replaces all of c, with Quotient::coset. It then also takes
+  // the place of the key's own points.
+  bool falls_back_to_coset = false;
 };
 
 template <class T>

@@ -97,7 +97,7 @@ std::optional<circuit::Witness> difference_from_reference(const PreparedKey& pre
   });
   // A tie goes to the reference, because it also removes the constant terms of the rows.
   const bool is_needed =
-      prepared.reference->rows != RowReference::none && prepared.wires_without_reference.empty();
+      prepared.reference->rows != RowReference::none && prepared.without_reference.empty();
   if (!is_needed && work_with > work_without + work_without / 16) return std::nullopt;
   return difference;
 }

@@ -97,32 +97,44 @@ base::Status Prover::add_b() {
 // C = (sum of a_i (beta u_i(x) + alpha v_i(x) + w_i(x)) + h(x) t(x)) / delta, in G1. The sum is
 // over the private wires, t vanishes on the domain, and h is the quotient of the constraints by t.
 base::Status Prover::add_c() {
-  std::optional<RowValues> rows;
-  if (suits_prepared_c(prepared_, values_.reveal(), kind_, options_.kernels)) {
-    msms_.start_early();
-    const RowReference reference = difference_ ? prepared_.reference->rows : RowReference::none;
-    ZKP_TRY(rows, rows_of(reference));
-    if (prepared_.quotient != Quotient::domain ||
-        count_long_products(*rows, options_.kernels) <= prepared_.max_long_products) {
-      return add_prepared_c(*std::move(rows));
-    }
-    if (reference != RowReference::none) rows.reset();
+  if (!suits_prepared_c(prepared_, values_.reveal(), kind_, options_.kernels) ||
+      (prepared_.falls_back_to_coset && !difference_)) {
+    return add_c_on_coset(std::nullopt);
   }
-  // The constant of the reference belongs to the prepared points, if there are any.
+  msms_.start_early();
+  const RowReference reference = difference_ ? prepared_.reference->rows : RowReference::none;
+  ZKP_TRY(std::optional<RowValues> rows, rows_of(reference));
+  if (prepared_.quotient != Quotient::domain ||
+      count_long_products(*rows, options_.kernels) <= prepared_.max_long_products) {
+    return add_prepared_c(*std::move(rows));
+  }
+  if (reference != RowReference::none) rows.reset();
+  return add_c_on_coset(std::move(rows));
+}
+
+// Computes C without prepared_.c. `rows` are those of the values, if they are already known.
+base::Status Prover::add_c_on_coset(std::optional<RowValues> rows) {
+  const double wire_work = key_.wire_count, row_work = double(key_.domain_size());
+  // The constant of the reference belongs to prepared_.c, unless that is missing.
   const bool has_constant = prepared_.c.empty();
+  const std::span<const Uint256> wires = has_constant ? wires_ : values_.reveal();
   curve::G1& c = sums_.reveal_mutable().c =
       has_constant ? curve::G1::from_affine(constants_.c) : curve::G1::infinity();
-  const auto private_wires =
-      (has_constant ? wires_ : values_.reveal()).subspan(key_.public_count + 1);
-  ZKP_CHECK(add<G1Params>({c, key_.c, private_wires},
-                          {"MSM of C", double(key_.wire_count), timings_.msm_c}));
+  if (!prepared_.falls_back_to_coset) {
+    ZKP_CHECK(add<G1Params>({c, key_.c, wires.subspan(key_.public_count + 1)},
+                            {"MSM of C", wire_work, timings_.msm_c}));
+  }
   msms_.start_early();
   if (!rows) {
     ZKP_TRY(rows, rows_of(RowReference::none));
   }
   ZKP_TRY(const auto h, quotient_of(*std::move(rows), Quotient::coset));
+  if (prepared_.falls_back_to_coset) {
+    return add_prepared(c, prepared_.without_reference, {ValueNumbers(key_), wires, h->quotient()},
+                        {"MSM of C", wire_work + row_work, timings_.msm_c});
+  }
   return add<G1Params>({.sum = c, .points = key_.h, .scalars = h->quotient(), .scalars_owner = h},
-                       {"MSM of H", double(key_.domain_size()), timings_.msm_h});
+                       {"MSM of H", row_work, timings_.msm_h});
 }
 
 base::Status Prover::add_prepared_c(RowValues rows) {
@@ -130,9 +142,9 @@ base::Status Prover::add_prepared_c(RowValues rows) {
   ZKP_TRY(const auto h, quotient_of(std::move(rows), prepared_.quotient));
   NumberedValues values{ValueNumbers(key_), wires_, h->quotient(), h->products()};
   Phase phase{"MSM of C", double(key_.wire_count + key_.domain_size()), timings_.msm_c};
-  if (!difference_ && !prepared_.wires_without_reference.empty()) {
+  if (!difference_ && !prepared_.without_reference.empty()) {
     phase.work /= 2;
-    ZKP_CHECK(add_prepared(c, prepared_.wires_without_reference, values, phase));
+    ZKP_CHECK(add_prepared(c, prepared_.without_reference, values, phase));
     values.wires = {};
   }
   return add_prepared(c, prepared_.c, values, phase);

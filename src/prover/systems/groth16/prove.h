@@ -61,6 +61,7 @@ class Prover {
   base::Status add_c();
   base::Result<RowValues> rows_of(RowReference reference);
   base::Result<std::shared_ptr<const QuotientValues>> quotient_of(RowValues rows, Quotient kind);
+  base::Status add_c_on_coset(std::optional<RowValues> rows);
   base::Status add_prepared_c(RowValues rows);
   template <class Params>
   base::Status add(msm::Msm<Params> msm, const Phase& phase);

@@ -691,10 +691,12 @@ class FunctionTranslator {
 base::Result<Code> translate(const Module& module) {
   const std::vector<const FieldFunction*> field_functions = find_field_functions(module);
   Code code;
-  // circom's programs have one instruction for every 8 to 40 bytes. Unused room is not touched.
+  // circom's programs have one instruction for every 8 to 40 bytes. Unused room is not touched,
+  // but WebAssembly would never give it back.
+  constexpr std::size_t kBytesPerInstruction = sizeof(void*) == 8 ? 8 : 32;
   std::size_t bytes = 0;
   for (const base::ByteView body : module.bodies) bytes += body.size();
-  code.instructions.reserve(std::min(bytes / 8, kMaxInstructions));
+  code.instructions.reserve(std::min(bytes / kBytesPerInstruction, kMaxInstructions));
   base::ask_for_large_pages(code.instructions.data(),
                             code.instructions.capacity() * sizeof(Instruction));
   for (std::size_t i = module.imports.size(); i < module.type_of.size(); ++i) {

@@ -143,6 +143,8 @@ export class WasmProver implements NativeProver {
     cache: NativeFile,
     { onProgress = () => {} }: NativePreparation,
   ): Promise<undefined> {
+    // The key is loaded without the earlier cache, which stays its cache if the new one fails.
+    const earlier = typeof file === "string" ? this.namedCaches.get(file) : undefined;
     if (typeof file === "string") this.namedCaches.delete(file);
     await logging(onProgress, async (report) => {
       const ofKey = (fraction: number) => report(SHARE_OF_LOADING * fraction);
@@ -153,6 +155,9 @@ export class WasmProver implements NativeProver {
       await files.useCache(key, cache, ofCache);
       if (typeof file === "string" && typeof cache === "string") this.namedCaches.set(file, cache);
       report(1);
+    }).catch((error: unknown) => {
+      if (typeof file === "string" && earlier !== undefined) this.namedCaches.set(file, earlier);
+      throw error;
     });
   }
 
@@ -170,7 +175,7 @@ export class WasmProver implements NativeProver {
     const key = await load({ kind: "key", file, thread });
     // A page asks on each visit, since it cannot know what was kept.
     const digest = host.keepCache && (await digestOf(references));
-    const suits = !key.isRefuted && (digest === undefined || digest === key.referencesDigest);
+    const suits = !key.isRefuted && digest === key.referencesDigest;
     if (host.keepCache && key.cacheName && suits) return void onProgress(1);
 
     const handleOf = async (file: NativeFile) => {

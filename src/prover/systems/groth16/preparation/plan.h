@@ -7,7 +7,7 @@
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
 // The row_bits of the two tables of a sum: for the points that most proofs use, and for those that
-// are used rarely. With 0, the points get no table.
+// are used rarely. With 0, the points get no table. Equal numbers stand for one table of all.
 struct Tables {
   std::size_t usual = 0, rare = 0;
 
@@ -22,6 +22,8 @@ struct Plan {
   Tables a = {}, b = {}, c = {};
   // With Quotient::domain, proofs with more long scalars for V than this use the key's own points.
   std::uint64_t max_long_products = ~std::uint64_t{0};
+  // See PreparedKey. This needs Quotient::domain, examples, and rows that use them.
+  bool falls_back_to_coset = false;
 
   [[nodiscard]] bool has_points_for_c() const { return quotient != Quotient::coset || c.any(); }
   friend bool operator==(const Plan&, const Plan&) = default;
@@ -31,10 +33,18 @@ struct Plan {
 inline constexpr std::uint64_t kMaxTableBytes = std::uint64_t{128} << 20;
 
 // Returns the fastest plan for which the preparation and a copy of its result fit into this memory.
-Plan choose_plan(const Census& census, std::uint64_t memory_bytes);
+// If `cost_without_examples` is the cost_of_proof() of the same key without examples, a proof whose
+// witness is unlike them costs at most a tenth more, if any plan can keep that limit.
+Plan choose_plan(const Census& census, std::uint64_t memory_bytes,
+                 std::optional<double> cost_without_examples = {});
 
-// Returns the predicted time of a proof whose witness is like the reference, in additions.
-double cost_of_proof(const Plan& plan, const Census& census);
+// Returns the tables for PreparedKey::without_reference.
+Tables tables_without_reference(const Plan& plan, const Census& census);
+
+// Returns the predicted time of a proof, in additions.
+enum class Likeness : std::uint8_t { like_reference, unlike_reference };
+double cost_of_proof(const Plan& plan, const Census& census,
+                     Likeness witness = Likeness::like_reference);
 
 // Returns the number of point multiplications in the plan, as curve::ScaleOptions reports them.
 std::size_t multiplications_of(const Plan& plan, const Census& census);

@@ -75,6 +75,25 @@ TEST(Plan, GivesALargeKeyTablesOnlyForWhatDiffersFromTheReference) {
             (Plan{Quotient::folded, RowReference::both, {16}, {16}, {16}}));
 }
 
+TEST(Plan, KeepsTheProofOfAnUnlikeWitnessWithinATenth) {
+  for (std::size_t size = 1 << 7; size <= 1 << 20; size *= 2) {
+    for (const bool knows_c : {false, true}) {
+      Census census = dense(size);
+      if (!knows_c) census.c.reset();
+      const double without = cost_of_proof(choose_plan(census, kPlenty), census);
+      const PointCounts padded{.always = size / 8, .rarely = size - size / 8};
+      census.a = census.b = census.wires_of_c = padded;
+      if (knows_c) census.c->remaining_wires = padded;
+      census.rows.back() = {padded, padded};
+      census.has_examples = true;
+      const Plan plan = choose_plan(census, kPlenty, without);
+      SCOPED_TRACE(testing::Message() << size << ", " << knows_c);
+      EXPECT_LE(cost_of_proof(plan, census, Likeness::unlike_reference), 1.1 * without);
+      EXPECT_LT(cost_of_proof(plan, census), 0.55 * without);
+    }
+  }
+}
+
 TEST(Plan, GivesUpTablesFirstWhenMemoryIsShort) {
   const Census census = merkle_path(20, 1 << 14);
   EXPECT_EQ(choose_plan(census, 4 * kMiB + kMiB / 4), Plan{Quotient::folded});

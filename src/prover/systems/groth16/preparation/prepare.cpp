@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "prover/job/progress_meter.h"
 #include "prover/systems/groth16/preparation/row_points.h"
 
@@ -34,7 +36,7 @@ class SumBuilder {
     rare.row_bits = tables.rare;
     rare.is_rarely_used = true;
     for (std::size_t i = 0; i < points_.size(); ++i) {
-      auto* columns = uses_[i] == Use::rarely ? &rare : &usual;
+      auto* columns = uses_[i] == Use::rarely && tables.rare != tables.usual ? &rare : &usual;
       if (columns->row_bits == 0 || (uses_[i] == Use::short_scalar && !counts_.table_has_short())) {
         columns = &plain;
       }
@@ -77,6 +79,7 @@ class Preparer {
                                [&](std::size_t count) { meter.add(double(count), "preparation"); }};
     prepared_.quotient = plan.quotient;
     prepared_.max_long_products = plan.max_long_products;
+    prepared_.falls_back_to_coset = plan.falls_back_to_coset;
     if (structure_.has_examples || plan.rows != RowReference::none) {
       ZKP_CHECK(begin_reference(plan.rows, options));
     }
@@ -112,8 +115,7 @@ class Preparer {
       std::size_t first_wire = 0) const {
     const std::span values = structure_.reference;
     const auto used = values.subspan(std::min(first_wire, values.size()));
-    return curve::msm(points.subspan(0, used.size()), used, options.kernels,
-                      {.stop = options.stop});
+    return curve::msm(points.subspan(0, used.size()), used, options.kernels, msm_options(options));
   }
 
   // Gives the reference its constants for the key's own points.
@@ -163,9 +165,8 @@ class Preparer {
     curve::G1 constant = curve::G1::infinity();
     if (plan.rows != RowReference::none) {
       if (structure_.has_examples) {
-        std::vector own(wires.begin(), wires.end());
-        ZKP_CHECK(eliminate(own, plan, options));
-        ZKP_TRY(prepared_.wires_without_reference, sum_of_wires<G1Affine>(own, {}, options));
+        ZKP_TRY(prepared_.without_reference,
+                sum_without_reference({wires.begin(), wires.end()}, plan, options));
       }
       ZKP_TRY(constant,
               fold_reference(wires, key_, *prepared_.reference, plan.quotient, rows, options));
@@ -175,6 +176,19 @@ class Preparer {
     ZKP_TRY(const curve::G1 of_wires, times_reference<curve::G1Params>(wires, options));
     prepared_.reference->constants.c = (constant + of_wires).to_affine();
     return {};
+  }
+
+  base::Result<NewPreparedKey::Sum<G1Affine>> sum_without_reference(
+      std::vector<G1Affine> wires, const Plan& plan, const ScaleOptions& options) const {
+    ZKP_CHECK(eliminate(wires, plan, options));
+    SumBuilder<G1Affine> builder;
+    for (std::size_t wire = 0; wire < wires.size(); ++wire) {
+      builder.add(wire, wires[wire], structure_.is_long[wire] ? Use::rarely : Use::short_scalar);
+    }
+    for (std::size_t i = 0; plan.falls_back_to_coset && i < key_.h.size(); ++i) {
+      builder.add(ValueNumbers(key_).quotient + i, key_.h[i], Use::rarely);
+    }
+    return std::move(builder).finish(tables_without_reference(plan, census_), options);
   }
 
   base::Status eliminate(std::span<G1Affine> wires, const Plan& plan,
@@ -221,15 +235,23 @@ base::Result<double> cost_without_examples(const ProvingKeyView& key,
 base::Result<Prepared> prepare(const ProvingKeyView& key, const PrepareOptions& options,
                                const Job& job) {
   const std::uint64_t analysis_bytes = analysis_bytes_of(key, options);
-  if (analysis_bytes > options.memory_bytes) return Prepared{};
+  if (analysis_bytes > options.memory_bytes) {
+    if (options.examples.empty()) return Prepared{};
+    return base::Error{
+        base::ErrorCode::resource_exhausted,
+        fmt::format("a preparation with references needs more than {} MiB of memory, "
+                    "and may take {} MiB",
+                    analysis_bytes >> 20, options.memory_bytes >> 20)};
+  }
   const std::uint64_t memory_bytes = options.memory_bytes - analysis_bytes;
   std::optional<double> cost_without;
   if (!options.examples.empty()) {
     ZKP_TRY(cost_without, cost_without_examples(key, options.c, memory_bytes));
   }
+  if (job.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
   ZKP_TRY(const Structure structure, structure_of(key, options.c, options.examples));
   Preparer preparer(key, options.c, structure);
-  const Plan plan = choose_plan(preparer.census(), memory_bytes);
+  const Plan plan = choose_plan(preparer.census(), memory_bytes, cost_without);
   const double cost = cost_of_proof(plan, preparer.census());
   ZKP_TRY(NewPreparedKey prepared, std::move(preparer).run(plan, job));
   return Prepared{std::move(prepared), std::max(0.0, 1 - cost / cost_without.value_or(cost))};

@@ -23,6 +23,7 @@ struct Prepared {
 };
 
 // Uses the plan that choose_plan() makes for this memory. It reports progress many times a second.
+// Returns resource_exhausted if there are examples, and the memory is too small to analyze them.
 base::Result<Prepared> prepare(const ProvingKeyView& key, const PrepareOptions& options,
                                const Job& job);
 

@@ -62,11 +62,15 @@ Plan randomize(Structure& structure, Quotient quotient, base::Random& random) {
   }
   const auto bits = [&] { return random.next_u64() % 3 == 0 ? 0 : 16 + random.next_u64() % 50; };
   const auto rows = static_cast<RowReference>(std::min<std::uint64_t>(random.next_u64() % 6, 3));
-  return {quotient,
-          quotient == Quotient::coset ? RowReference::none : rows,
-          {bits(), bits()},
-          {bits(), bits()},
-          {bits(), bits()}};
+  const auto tables = [&] {
+    const std::size_t usual = bits();
+    return Tables{usual, random.next_u64() % 3 == 0 ? usual : bits()};
+  };
+  Plan plan{quotient, quotient == Quotient::coset ? RowReference::none : rows, tables(), tables(),
+            tables()};
+  plan.falls_back_to_coset = quotient == Quotient::domain && structure.has_examples &&
+                             plan.rows != RowReference::none && random.next_u64() % 2 == 0;
+  return plan;
 }
 
 // Expects the plain key's results from preparations with any reference, guesses and tables.
@@ -92,10 +96,13 @@ void expect_same_points(const Instance& made, std::uint64_t seed, const backend:
     const auto proof = prove(key, made.witness, {backend, random, {}, {}, &stored.prepared});
     EXPECT_TRUE(verify(key.verifying, *public_signals_of(key, made.witness), *proof).valid);
 
-    // Without these points, a proof uses the reference however much it differs.
-    stored.prepared.wires_without_reference.clear();
-    EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend), plain);
     stored.prepared.max_long_products = 0;
+    EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend), plain);
+
+    // Without these points, a proof uses the reference however much it differs.
+    stored.prepared.without_reference.clear();
+    stored.prepared.falls_back_to_coset = false;
+    stored.prepared.max_long_products = plan.max_long_products;
     EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend), plain);
   }
 }
@@ -181,6 +188,16 @@ TEST_F(PreparedChain, UsesTheKeyIfTooManyProductsAreLong) {
     unblinded(key(), chain().witness, &stored.prepared, kernels(), &timings);
     EXPECT_EQ(timings.msm_h > 0, max < 3 * kRounds);
   }
+}
+
+TEST_F(PreparedChain, IsReadFromVersion1) {
+  const Structure structure = structure_of(key(), &chain().system.c).value();
+  const Plan plan{Quotient::folded, RowReference::none, {}, {17}, {14}};
+  const StoredKey stored(prepare(key(), &chain().system.c, structure, plan, job).value(), key(),
+                         write_version_1);
+  EXPECT_EQ(stored.prepared.c.front().row_bits, 14U);
+  EXPECT_EQ(unblinded(key(), chain().witness, &stored.prepared),
+            unblinded(key(), chain().witness, nullptr));
 }
 
 TEST_F(PreparedChain, IsTheSameOnAnyBackendAndNumberOfThreads) {

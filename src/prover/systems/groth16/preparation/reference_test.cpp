@@ -60,9 +60,19 @@ class Slots : public testing::Test {
     }
     return witness_of(values);
   }
-  Prepared prepared_with(std::initializer_list<std::uint32_t> used_slots, bool knows_c = true) {
+  std::vector<circuit::Witness> examples_with(std::initializer_list<std::uint32_t> used_slots) {
     std::vector<circuit::Witness> examples;
     for (const std::uint32_t used : used_slots) examples.push_back(witness_with(used));
+    return examples;
+  }
+  // So small a key would get one table for all points.
+  NewPreparedKey with_two_tables(std::initializer_list<std::uint32_t> used_slots) {
+    const Structure structure = structure_of(key_, &system_.c, examples_with(used_slots)).value();
+    const Plan plan{Quotient::folded, RowReference::both, {8, 16}, {8, 16}, {8, 16}};
+    return prepare(key_, &system_.c, structure, plan, {kernels(), random_}).value();
+  }
+  Prepared prepared_with(std::initializer_list<std::uint32_t> used_slots, bool knows_c = true) {
+    const auto examples = examples_with(used_slots);
     return prepare(key_, {knows_c ? &system_.c : nullptr, examples}, {kernels(), random_}).value();
   }
   // Makes a proof, expects it to be valid, and returns its numbers of scalars.
@@ -89,9 +99,15 @@ TEST_F(Slots, AProofPaysOnlyForTheSlotsThatDiffer) {
   EXPECT_GT(made.saved_by_examples, 0.6);
   EXPECT_LT(made.saved_by_examples, 0.9);
   const StoredKey stored(std::move(made.key), key_);
-  EXPECT_EQ(work_of(stored, witness_with(6)), std::pair(6 * kSlotWork, std::size_t{0}));
-  EXPECT_EQ(work_of(stored, witness_with(8)), std::pair(8 * kSlotWork, 2 * kSlotWork));
-  EXPECT_EQ(work_of(stored, witness_with(kSlots)).first, kSlots * kSlotWork);
+  for (const std::uint32_t used : {6U, 8U, kSlots}) {
+    EXPECT_EQ(work_of(stored, witness_with(used)).first, used * kSlotWork);
+  }
+}
+
+TEST_F(Slots, TheRepeatedValuesOfOneExampleCountAsPadding) {
+  const StoredKey stored(with_two_tables({6}), key_);
+  EXPECT_EQ(work_of(stored, witness_with(6)).second, 0U);
+  EXPECT_EQ(work_of(stored, witness_with(8)).second, 2 * kSlotWork);
 }
 
 TEST_F(Slots, WithoutTheMatrixCEachRowThatDiffersHasTwoScalars) {
@@ -100,7 +116,7 @@ TEST_F(Slots, WithoutTheMatrixCEachRowThatDiffersHasTwoScalars) {
 }
 
 TEST_F(Slots, SeveralExamplesGiveThePaddingOfTheShortestAndTheTablesOfTheLongest) {
-  const StoredKey stored(prepared_with({9, 4, 7}).key, key_);
+  const StoredKey stored(with_two_tables({9, 4, 7}), key_);
   EXPECT_EQ(work_of(stored, witness_with(4)).first, 4 * kSlotWork);
   EXPECT_EQ(work_of(stored, witness_with(9)), std::pair(9 * kSlotWork, std::size_t{0}));
 }

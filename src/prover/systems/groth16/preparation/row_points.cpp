@@ -141,7 +141,7 @@ base::Result<curve::G1> fold_reference(std::span<G1Affine> wires, const ProvingK
   if (!includes_a(reference.rows)) return curve::G1::infinity();
   values.resize(a0.size());
   std::ranges::transform(a0, values.begin(), [](const Fr& a) { return (-a).to_standard(); });
-  return curve::msm(points, values, options.kernels, {.stop = options.stop});
+  return curve::msm(points, values, options.kernels, msm_options(options));
 }
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

@@ -9,6 +9,14 @@
 // V and P(x), and add them to the points of the wires. They return `cancelled` after a stop request.
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
+// Returns the options for an MSM that is a small part of a preparation. It counts as no progress,
+// but still calls the callback, which may pause the work.
+inline curve::MsmOptions msm_options(const curve::ScaleOptions& options) {
+  return {.stop = options.stop, .progress = [&options](std::size_t /*points*/) {
+            if (options.progress) options.progress(0);
+          }};
+}
+
 struct RowPoints {
   std::vector<G1Affine> u, v;
 };

@@ -7,11 +7,33 @@
 // This header supports the tests of this folder.
 namespace zkp::prover::groth16 {
 
+// Writes a key in version 1 of the cache, which test/releases has from the real program. The rows
+// of the tables that only whole scalars need are infinity. REQUIRES: the key has no reference.
+inline void write_version_1(NewPreparedKey made, base::ArrayWriter& out) {
+  const auto write_sum = [&out](auto sum) {
+    if (sum.empty()) return out.add(std::vector<std::uint64_t>());
+    sum.resize(2);
+    auto &plain = sum[0], &table = sum[1];
+    out.add(std::vector<std::uint64_t>{table.numbers.empty() ? 0 : table.row_bits});
+    table.points.resize(table.numbers.size() * (curve::kMaxScalarBits / table.row_bits + 1));
+    out.add(table.numbers);
+    out.add(plain.numbers);
+    out.add(table.points);
+    out.add(plain.points);
+  };
+  out.add(std::vector{static_cast<std::uint64_t>(made.quotient), made.max_long_products});
+  out.add(made.linear_check);
+  write_sum(made.a);
+  write_sum(made.b);
+  write_sum(made.c);
+}
+
 // A prepared key that has been serialized and read back.
 struct StoredKey {
-  StoredKey(NewPreparedKey made, const ProvingKeyHeader& key) {
+  StoredKey(NewPreparedKey made, const ProvingKeyHeader& key,
+            decltype(&write_prepared_key) write = write_prepared_key) {
     base::ArrayWriter out;
-    write_prepared_key(std::move(made), out);
+    write(std::move(made), out);
     pages.emplace(base::Pages::reserve(out.size_bytes(), "a test").value());
     std::move(out).move_to(bytes());
     base::ArrayReader in(bytes());

@@ -110,7 +110,7 @@ base::Result<base::SecretBytes> Groth16Key::prove_share(base::ByteView share,
 base::Result<double> Groth16Key::prepare(const KeyPreparation& preparation, const Job& job,
                                          base::ArrayWriter& out) const {
   const auto& [constraints, references, memory_bytes] = preparation;
-  for (const circuit::Witness& reference : references) {
+  for (const circuit::Witness& reference : references) {  // Each value must be less than r.
     ZKP_CHECK(about(base::Subject::wtns, public_signals_of(key_, reference)));
   }
   std::optional<circuit::SparseMatrix> c;

@@ -93,7 +93,7 @@ class Groth16System final : public ProofSystem {
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const override {
     return load(zkey, formats::PointChecks::curve);
   }
-  base::Result<std::unique_ptr<const LoadedKey>> load_checked_key(
+  base::Result<std::unique_ptr<const LoadedKey>> load_key_again(
       base::ByteView zkey) const override {
     return load(zkey, std::nullopt);
   }
