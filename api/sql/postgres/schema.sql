@@ -58,14 +58,16 @@ CREATE TABLE circuits (id text NOT NULL, project text NOT NULL, circuit_type tex
   constraint_count bigint NOT NULL DEFAULT 0, memory_bytes bigint NOT NULL DEFAULT 0, failure text NOT NULL DEFAULT '',
   created_at timestamptz NOT NULL, version bigint, program_digest text NOT NULL DEFAULT '',
   inputs_json text NOT NULL DEFAULT '[]', proven boolean NOT NULL DEFAULT false, proof_system text NOT NULL DEFAULT 'groth16',
-  wire_count bigint NOT NULL DEFAULT 0, PRIMARY KEY (id), CHECK (setup_kind = ANY (ARRAY['insecure', 'development',
-  'contributed', 'verified'])));
+  wire_count bigint NOT NULL DEFAULT 0, references_digest text NOT NULL DEFAULT '', PRIMARY KEY (id),
+  CHECK (setup_kind = ANY (ARRAY['insecure', 'development', 'contributed', 'verified'])));
 CREATE INDEX circuits_by_files ON circuits (project, circuit_type, key_digest, program_digest);
 CREATE INDEX circuits_by_key ON circuits (key_digest) WHERE ready;
 CREATE INDEX circuits_by_name ON circuits (project, circuit_type COLLATE "C", version);
 CREATE INDEX circuits_by_type ON circuits (project, circuit_type, id);
 CREATE INDEX circuits_wanted ON circuits (id) WHERE NOT ready AND failure = '';
 CREATE UNIQUE INDEX circuits_by_version ON circuits (project, circuit_type, version);
+CREATE TRIGGER count_changed_files AFTER UPDATE OF references_digest ON circuits FOR EACH ROW WHEN (new.version IS NOT NULL)
+  EXECUTE FUNCTION count_files();
 CREATE TRIGGER count_new_files AFTER INSERT ON circuits FOR EACH ROW WHEN (new.version IS NOT NULL) EXECUTE FUNCTION
   count_files();
 CREATE TRIGGER count_old_files AFTER DELETE ON circuits FOR EACH ROW WHEN (old.version IS NOT NULL) EXECUTE FUNCTION
@@ -368,25 +370,10 @@ CREATE FUNCTION complete_task(acting_term bigint, completed_id uuid, completed_a
                                           ARRAY[signals], ARRAY[signed_receipt], now))
 $$;
 
-CREATE FUNCTION count_files() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off AS $$
-DECLARE
-  changed circuits := CASE TG_OP WHEN 'INSERT' THEN NEW ELSE OLD END;
-  step bigint := CASE TG_OP WHEN 'INSERT' THEN 1 ELSE -1 END;
-  more_bytes bigint := 0;
-  name text;
-  file project_files;
+CREATE FUNCTION count_files() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  FOR name IN SELECT files_of(changed) LOOP
-    INSERT INTO project_files AS f
-    VALUES (name, changed.project, step, coalesce((SELECT a.size_bytes FROM artifacts a WHERE a.digest = name), 0))
-    ON CONFLICT (digest, project) DO UPDATE SET uses = f.uses + step RETURNING * INTO file;
-    IF file.uses = greatest(step, 0) THEN  -- the first use has begun, or the last one has ended
-      more_bytes := more_bytes + step * file.size_bytes;
-    END IF;
-    DELETE FROM project_files f WHERE f.digest = name AND f.project = changed.project AND f.uses = 0;
-  END LOOP;
-  INSERT INTO project_totals AS t VALUES (changed.project, step, more_bytes)
-  ON CONFLICT (project) DO UPDATE SET versions = t.versions + step, file_bytes = t.file_bytes + more_bytes;
+  PERFORM count_version(NEW, 1) WHERE TG_OP <> 'DELETE';
+  PERFORM count_version(OLD, -1) WHERE TG_OP <> 'INSERT';
   RETURN NULL;
 END $$;
 
@@ -433,6 +420,25 @@ BEGIN
     PERFORM add_usage(ids);
   END IF;
   RETURN coalesce(cardinality(ids), 0) < most;
+END $$;
+
+CREATE FUNCTION count_version(changed circuits, step bigint) RETURNS void LANGUAGE plpgsql SET enable_seqscan=off AS $$
+DECLARE
+  more_bytes bigint := 0;
+  name text;
+  file project_files;
+BEGIN
+  FOR name IN SELECT files_of(changed) LOOP
+    INSERT INTO project_files AS f
+    VALUES (name, changed.project, step, coalesce((SELECT a.size_bytes FROM artifacts a WHERE a.digest = name), 0))
+    ON CONFLICT (digest, project) DO UPDATE SET uses = f.uses + step RETURNING * INTO file;
+    IF file.uses = greatest(step, 0) THEN  -- the first use has begun, or the last one has ended
+      more_bytes := more_bytes + step * file.size_bytes;
+    END IF;
+    DELETE FROM project_files f WHERE f.digest = name AND f.project = changed.project AND f.uses = 0;
+  END LOOP;
+  INSERT INTO project_totals AS t VALUES (changed.project, step, more_bytes)
+  ON CONFLICT (project) DO UPDATE SET versions = t.versions + step, file_bytes = t.file_bytes + more_bytes;
 END $$;
 
 CREATE FUNCTION delete_circuits(of_project text, name text, versions bigint[], sizes bigint[], now timestamptz,
@@ -589,7 +595,8 @@ BEGIN
 END $$;
 
 CREATE FUNCTION files_of(c circuits) RETURNS SETOF text LANGUAGE sql IMMUTABLE AS $$
-  SELECT DISTINCT digest FROM unnest(ARRAY[c.circuit_digest, c.key_digest, c.program_digest]) digest WHERE digest <> ''
+  SELECT DISTINCT digest FROM unnest(ARRAY[c.circuit_digest, c.key_digest, c.program_digest, c.references_digest]) digest
+  WHERE digest <> ''
 $$;
 
 CREATE FUNCTION first_runnable(of_project text, most bigint, now timestamptz, systems text[],
@@ -1027,6 +1034,35 @@ BEGIN
   WHERE project = of_project AND circuit_type = name AND version IN (from_version, to_version)
     AND EXISTS (SELECT FROM circuits c WHERE c.project = of_project AND c.circuit_type = name AND c.version = to_version);
   RETURN FOUND;
+END $$;
+
+CREATE FUNCTION set_references(of_circuit text, new_digest text, files text[], max_bytes bigint, now timestamptz, author text,
+  change text, OUT outcome text, OUT bytes bigint, OUT more_bytes bigint) RETURNS record LANGUAGE plpgsql SET enable_seqscan=off
+  AS $$
+DECLARE
+  of_project text;
+  old_digest text;
+BEGIN
+  PERFORM pg_advisory_xact_lock(7201, 4);
+  SELECT c.project, c.references_digest INTO of_project, old_digest FROM circuits c
+  WHERE c.id = of_circuit AND c.version IS NOT NULL;
+  IF NOT FOUND OR (SELECT count(*) FROM artifacts a WHERE a.digest = ANY (files)) < cardinality(files) THEN
+    outcome := 'missing';
+    RETURN;
+  END IF;
+  outcome := 'registered';
+  IF old_digest = new_digest THEN
+    RETURN;
+  END IF;
+  SELECT t.file_bytes INTO bytes FROM project_totals t WHERE t.project = of_project;
+  SELECT coalesce(sum(a.size_bytes), 0) INTO more_bytes FROM artifacts a WHERE a.digest = new_digest
+    AND NOT EXISTS (SELECT FROM project_files f WHERE f.digest = a.digest AND f.project = of_project OFFSET 0);
+  IF more_bytes > 0 AND bytes + more_bytes > max_bytes THEN
+    outcome := 'no_room';
+    RETURN;
+  END IF;
+  UPDATE circuits c SET references_digest = new_digest WHERE c.id = of_circuit;
+  INSERT INTO audit_log (at, author, project, change) VALUES (now, author, of_project, change);
 END $$;
 
 CREATE FUNCTION start_all(acting_term bigint, ids uuid[], of_attempts bigint[],

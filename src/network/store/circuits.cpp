@@ -5,7 +5,8 @@
 namespace zkp::network::store {
 
 std::set<std::string> files_of(const Circuit& circuit) {
-  std::set<std::string> digests{circuit.circuit_digest, circuit.key_digest, circuit.program_digest};
+  std::set<std::string> digests{circuit.circuit_digest, circuit.key_digest, circuit.program_digest,
+                                circuit.references_digest};
   digests.erase("");
   return digests;
 }
@@ -22,6 +23,13 @@ bool blames_circuit(const task::Task& task) {
 bool may_replace(const Circuit& current, const Circuit& next) {
   if (next.setup_kind == SetupKind::insecure) return false;
   return next.setup_kind > SetupKind::development || current.setup_kind <= SetupKind::development;
+}
+
+AuditEntry ReferencesChange::audit_entry() const {
+  const std::string id = circuit.id_in_project();
+  return {at, author, circuit.name.project,
+          digest.empty() ? fmt::format("removed the references of {}", id)
+                         : fmt::format("set the references of {} to {}", id, digest)};
 }
 
 base::Status Deletion::check(const Facts& facts) const {

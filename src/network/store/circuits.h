@@ -43,6 +43,9 @@ struct Circuit {
   // The number of wires. It is 0 for built-in circuits and for those that release 3 or earlier
   // registered.
   std::uint64_t wire_count = 0;
+  // The digest of a registered circuit's file of references (statement/references.h), or empty.
+  // Unlike the other files, it can change, and is no part of the version's identity.
+  std::string references_digest = {};
 };
 
 // Returns the digests of the circuit's files.
@@ -63,6 +66,16 @@ struct VersionChange {
   std::uint64_t from = 0, to = 0;
   Author author = {};
   base::Time at{};
+};
+
+// A request to replace the references of a registered circuit's version.
+struct ReferencesChange {
+  statement::RegisteredCircuit circuit;
+  std::string digest;  // An empty digest removes the references.
+  Author author = {};
+  base::Time at{};
+
+  [[nodiscard]] AuditEntry audit_entry() const;
 };
 
 // A request to delete versions of a registered circuit.
@@ -127,10 +140,15 @@ class CircuitStore {
   // VersionLimits::check() does. If a version with the same three files exists, returns that
   // version instead, clears its failure and sets its wire count. PostgreSQL's driver fails with
   // not_found if a file in limits.file_bytes is not in the ArtifactStore, and otherwise protects
-  // these files from removal.
+  // these files from removal. Circuit::references_digest is ignored.
   virtual base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
                                                  const Author& author,
                                                  const VersionLimits& limits = {}) = 0;
+  // Replaces the references of a version, and returns it. `limits` has the size of the new file.
+  // Fails with not_found if the version does not exist, and otherwise as register_circuit() does.
+  // The replaced file still counts in that check. REQUIRES: limits.max_versions is kNoLimit.
+  virtual base::Result<Circuit> set_references(const ReferencesChange& change,
+                                               const VersionLimits& limits) = 0;
   // Changes the current version. The outcome is also `applied` if `to` is already current, because
   // the response to an earlier call can be lost. It is `superseded` if a third version is current,
   // or if `to` was deleted.

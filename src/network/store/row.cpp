@@ -62,6 +62,7 @@ base::Result<Circuit> parse_circuit(const Row& row) {
   ZKP_TRY(circuit.inputs, statement::parse_input_signals(row.text(13)));
   circuit.proof_system = row.text(14);
   circuit.wire_count = row.unsigned_number(15);
+  circuit.references_digest = row.text(16);
   return circuit;
 }
 
@@ -138,7 +139,7 @@ Holding read_holding(const Row& row) {
                   .created_at = row.time(3),
                   .deleted_at = row.optional_time(4),
                   .deleted_bytes = row.unsigned_number(5)};
-  if (!holding.deleted_at) holding.files = {row.text(6), row.text(7), row.text(8)};
+  if (!holding.deleted_at) holding.files = {row.text(6), row.text(7), row.text(8), row.text(9)};
   holding.files.erase("");
   return holding;
 }

@@ -59,7 +59,7 @@ task::AttemptRecord read_attempt(const Row& row);
   "AND n.version = c.version), c.circuit_digest, c.key_digest, "                         \
   "c.program_digest, " verification_key                                                  \
   ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs \
-  ", c.proof_system, c.wire_count"
+  ", c.proof_system, c.wire_count, c.references_digest"
 #define ZKP_CIRCUIT_COLUMNS ZKP_CIRCUIT_COLUMNS_WITH("c.verification_key_json", "c.inputs_json")
 #define ZKP_LISTED_CIRCUIT_COLUMNS ZKP_CIRCUIT_COLUMNS_WITH("''", "'[]'")
 base::Result<Circuit> read_circuit(const Row& row);
@@ -77,7 +77,7 @@ base::Result<ApiKey> read_api_key(const Row& row);
   "project, visitor, kind, circuit_id, size_bytes, part_bytes, fingerprint, expires_at"
 base::Result<Upload> read_upload(const Row& row);
 
-// These functions read the fields of their results in the order of declaration. A Holding's three
+// These functions read the fields of their results in the order of declaration. A Holding's four
 // digests come last, and a day is the number of days since 1970-01-01.
 Counts read_counts(const Row& row);
 UnfinishedTasks read_unfinished_tasks(const Row& row);

@@ -437,6 +437,67 @@ TEST_P(StoreConformance, FilesOfCircuitsAreThoseOfAllVersions) {
                                    built_in.circuit_digest, built_in.key_digest));
 }
 
+TEST_P(StoreConformance, ReferencesChangeWithoutANewVersion) {
+  const auto set = [&](std::uint64_t version, const char* digest) {
+    return store_->circuits().set_references({{kVote, version}, digest, kAnn, now_}, {});
+  };
+  ok(add_version(kVote, with_key("sha256:a")));
+  ok(add_version({{"other"}, "vote"}, with_key("sha256:a")));
+  EXPECT_EQ(ok(set(1, "sha256:r")).references_digest, "sha256:r");
+  ok(set(1, "sha256:r"));
+  EXPECT_EQ(code_of(set(2, "sha256:r")), ErrorCode::not_found);
+
+  const Circuit again = ok(add_version(kVote, with_key("sha256:a")));
+  EXPECT_EQ(again.id, CircuitId("default:vote@1"));
+  EXPECT_EQ(again.references_digest, "sha256:r");
+  EXPECT_EQ(ok(store_->circuits().circuits_of(kVote, 1)).at(0).references_digest, "sha256:r");
+  EXPECT_EQ(ok(store_->circuits().find_circuit({"other:vote@1"})).references_digest, "");
+
+  EXPECT_EQ(ok(set(1, "")).references_digest, "");
+  std::vector<std::string> changes;
+  for (const AuditEntry& entry : ok(store_->accounts().audit_log({.project = kVote.project}))) {
+    EXPECT_EQ(entry.author, kAnn);
+    changes.push_back(entry.change);
+  }
+  EXPECT_THAT(changes,
+              ElementsAre("removed the references of vote@1",
+                          "set the references of vote@1 to sha256:r", "registered vote@1"));
+}
+
+TEST_P(StoreConformance, ReferencesCountAsAFileOfTheirVersion) {
+  const auto set = [&](std::uint64_t version, const char* digest) {
+    ok(store_->circuits().set_references({{kVote, version}, digest, kAnn, now_}, {}));
+  };
+  const auto uses_of = [&](const std::string& digest) {
+    const auto file = ok(store_->circuits().inventory(kVote.project, {digest})).files.at(digest);
+    EXPECT_EQ(file.is_used, file.uses > 0);
+    EXPECT_EQ(ok(store_->circuits().files_of_circuits()).contains(digest), file.uses > 0);
+    return file.uses;
+  };
+  Circuit second = with_key("sha256:b");
+  second.references_digest = "sha256:r";  // A registration ignores it.
+  ok(add_version(kVote, with_key("sha256:a")));
+  ok(add_version(kVote, second));
+  EXPECT_EQ(uses_of("sha256:r"), 0U);
+  set(1, "sha256:r");
+  set(2, "sha256:r");
+  EXPECT_EQ(uses_of("sha256:r"), 2U);
+  set(2, "sha256:s");
+  EXPECT_EQ(uses_of("sha256:r"), 1U);
+  EXPECT_EQ(uses_of("sha256:s"), 1U);
+  EXPECT_EQ(uses_of("sha256:wasm"), 2U);
+  EXPECT_EQ(ok(store_->circuits().inventory(kVote.project, {})).versions, 2U);
+  EXPECT_TRUE(
+      ok(store_->accounts().holdings(kVote.project, now_)).at(1).files.contains("sha256:s"));
+
+  ok(store_->circuits().delete_circuits({kVote, {{2, 0}}}));
+  EXPECT_EQ(uses_of("sha256:s"), 0U);
+  EXPECT_EQ(code_of(store_->circuits().set_references({{kVote, 2}, "sha256:r"}, {})),
+            ErrorCode::not_found);
+  set(1, "");
+  EXPECT_EQ(uses_of("sha256:r"), 0U);
+}
+
 TEST_P(StoreConformance, ProjectsHaveSeparateCircuits) {
   const CircuitName other{{"other"}, "vote"};
   ok(add_version(kVote, with_key("sha256:a")));

@@ -168,6 +168,10 @@ class FaultyStore::Circuits final : public CircuitStore {
                                          const VersionLimits& limits) override {
     return FORWARD(register_circuit(name, circuit, author, limits));
   }
+  base::Result<Circuit> set_references(const ReferencesChange& change,
+                                       const VersionLimits& limits) override {
+    return FORWARD(set_references(change, limits));
+  }
   base::Result<Outcome> set_current(const CircuitName& name, const VersionChange& change) override {
     return FORWARD(set_current(name, change));
   }

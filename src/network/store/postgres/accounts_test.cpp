@@ -38,6 +38,33 @@ class PostgresAccountsTest : public PostgresTest {
   }
 };
 
+TEST_F(PostgresAccountsTest, ReferencesNeedRoomAndOutlastTheCleanUpOfOlderReleases) {
+  const auto store = open();
+  ok(store->circuits().register_circuit(kVote, circuit(), {}));
+  const auto set = [&](std::uint64_t max_bytes) {
+    return store->circuits().set_references(
+        {{kVote, 1}, "sha256:r"}, {.file_bytes = {{"sha256:r", 10}}, .max_bytes = max_bytes});
+  };
+  const auto stored_bytes = [&] {
+    return ok(store->circuits().inventory(kVote.project, {})).file_bytes;
+  };
+  EXPECT_EQ(code_of(set(10)), ErrorCode::not_found);
+  run(*outsider_,
+      "WITH upload AS (INSERT INTO artifact_uploads DEFAULT VALUES RETURNING id) "
+      "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
+      "SELECT 'sha256:r', id, 10, 10 FROM upload");
+  EXPECT_EQ(code_of(set(9)), ErrorCode::resource_exhausted);
+  ok(set(10));
+  EXPECT_EQ(stored_bytes(), 10U);
+  run(*outsider_, "DELETE FROM artifacts");
+  EXPECT_EQ(number("SELECT count(*) FROM artifacts"), 1);
+
+  ok(store->circuits().set_references({{kVote, 1}, ""}, {.max_bytes = 0}));
+  EXPECT_EQ(stored_bytes(), 0U);
+  run(*outsider_, "DELETE FROM artifacts");
+  EXPECT_EQ(number("SELECT count(*) FROM artifacts"), 0);
+}
+
 TEST_F(PostgresAccountsTest, ADeletionWaitsForASubmissionAndCountsIt) {
   const auto store = open();
   ok(store->circuits().register_circuit(kVote, circuit(), {}));

@@ -55,9 +55,9 @@ constexpr Query kUsageTotals{
 constexpr Query kHoldings{
     "holdings",
     "SELECT * FROM (SELECT project, circuit_type, version, created_at, NULL AS deleted_at, "
-    "0 AS file_bytes, circuit_digest, key_digest, program_digest FROM circuits "
+    "0 AS file_bytes, circuit_digest, key_digest, program_digest, references_digest FROM circuits "
     "WHERE version IS NOT NULL UNION ALL SELECT project, circuit_type, version, created_at, "
-    "deleted_at, file_bytes, '', '', '' FROM deleted_circuits WHERE deleted_at >= $2) h "
+    "deleted_at, file_bytes, '', '', '', '' FROM deleted_circuits WHERE deleted_at >= $2) h "
     "WHERE $1::text IS NULL OR project = $1 "
     "ORDER BY project COLLATE \"C\", circuit_type COLLATE \"C\", version"};
 

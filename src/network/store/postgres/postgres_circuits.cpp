@@ -50,14 +50,17 @@ constexpr Query kInventory{
     "LEFT JOIN unnest($2::text[]) name ON true"};
 constexpr Query kFilesOfCircuits{
     "files_of_circuits",
-    "SELECT DISTINCT digest FROM circuits "
-    "CROSS JOIN LATERAL (VALUES (circuit_digest), (key_digest), (program_digest)) f (digest) "
+    "SELECT DISTINCT digest FROM circuits CROSS JOIN LATERAL "
+    "(VALUES (circuit_digest), (key_digest), (program_digest), (references_digest)) f (digest) "
     "WHERE digest <> ''"};
 
 constexpr Query kRegisterVersion{
     "register_version",
     "SELECT outcome, registered_id, versions, bytes, more_bytes FROM register_version($1, $2, $3, "
     "$4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)"};
+constexpr Query kSetReferences{
+    "set_references",
+    "SELECT outcome, bytes, more_bytes FROM set_references($1, $2, $3, $4, $5, $6, $7)"};
 // Only a real change is logged: all parts of a statement see the tables as they were before it.
 constexpr Query kSetCurrent{
     "set_current",
@@ -93,11 +96,15 @@ constexpr Query kPublishCircuit{"publish_circuit",
 constexpr Query kFailCircuit{"fail_circuit",
                              "SELECT id::text FROM fail_circuit($1, $2, $3, $4, $5) id"};
 
-Params registration_params(const CircuitName& name, const Circuit& circuit, const Author& author,
-                           const VersionLimits& limits) {
+std::vector<std::string> digests_in(const VersionLimits& limits) {
   std::vector<std::string> files;
   files.reserve(limits.file_bytes.size());
   for (const auto& [digest, size_bytes] : limits.file_bytes) files.push_back(digest);
+  return files;
+}
+
+Params registration_params(const CircuitName& name, const Circuit& circuit, const Author& author,
+                           const VersionLimits& limits) {
   Params params;
   params.text(name.project.value).text(name.name);
   params.text(circuit.circuit_digest).text(circuit.key_digest).text(circuit.program_digest);
@@ -105,7 +112,7 @@ Params registration_params(const CircuitName& name, const Circuit& circuit, cons
   params.count(circuit.constraint_count).count(circuit.memory_bytes).time(circuit.created_at);
   params.text(statement::write_input_signals(circuit.inputs)).text(author.name);
   params.text(circuit.proof_system).count(circuit.wire_count);
-  params.texts(files).count(limits.max_versions).count(limits.max_bytes);
+  params.texts(digests_in(limits)).count(limits.max_versions).count(limits.max_bytes);
   return params;
 }
 
@@ -188,6 +195,24 @@ class PostgresCircuits final : public CircuitStore {
     deleted.id = id;
     deleted.ready = true;
     return deleted;
+  }
+  base::Result<Circuit> set_references(const ReferencesChange& change,
+                                       const VersionLimits& limits) override {
+    const CircuitId id = change.circuit;
+    Params params;
+    params.text(id.to_string()).text(change.digest).texts(digests_in(limits));
+    params.count(limits.max_bytes).time(change.at).text(change.author.name);
+    params.text(change.audit_entry().change);
+    ZKP_TRY(const Rows rows, run_separately(database_.lock_pool, kSetReferences, params));
+    const std::string outcome = rows.text(0, 0);
+    if (outcome == "missing") {
+      return base::Error{base::ErrorCode::not_found,
+                         "the circuit or its references are not stored"};
+    }
+    if (outcome == "no_room") {
+      ZKP_CHECK(limits.check({0, rows.unsigned_number(0, 1), {}}, rows.unsigned_number(0, 2)));
+    }
+    return find_circuit(id);
   }
   base::Result<Outcome> set_current(const CircuitName& name, const VersionChange& change) override {
     Params params;

@@ -99,7 +99,7 @@ class SqliteAccounts final : public AccountStore {
     return database_.all<Holding>(
         read_holding,
         "SELECT project, circuit_type, version, created_at, deleted_at, file_bytes, "
-        "circuit_digest, key_digest, program_digest FROM circuits "
+        "circuit_digest, key_digest, program_digest, references_digest FROM circuits "
         "WHERE version IS NOT NULL AND (deleted_at IS NULL OR deleted_at >= ?) "
         "AND project = coalesce(?, project) ORDER BY project, circuit_type, version",
         since, project);

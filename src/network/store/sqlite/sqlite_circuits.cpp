@@ -70,7 +70,7 @@ base::Result<Inventory> read_inventory(Connection& connection, const ProjectId& 
   return found;
 }
 
-// Adds the files of a new version to the project's inventory. Fails if VersionLimits::check() does.
+// Adds the files of a version to the project's inventory. Fails if VersionLimits::check() does.
 base::Status add_files(Connection& connection, const ProjectId& project, const Circuit& circuit,
                        const VersionLimits& limits) {
   ZKP_TRY(const Inventory before, read_inventory(connection, project, files_of(circuit)));
@@ -85,9 +85,22 @@ base::Status add_files(Connection& connection, const ProjectId& project, const C
   return {};
 }
 
-base::Result<Circuit> add_version(Connection& connection, const CircuitName& name,
-                                  const Circuit& circuit, const Author& author,
-                                  const VersionLimits& limits) {
+// Takes the files of a version out of the project's inventory.
+base::Status release_files(Connection& connection, const ProjectId& project,
+                           const Circuit& circuit) {
+  for (const std::string& digest : files_of(circuit)) {
+    for (const char* sql :
+         {"UPDATE project_files SET uses = uses - 1 WHERE project = ? AND digest = ?",
+          "DELETE FROM project_files WHERE project = ? AND digest = ? AND uses = 0"}) {
+      ZKP_CHECK(connection.run(sql, project, digest));
+    }
+  }
+  return {};
+}
+
+base::Result<Circuit> add_version(Connection& connection, const CircuitName& name, Circuit circuit,
+                                  const Author& author, const VersionLimits& limits) {
+  circuit.references_digest.clear();
   constexpr const char* kSameFiles =
       "SELECT version FROM live_circuits WHERE project = ? AND circuit_type = ? "
       "AND circuit_digest = ? AND key_digest = ? AND program_digest = ?";
@@ -122,6 +135,20 @@ base::Result<Circuit> add_version(Connection& connection, const CircuitName& nam
   return find_live_circuit(connection, id);
 }
 
+base::Result<Circuit> replace_references(Connection& connection, const ReferencesChange& change,
+                                         const VersionLimits& limits) {
+  ZKP_TRY(const Circuit before, find_live_circuit(connection, change.circuit));
+  Circuit after = before;
+  after.references_digest = change.digest;
+  if (before.references_digest == change.digest) return after;
+  ZKP_CHECK(add_files(connection, change.circuit.name.project, after, limits));
+  ZKP_CHECK(release_files(connection, change.circuit.name.project, before));
+  ZKP_CHECK(connection.run("UPDATE circuits SET references_digest = ? WHERE id = ?", change.digest,
+                           after.id.to_string()));
+  ZKP_CHECK(log_change(connection, change.audit_entry()));
+  return after;
+}
+
 base::Result<Deletion::Facts> facts_for(Connection& connection, const Deletion& deletion) {
   Query row(connection,
             "SELECT c.version, c.version IS n.version, "
@@ -152,13 +179,7 @@ base::Status delete_version(Connection& connection, const Deletion& deletion,
   const auto& [project, name] = deletion.name;
   ZKP_TRY(const Circuit circuit,
           find_live_circuit(connection, statement::RegisteredCircuit{deletion.name, version}));
-  for (const std::string& digest : files_of(circuit)) {
-    for (const char* sql :
-         {"UPDATE project_files SET uses = uses - 1 WHERE project = ? AND digest = ?",
-          "DELETE FROM project_files WHERE project = ? AND digest = ? AND uses = 0"}) {
-      ZKP_CHECK(connection.run(sql, project, digest));
-    }
-  }
+  ZKP_CHECK(release_files(connection, project, circuit));
   const std::string id = circuit.id.to_string();
   ZKP_CHECK(
       connection.run("DELETE FROM uploads WHERE project = ? AND circuit_id = ? "
@@ -251,7 +272,8 @@ class SqliteCircuits final : public CircuitStore {
   base::Result<std::set<std::string>> files_of_circuits() override {
     constexpr const char* kSql =
         "SELECT circuit_digest FROM live_circuits UNION SELECT key_digest FROM live_circuits "
-        "UNION SELECT program_digest FROM live_circuits EXCEPT SELECT ''";
+        "UNION SELECT program_digest FROM live_circuits "
+        "UNION SELECT references_digest FROM live_circuits EXCEPT SELECT ''";
     ZKP_TRY(const auto digests, database_.all<std::string>(read_text, kSql));
     return std::set(digests.begin(), digests.end());
   }
@@ -262,6 +284,11 @@ class SqliteCircuits final : public CircuitStore {
     return database_.write([&](Connection& c, Notifications&) {
       return add_version(c, name, circuit, author, limits);
     });
+  }
+  base::Result<Circuit> set_references(const ReferencesChange& change,
+                                       const VersionLimits& limits) override {
+    return database_.write(
+        [&](Connection& c, Notifications&) { return replace_references(c, change, limits); });
   }
   base::Result<Outcome> set_current(const CircuitName& name, const VersionChange& change) override {
     return database_.write([&](Connection& c, Notifications&) -> base::Result<Outcome> {
