@@ -6,6 +6,7 @@
 #include <optional>
 #include <stop_token>
 #include <string_view>
+#include <vector>
 
 #include "base/bytes.h"
 #include "base/os/file.h"
@@ -66,6 +67,15 @@ struct NewKey {
   base::Bytes constraints, key;
 };
 
+// The inputs that a circuit's owner has named as references (statement/references.h). The cache
+// reveals their witnesses, so the inputs of a task must never get here.
+struct References {
+  base::ByteView program;                // The circuit's .wasm.
+  std::vector<std::string_view> inputs;  // Each is a JSON text.
+  // This is called for each reference that is left out. `why` contains none of its values.
+  std::function<void(std::size_t index, std::string_view why)> on_unusable;
+};
+
 // What the cache of a key is made from (docs/PREPARED_KEYS.md). For most keys, the cache saves more
 // time if the constraints are given, as the shape of a built-in circuit or as an .r1cs.
 struct CacheTask {
@@ -74,6 +84,7 @@ struct CacheTask {
   std::optional<base::ByteView> constraints = {};
   // The limit for the memory that make_cache() allocates. The cache takes at most half of it.
   std::uint64_t memory_bytes = 0;
+  std::optional<References> references = {};  // Their witnesses count towards memory_bytes.
 };
 
 // Implementations are thread-safe.
@@ -116,8 +127,9 @@ class Prover {
 
   // Makes a cache with which the key's proofs are faster. options.progress is called often, and may
   // block to pause the work, which takes no threads away from proofs. The errors are:
-  //   conflict, invalid_argument  The constraints do not belong to the key.
-  //   failed_precondition         The proof system has no caches.
+  //   conflict, invalid_argument  The constraints or the program do not belong to the key.
+  //   failed_precondition         The proof system has no caches, or no reference can be used.
+  //   resource_exhausted          Memory is short.
   //   cancelled                   A stop was requested.
   virtual base::Result<base::SharedBytes> make_cache(const CacheTask& /*task*/,
                                                      const ProveOptions& /*options*/) const {

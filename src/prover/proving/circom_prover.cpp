@@ -72,6 +72,17 @@ Error as_fault_of_files(Error error) {
           "program are not of one circuit"};
 }
 
+std::uint64_t witness_bytes_of(const LoadedKey& key) {
+  return std::uint64_t{key.wire_count()} * sizeof(field::Uint256);
+}
+
+// The message of the error is not used, because it can quote the inputs.
+const char* why_reference_failed(const Error& error) {
+  if (error.code == ErrorCode::invalid_argument) return "it does not fit the circuit's inputs";
+  if (error.code == ErrorCode::failed_precondition) return "it does not satisfy the circuit";
+  return "the witness program has failed, or has exceeded its time or memory";
+}
+
 }  // namespace
 
 struct CircomProver::Key final : LoadedFile {
@@ -244,6 +255,40 @@ Result<NewKey> CircomProver::make_key(const Shape& shape, const ProveOptions& op
   });
 }
 
+// The witnesses may take a quarter of the memory, and the running program half of it. The program
+// is read anew, so that it shares nothing with the one that calculates the witnesses of tasks.
+Result<std::vector<Witness>> CircomProver::calculate_references(const LoadedKey& key,
+                                                                const CacheTask& task,
+                                                                const ProveOptions& options) const {
+  const References& references = *task.references;
+  const std::uint64_t max_count = task.memory_bytes / 4 / witness_bytes_of(key);
+  witness::Limits limits = options_.witness_limits;
+  limits.memory_bytes = std::min(limits.memory_bytes, task.memory_bytes / 2);
+  ZKP_TRY(const auto program, CircomProgram::read(references.program, {.limits = limits}));
+  ZKP_CHECK(engine::check_one_circuit(key, program));
+  const auto calculate = [&](std::string_view json) -> Result<Witness> {
+    ZKP_TRY(const witness::Inputs inputs, witness::read_inputs_json(json));
+    return engine::calculate_witness(program, inputs, for_engine(options));
+  };
+
+  std::vector<Witness> witnesses;
+  for (std::size_t i = 0; i < references.inputs.size(); ++i) {
+    if (witnesses.size() >= max_count) {
+      references.on_unusable(i, "its witness does not fit into the memory for the preparation");
+      continue;
+    }
+    Result<Witness> calculated = calculate(references.inputs[i]);
+    if (options.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
+    if (calculated.ok()) {
+      witnesses.push_back(*std::move(calculated));
+    } else {
+      references.on_unusable(i, why_reference_failed(calculated.error()));
+    }
+  }
+  if (witnesses.empty()) return Error{ErrorCode::failed_precondition, "none of them can be used"};
+  return witnesses;
+}
+
 // The cache has no unrolled program: circuits with the same key can have different programs.
 Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
                                                    const ProveOptions& options) const {
@@ -257,8 +302,15 @@ Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
     preparation.memory_bytes -= std::min<std::uint64_t>(task.memory_bytes, built_in_r1cs.size());
   }
   const parallel::UncountedScope aside;
-  ZKP_TRY(auto cache, engine::prepare(*dynamic_cast<const Key&>(task.key).key, preparation,
-                                      for_engine(options)));
+  const LoadedKey& key = *dynamic_cast<const Key&>(task.key).key;
+  std::vector<Witness> references;
+  if (task.references) {
+    ZKP_TRY(references, calculate_references(key, task, options));
+    preparation.references = references;
+    preparation.memory_bytes -=
+        std::min(preparation.memory_bytes, references.size() * witness_bytes_of(key));
+  }
+  ZKP_TRY(auto cache, engine::prepare(key, preparation, for_engine(options)));
   return std::move(cache.file);
 }
 

@@ -49,6 +49,10 @@ class CircomProver final : public Prover {
   base::Result<statement::Proof> prove_registered(const LoadedKey& key, const ProofTask& task,
                                                   const GetFile& get_file,
                                                   const ProveOptions& options) const;
+  // Returns the witnesses of the usable references, or fails if there is none.
+  // REQUIRES: the task has references.
+  base::Result<std::vector<circuit::Witness>> calculate_references(
+      const LoadedKey& key, const CacheTask& task, const ProveOptions& options) const;
   // Lets the background thread save an unrolled program once it has given a correct witness.
   void save_when_confirmed(const Program& program) const;
 

@@ -228,6 +228,61 @@ TEST_F(CircomProverCacheTest, AProofRefutesACacheOfForgedConstraints) {
   EXPECT_TRUE(key().has_refuted_cache());
 }
 
+class CircomProverReferenceTest : public CircomProverTest {
+ protected:
+  CircomProverReferenceTest() {
+    const auto system = formats::read_r1cs(witness::test_file("weigh.r1cs")).value();
+    const auto key =
+        groth16::setup(system, {.kernels = backend::portable_kernels(), .random = random_}).value();
+    files_[FileKind::key] =
+        prover_.load(FileKind::key, base::mapped_file(groth16::write_zkey(key))).value();
+    files_[FileKind::program] = prover_.load(FileKind::program, base::mapped_file(wasm_)).value();
+  }
+  base::Result<base::SharedBytes> make_cache(std::vector<std::string_view> inputs,
+                                             std::uint64_t memory_bytes = 1 << 28) {
+    const auto note = [&](std::size_t index, std::string_view why) { unusable_[index] = why; };
+    return prover_.make_cache({.key = *files_.at(FileKind::key),
+                               .memory_bytes = memory_bytes,
+                               .references = References{wasm_, std::move(inputs), note}},
+                              {});
+  }
+
+  // The first value is the text "MARKER" in little-endian bytes.
+  static constexpr const char* kMarked = R"({"a": ["0x52454b52414d", 2, 3, 4, 5, 6], "b": 7})";
+  static constexpr const char* kUnsatisfied = R"({"a": [1, 2, 3, 4, 5, 6], "b": 98765})";
+  const base::Bytes wasm_ = witness::test_file("weigh.wasm");
+  std::map<std::size_t, std::string> unusable_;
+};
+
+TEST_F(CircomProverReferenceTest, TheCacheHasTheUsableReferences) {
+  const auto cache = make_cache({kUnsatisfied, kMarked, R"({"b": 7})", "{"}).value();
+  EXPECT_EQ(unusable_,
+            (std::map<std::size_t, std::string>{{0, "it does not satisfy the circuit"},
+                                                {2, "it does not fit the circuit's inputs"},
+                                                {3, "it does not fit the circuit's inputs"}}));
+  EXPECT_NE(base::as_text(cache.bytes).find("MARKER"), std::string::npos);
+  ASSERT_TRUE(prover_.use_cache(*files_.at(FileKind::key), cache).ok());
+  for (const char* inputs : {kMarked, R"({"a": [9, 8, 7, 6, 5, 4], "b": 3})"}) {
+    EXPECT_TRUE(prove({"default:vote@1", InputKind::signals}, inputs).ok());
+  }
+  EXPECT_FALSE(files_.at(FileKind::key)->has_refuted_cache());
+}
+
+TEST_F(CircomProverReferenceTest, MakesNoCacheIfNoneIsUsable) {
+  EXPECT_EQ(make_cache({kUnsatisfied}).error().code, ErrorCode::failed_precondition);
+}
+
+TEST_F(CircomProverReferenceTest, TheProgramAndTheWitnessesCountTowardsTheMemory) {
+  EXPECT_FALSE(make_cache({kMarked}, 1 << 16).ok());  // The program has at least 64 KiB.
+
+  constexpr std::uint64_t kMemory = 1 << 22;
+  const auto wires = formats::read_r1cs(witness::test_file("weigh.r1cs")).value().wire_count;
+  const std::size_t fitting = kMemory / 4 / 32 / wires;
+  ASSERT_TRUE(make_cache(std::vector<std::string_view>(fitting + 1, kMarked), kMemory).ok());
+  ASSERT_EQ(unusable_.size(), 1U);
+  EXPECT_EQ(unusable_[fitting], "its witness does not fit into the memory for the preparation");
+}
+
 TEST_F(CircomProverCacheTest, APausedPreparationLeavesAllThreadsToAProof) {
   parallel::limit_total_threads(4);
   std::vector<std::size_t> allowed;

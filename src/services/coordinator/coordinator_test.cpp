@@ -134,12 +134,14 @@ TEST_F(CoordinatorTest, AnAssignmentHasWhatAWorkerNeedsToPrepareTheKey) {
   publish_key();
   network::store::Circuit files = store_->circuits().find_circuit({"test/1"}).value();
   files.memory_bytes = 12'345;
-  submit({store_->circuits().register_circuit({statement::kDefaultProject, "mine"}, files, {})->id},
-         "[]");
+  const statement::CircuitName name{statement::kDefaultProject, "mine"};
+  submit({store_->circuits().register_circuit(name, files, {})->id}, "[]");
+  ASSERT_TRUE(store_->circuits().set_references({{name, 1}, "sha256:references"}, {}).ok());
   const auto coordinator = lead();
   const v1::Assign assign =
       join(*coordinator, hello("worker-1"))->next(v1::Instruction::kAssign).assign();
   EXPECT_EQ(assign.r1cs_digest(), files.circuit_digest);
+  EXPECT_EQ(assign.references_digest(), "sha256:references");
   EXPECT_EQ(assign.memory_bytes(), files.memory_bytes);
 }
 

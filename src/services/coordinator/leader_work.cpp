@@ -52,6 +52,7 @@ std::shared_ptr<v1::Instruction> write_assign(const scheduler::Claim& effect,
   assign.set_program_digest(circuit.circuit.program_digest);
   if (effect.statement.circuit.registered() != nullptr) {
     assign.set_r1cs_digest(circuit.circuit.circuit_digest);
+    assign.set_references_digest(circuit.circuit.references_digest);
   }
   assign.set_memory_bytes(circuit.circuit.memory_bytes);
   assign.set_inputs(sealed_inputs.data(), sealed_inputs.size());

@@ -49,12 +49,12 @@ base::Result<prover::LoadedFileRef> CircuitCache::load(prover::FileKind kind, co
 base::Result<prover::LoadedFileRef> CircuitCache::get(prover::FileKind kind,
                                                       const std::string& digest,
                                                       std::stop_token stop,
-                                                      const KeyPreparer::Constraints& constraints) {
+                                                      const KeyPreparer::Sources& sources) {
   ZKP_CHECK(base::parse_digest_name(digest));
   ZKP_CHECK(files_->check_storage(digest));
   const bool is_key = kind == prover::FileKind::key;
   FileCache& cache = is_key ? keys_ : programs_;
-  const std::string id = is_key ? preparer_.id_of(digest, constraints) : digest;
+  const std::string id = is_key ? preparer_.id_of(digest, sources) : digest;
   ZKP_TRY(auto file, cache.get(id, std::move(stop)));
   files_->mark_used(digest);
   return file;

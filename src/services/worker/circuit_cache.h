@@ -28,11 +28,11 @@ class CircuitCache {
                                                           const prover::Prover& prover,
                                                           ArtifactFiles::Fetch fetch);
 
-  // Returns the loaded file. A prepared key uses the cache that was made for `constraints`. Fails
+  // Returns the loaded file. A prepared key uses the cache that was made for `sources`. Fails
   // as ArtifactFiles::get() and Prover::load() do.
   base::Result<prover::LoadedFileRef> get(prover::FileKind kind, const std::string& digest,
                                           std::stop_token stop,
-                                          const KeyPreparer::Constraints& constraints = {});
+                                          const KeyPreparer::Sources& sources = {});
 
   // Returns the preparer of the loaded keys. Their caches count towards the memory and disk limits.
   KeyPreparer& preparer() { return preparer_; }

@@ -6,8 +6,19 @@
 #include "base/hex.h"
 #include "base/log/log.h"
 #include "services/worker/failure.h"
+#include "statement/references.h"
 
 namespace zkp::services::worker {
+namespace {
+
+// In an id, this mark follows the part that names the key and the constraints.
+constexpr const char* kReferencesMark = ".ref-";
+
+std::string without_references(const std::string& id) {
+  return id.substr(0, id.find(kReferencesMark));
+}
+
+}  // namespace
 
 // The members that can change are guarded by mutex_.
 struct KeyPreparer::Key {
@@ -19,28 +30,39 @@ struct KeyPreparer::Key {
   bool is_preparing = false, was_refuted = false;  // A refuted cache gave an invalid proof.
 };
 
-std::string KeyPreparer::id_of(const std::string& digest, const Constraints& constraints) const {
+std::string KeyPreparer::id_of(const std::string& digest, const Sources& sources) const {
   if (options_.after_proofs == 0) return digest;
-  if (constraints.built_in) return digest + ".built-in";
-  const auto r1cs = base::parse_digest_name(constraints.r1cs_digest);
-  return r1cs.ok() ? digest + "." + base::to_hex(*r1cs) : digest;
+  if (sources.built_in) return digest + ".built-in";
+  const auto r1cs = base::parse_digest_name(sources.r1cs_digest);
+  std::string id = r1cs.ok() ? digest + "." + base::to_hex(*r1cs) : digest;
+  if (sources.references_digest.empty()) return id;
+  // The witnesses also depend on the program. Both digests would be too long for a file's name.
+  const std::string both = sources.program_digest + " " + sources.references_digest;
+  return id + kReferencesMark + base::to_hex(base::sha256(base::as_bytes(both)));
 }
 
 std::string KeyPreparer::name_of(const Key& key, Basis basis) {
-  return (basis == Basis::constraints ? key.id : key.digest) + ".prepared";
+  if (basis == Basis::references) return key.id + ".prepared";
+  return (basis == Basis::constraints ? without_references(key.id) : key.digest) + ".prepared";
+}
+
+KeyPreparer::Basis KeyPreparer::basis_below(const Key& key, Basis basis) {
+  const bool has_constraints = without_references(key.id) != key.digest;
+  if (basis == Basis::references && has_constraints) return Basis::constraints;
+  return basis > Basis::key ? Basis::key : Basis::none;
 }
 
 void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
   if (options_.after_proofs == 0 || !file->can_have_cache()) return;
-  const std::string digest = digest_of(id);
   const auto key = std::make_shared<Key>(Key{.id = id,
-                                             .digest = digest,
+                                             .digest = digest_of(id),
                                              .file = std::move(file),
-                                             .best = id == digest ? Basis::key : Basis::constraints,
+                                             .best = Basis::references,
                                              .proofs_left = options_.after_proofs});
+  if (without_references(id) == id) key->best = basis_below(*key, Basis::references);
+  const std::string& digest = key->digest;
   std::size_t discarded = 0;
-  for (const Basis basis : {Basis::constraints, Basis::key}) {
-    if (basis > key->best) continue;
+  for (Basis basis = key->best; basis != Basis::none; basis = basis_below(*key, basis)) {
     const base::Status used = use_stored(*key, basis);
     if (used.ok()) {
       base::log_info("The key {} uses its cache from the disk", digest);
@@ -74,9 +96,9 @@ void KeyPreparer::drop(const std::string& id) {
   if (dropped && running_ && running_->key == dropped.mapped().get()) running_->stop.request_stop();
 }
 
-void KeyPreparer::count_proof(const std::string& digest, const Constraints& constraints) {
+void KeyPreparer::count_proof(const std::string& digest, const Sources& sources) {
   std::unique_lock lock(mutex_);
-  const auto found = keys_.find(id_of(digest, constraints));
+  const auto found = keys_.find(id_of(digest, sources));
   if (found == keys_.end()) return;
   const std::shared_ptr<Key> key = found->second;
   if (key->in_use != Basis::none && key->file->has_refuted_cache()) discard_refuted(*key);
@@ -87,20 +109,20 @@ void KeyPreparer::count_proof(const std::string& digest, const Constraints& cons
   lock.unlock();
   if (in_use != Basis::none) deps_.files.mark_used(name_of(*key, in_use));
   if (!begins) return;
-  background_.add([this, waiting = std::weak_ptr(key), basis,
-                   used = basis == Basis::constraints ? constraints : Constraints{}](
-                      const std::stop_token& shutdown) {
-    if (const auto kept = waiting.lock()) run(*kept, basis, used, shutdown);
-  });
+  background_.add(
+      [this, waiting = std::weak_ptr(key), basis, sources](const std::stop_token& shutdown) {
+        if (const auto kept = waiting.lock()) run(*kept, basis, sources, shutdown);
+      });
 }
 
 // Discards a cache that gave an invalid proof. The constraints are the likely cause, so the next
-// cache is made without them. REQUIRES: the caller holds mutex_.
+// cache is made from the key alone. REQUIRES: the caller holds mutex_.
 void KeyPreparer::discard_refuted(Key& key) {
   base::log_warning(
       "The cache of the key {} gave an invalid proof, which no task got. It is removed, and {}",
       key.digest,
-      key.was_refuted ? "the key stays unprepared" : "will be made again without the .r1cs");
+      key.was_refuted ? "the key stays unprepared"
+                      : "will be made again without the .r1cs and references");
   deps_.files.remove_derived(name_of(key, key.in_use));
   key.in_use = Basis::none;
   key.best = key.was_refuted ? Basis::none : Basis::key;
@@ -109,7 +131,7 @@ void KeyPreparer::discard_refuted(Key& key) {
   ++discarded_;
 }
 
-void KeyPreparer::run(Key& key, Basis basis, const Constraints& constraints,
+void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
                       const std::stop_token& shutdown) {
   const std::uint64_t room = max_key_bytes_ - std::min(max_key_bytes_, key.file->memory_bytes());
   const Running running{&key, std::min(room, options_.memory_bytes / 2), {}};
@@ -122,13 +144,15 @@ void KeyPreparer::run(Key& key, Basis basis, const Constraints& constraints,
     running_ = running;
     stop_if_memory_is_short();
   }
-  const base::Status status = catch_bad_alloc([&] { return prepare(key, constraints, running); });
+  const base::Status status =
+      catch_bad_alloc([&] { return prepare(key, basis, sources, running); });
   const bool was_stopped = running.stop.stop_requested();
   if (status.ok()) {
     deps_.on_key_grown();
   } else if (!was_stopped) {
-    base::log_warning("The key {} is not prepared{}: {}", key.digest,
-                      basis == Basis::constraints ? " with its .r1cs" : "", status.error().message);
+    const char* with = basis == Basis::constraints ? " with its .r1cs" : "";
+    if (basis == Basis::references) with = " with its references";
+    base::log_warning("The key {} is not prepared{}: {}", key.digest, with, status.error().message);
   }
   const std::lock_guard lock(mutex_);
   running_.reset();
@@ -138,11 +162,11 @@ void KeyPreparer::run(Key& key, Basis basis, const Constraints& constraints,
   } else if (was_stopped) {
     key.proofs_left = options_.after_proofs;
   } else {
-    key.best = std::min(key.best, basis == Basis::constraints ? Basis::key : Basis::none);
+    key.best = std::min(key.best, basis_below(key, basis));
   }
 }
 
-base::Status KeyPreparer::prepare(const Key& key, const Constraints& constraints,
+base::Status KeyPreparer::prepare(const Key& key, Basis basis, const Sources& sources,
                                   const Running& running) {
   if (running.memory_bytes == 0) {
     return base::Error{base::ErrorCode::resource_exhausted, "it fills the memory for keys"};
@@ -150,17 +174,27 @@ base::Status KeyPreparer::prepare(const Key& key, const Constraints& constraints
   const std::stop_token stop = running.stop.get_token();
   if (!wait_for_idle_time(stop)) return base::Error{base::ErrorCode::cancelled, "cancelled"};
   base::log_info("Preparing the key {}", key.digest);
-  prover::CacheTask task{
-      .key = *key.file, .built_in = constraints.built_in, .memory_bytes = running.memory_bytes};
-  std::optional<base::MappedFile> r1cs;
-  if (!task.built_in && !constraints.r1cs_digest.empty()) {
-    ZKP_TRY(r1cs, deps_.files.get(constraints.r1cs_digest, stop));
+  prover::CacheTask task{.key = *key.file, .memory_bytes = running.memory_bytes};
+  std::optional<base::MappedFile> r1cs, program, references;
+  if (basis >= Basis::constraints && sources.built_in) {
+    task.built_in = sources.built_in;
+  } else if (basis >= Basis::constraints && !sources.r1cs_digest.empty()) {
+    ZKP_TRY(r1cs, deps_.files.get(sources.r1cs_digest, stop));
     task.constraints = r1cs->bytes();
+  }
+  if (basis == Basis::references) {
+    ZKP_TRY(references, deps_.files.get(sources.references_digest, stop));
+    ZKP_TRY(program, deps_.files.get(sources.program_digest, stop));
+    const auto warn = [&](std::size_t index, std::string_view why) {
+      base::log_warning("The key {} is prepared without reference number {} of {}: {}", key.digest,
+                        index + 1, sources.references_digest, why);
+    };
+    task.references = {program->bytes(),
+                       statement::split_references(base::as_text(references->bytes())), warn};
   }
   const auto pause = [&](prover::Stage, double) { wait_for_idle_time(stop); };
   ZKP_TRY(base::SharedBytes cache,
           deps_.prover.make_cache(task, {.threads = 1, .stop = stop, .progress = pause}));
-  const Basis basis = task.built_in || task.constraints ? Basis::constraints : Basis::key;
   return store_and_use(key, basis, std::move(cache), stop);
 }
 
@@ -177,8 +211,11 @@ base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, base::Share
                       stored.error().message);
   }
   ZKP_CHECK(deps_.prover.use_cache(*key.file, cache));
-  base::log_info("The key {} is prepared, {} .r1cs. Its cache has {} KiB", key.digest,
-                 basis == Basis::constraints ? "with its" : "without a", cache.bytes.size() >> 10);
+  const bool has_constraints = basis > Basis::key && without_references(key.id) != key.digest;
+  base::log_info("The key {} is prepared, {} .r1cs{}. Its cache has {} KiB", key.digest,
+                 has_constraints ? "with its" : "without a",
+                 basis == Basis::references ? " and with its references" : "",
+                 cache.bytes.size() >> 10);
   return {};
 }
 

@@ -37,17 +37,18 @@ class KeyPreparer {
   KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Dependencies deps)
       : options_(options), max_key_bytes_(max_key_bytes), deps_(std::move(deps)) {}
 
-  // Where the circuit's constraints come from: a built-in circuit, an .r1cs file, or neither.
-  struct Constraints {
+  // What a circuit has for a cache besides its key. The constraints come from a built-in circuit,
+  // an .r1cs file, or neither. The program is needed only for the witnesses of the references.
+  struct Sources {
     std::optional<statement::Shape> built_in = {};
     std::string r1cs_digest = {};
+    std::string program_digest = {}, references_digest = {};
   };
-  // Returns the id under which a key is loaded for these constraints. Each id has its own cache, so
-  // a task only uses a cache that was made from its own constraints. Nothing proves that
-  // constraints belong to a key, and a cache from forged constraints fails for some witnesses,
-  // which would tell one project about the inputs of another. REQUIRES: `digest` is a valid SHA-256
-  // digest.
-  [[nodiscard]] std::string id_of(const std::string& digest, const Constraints& constraints) const;
+  // Returns the id under which a key is loaded for these sources. Each id has its own cache, so a
+  // task only uses a cache that was made from its own sources. Otherwise one project could learn
+  // about the inputs of another: a cache from forged constraints fails for some witnesses, and a
+  // reference makes similar witnesses faster. REQUIRES: `digest` is a valid SHA-256 digest.
+  [[nodiscard]] std::string id_of(const std::string& digest, const Sources& sources) const;
   static std::string digest_of(const std::string& id) { return id.substr(0, id.find('.')); }
 
   // Registers a key that has been loaded. If its cache is on disk, the key uses it from now on.
@@ -55,7 +56,7 @@ class KeyPreparer {
   // Unregisters a key that is evicted from memory, and stops its preparation.
   void drop(const std::string& id);
   // Counts a finished proof, and queues the key's preparation if it is due. It does not wait.
-  void count_proof(const std::string& digest, const Constraints& constraints);
+  void count_proof(const std::string& digest, const Sources& sources);
 
   // Exists while a proof or setup runs. A preparation is stopped if there is no memory for both.
   class Computation {
@@ -78,8 +79,8 @@ class KeyPreparer {
   [[nodiscard]] Counts counts() const;
 
  private:
-  // What a cache is made from: the key alone, or also the constraints, which gives a better cache.
-  enum class Basis : std::uint8_t { none, key, constraints };
+  // What a cache is made from. Each basis includes the earlier ones, and gives a better cache.
+  enum class Basis : std::uint8_t { none, key, constraints, references };
   struct Key;
   struct Running {
     const Key* key;
@@ -88,10 +89,12 @@ class KeyPreparer {
   };
 
   static std::string name_of(const Key& key, Basis basis);
+  // Returns the next best basis for which the key's circuit has the sources.
+  static Basis basis_below(const Key& key, Basis basis);
   base::Status use_stored(const Key& key, Basis basis) const;
   void discard_refuted(Key& key);
-  void run(Key& key, Basis basis, const Constraints& constraints, const std::stop_token& shutdown);
-  base::Status prepare(const Key& key, const Constraints& constraints, const Running& running);
+  void run(Key& key, Basis basis, const Sources& sources, const std::stop_token& shutdown);
+  base::Status prepare(const Key& key, Basis basis, const Sources& sources, const Running& running);
   base::Status store_and_use(const Key& key, Basis basis, base::SharedBytes cache,
                              const std::stop_token& stop);
   // Waits until a core is free. Returns false if `stop` is requested.

@@ -20,7 +20,7 @@ using testing::IsEmpty;
 
 constexpr std::uint64_t kKeyBytes = 1000;
 
-// A fake prover whose keys are strings. A key's cache is that string, followed by its constraints.
+// A fake prover whose keys are strings. A key's cache is that string, followed by its sources.
 class TextProver final : public prover::Prover {
  public:
   struct Key final : prover::LoadedFile {
@@ -63,6 +63,12 @@ class TextProver final : public prover::Prover {
     if (task.built_in) cache += task.built_in->id();
     if (task.constraints) cache += base::as_text(*task.constraints);
     if (cache.ends_with("foreign")) return base::Error{base::ErrorCode::conflict, "foreign"};
+    if (task.references) {
+      cache += "+" + base::to_string(task.references->program);
+      for (const std::string_view inputs : task.references->inputs)
+        cache.append("+").append(inputs);
+    }
+    if (cache.ends_with("wrong")) return base::Error{base::ErrorCode::failed_precondition, "wrong"};
     return base::SharedBytes::of(base::mapped_file(base::as_bytes(cache)));
   }
   base::Status use_cache(const prover::LoadedFile& file,
@@ -84,12 +90,14 @@ class TextProver final : public prover::Prover {
 class KeyPreparerTest : public testing::Test {
  protected:
   static constexpr unsigned kProofs = 3;
+  static constexpr const char *kOne = "\x1ex", *kTwo = "\x1ex\x1ey", *kWrong = "\x1ewrong";
 
   void restart() {
     cache.reset();
     const auto fetch = [](const std::string& digest, std::uint64_t, const ArtifactFiles::Sink& sink,
                           const std::stop_token&) {
-      for (const char* file : {"a", "b", "plonk", "r1cs", "foreign"}) {
+      for (const char* file :
+           {"a", "b", "plonk", "r1cs", "foreign", "p", "q", kOne, kTwo, kWrong}) {
         if (digest_of(file) == digest) return sink(base::as_bytes(file));
       }
       return base::Status(base::Error{base::ErrorCode::not_found, "no such file"});
@@ -101,15 +109,18 @@ class KeyPreparerTest : public testing::Test {
   static std::string digest_of(const char* file) {
     return base::digest_name(base::sha256(base::as_bytes(file)));
   }
-  const TextProver::Key& load(const char* key, const KeyPreparer::Constraints& constraints = {}) {
+  const TextProver::Key& load(const char* key, const KeyPreparer::Sources& sources = {}) {
     return dynamic_cast<const TextProver::Key&>(
-        *cache->get(prover::FileKind::key, digest_of(key), {}, constraints).value());
+        *cache->get(prover::FileKind::key, digest_of(key), {}, sources).value());
   }
-  void prove(const char* key, unsigned times, const KeyPreparer::Constraints& constraints = {}) {
+  void prove(const char* key, unsigned times, const KeyPreparer::Sources& sources = {}) {
     for (unsigned i = 0; i < times; ++i) {
-      load(key, constraints);
-      cache->preparer().count_proof(digest_of(key), constraints);
+      load(key, sources);
+      cache->preparer().count_proof(digest_of(key), sources);
     }
+  }
+  static KeyPreparer::Sources with(const char* references, const char* program = "p") {
+    return {{}, digest_of("r1cs"), digest_of(program), digest_of(references)};
   }
   KeyPreparer::Counts counts() { return cache->preparer().counts(); }
   void finish() {
@@ -132,7 +143,7 @@ class KeyPreparerTest : public testing::Test {
            (digest_of(key).substr(7) + "." + r1cs.r1cs_digest.substr(7) + ".prepared");
   }
 
-  const KeyPreparer::Constraints r1cs{.r1cs_digest = digest_of("r1cs")};
+  const KeyPreparer::Sources r1cs{.r1cs_digest = digest_of("r1cs")};
   base::TemporaryFolder folder;
   CircuitCache::Options options{
       .folder = folder.path(),
@@ -216,6 +227,51 @@ TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherConstraints) {
     EXPECT_THAT(cache->loaded_keys(), ElementsAre(digest_of("a")));
     restart();
   }
+}
+
+TEST_F(KeyPreparerTest, PreparesAgainWhenTheCircuitGetsReferences) {
+  options.max_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  prove("a", kProofs, r1cs);
+  finish();
+  EXPECT_EQ(load("a", with(kTwo)).cache_bytes, 6U);
+  prove("a", kProofs, with(kTwo));
+  finish();
+  EXPECT_EQ(load("a", with(kTwo)).cache_bytes, 12U);
+  EXPECT_THAT(caches_on_disk(), testing::UnorderedElementsAre("a:r1cs", "a:r1cs+p+x+y"));
+}
+
+TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherReferencesOrOfAnotherProgram) {
+  options.max_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  KeyPreparer::Sources without_r1cs = with(kOne);
+  without_r1cs.r1cs_digest = "";
+  prove("a", kProofs, with(kOne));
+  prove("a", kProofs, without_r1cs);
+  finish();
+  for (int run = 0; run < 2; ++run) {
+    EXPECT_EQ(load("a", with(kOne)).cache_bytes, 10U);
+    EXPECT_EQ(load("a", without_r1cs).cache_bytes, 6U);
+    EXPECT_EQ(load("a", with(kTwo)).cache_bytes, 0U);
+    EXPECT_EQ(load("a", with(kOne, "q")).cache_bytes, 0U);
+    EXPECT_EQ(load("a", r1cs).cache_bytes, 0U);
+    EXPECT_EQ(load("a").cache_bytes, 0U);
+    EXPECT_THAT(cache->loaded_keys(), ElementsAre(digest_of("a")));
+    restart();
+  }
+}
+
+TEST_F(KeyPreparerTest, DoesWithoutReferencesThatAreUnusableOrMissing) {
+  options.max_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  for (const auto& [key, file] : {std::pair("a", kWrong), std::pair("b", "missing")}) {
+    for (unsigned i = 0; i < 3 * kProofs; ++i) {
+      prove(key, 1, with(file));
+      finish();
+    }
+  }
+  EXPECT_THAT(caches_on_disk(), testing::UnorderedElementsAre("a:r1cs", "b:r1cs"));
+  EXPECT_EQ(prover.begun, 3U);
 }
 
 TEST_F(KeyPreparerTest, OnlyDigestsBecomeNamesOfFiles) {

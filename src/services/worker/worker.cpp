@@ -256,13 +256,15 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   AttemptResult run_attempt(const Job& job) {
     const v1::Assign& assign = job.assignment.assign();
     const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
-    KeyPreparer::Constraints constraints{.r1cs_digest = assign.r1cs_digest()};
+    KeyPreparer::Sources sources{.r1cs_digest = assign.r1cs_digest(),
+                                 .program_digest = assign.program_digest(),
+                                 .references_digest = assign.references_digest()};
     std::atomic<bool> is_declined = false;  // The error is this worker's fault.
     bool is_upload_wrong = false;           // No other worker would do better with this upload.
     const auto get_file = [&](prover::FileKind kind, std::stop_token stop) {
       const bool is_key = kind == prover::FileKind::key;
       auto file = circuits_->get(kind, is_key ? assign.zkey_digest() : assign.program_digest(),
-                                 std::move(stop), constraints);
+                                 std::move(stop), sources);
       if (!file.ok() && worker::should_decline(file.error())) is_declined = true;
       return file;
     };
@@ -282,7 +284,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const auto proof = catch_bad_alloc([&]() -> base::Result<statement::Proof> {
       ZKP_TRY(const auto statement, network::rpc::read_statement(assign.statement()));
       receipt.circuit = statement.circuit.id_in_project();
-      if (const statement::Shape* shape = statement.circuit.shape()) constraints.built_in = *shape;
+      if (const statement::Shape* shape = statement.circuit.shape()) sources.built_in = *shape;
       const auto open_inputs = [&]() -> base::Result<base::SecretBytes> {
         is_declined = true;
         if (const statement::Shape* shape = statement.circuit.shape()) {
@@ -312,7 +314,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
     if (!proof.ok()) return failure_of(proof.error(), clock.stage());
     clock.end();
-    circuits_->preparer().count_proof(assign.zkey_digest(), constraints);
+    circuits_->preparer().count_proof(assign.zkey_digest(), sources);
     return *proof;
   }
 
