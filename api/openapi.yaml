@@ -646,7 +646,8 @@ paths:
         to the constraint system, and whether everybody could forge proofs with it. Without the constraint system, only
         a proof shows that the key belongs to the witness program. The circuit is then on trial. It is
         available after a proof with its key has been verified, either for the example inputs or for its first task.
-        Registering the same files again returns the existing version.
+        Registering the same files again returns the existing version. Its references change only if the request has
+        references or remove_references.
 
         The name without a version refers to the current version. This is the first one or, if its trial fails, the next
         one. Other new versions do not change what the name refers to.
@@ -660,6 +661,10 @@ paths:
           description: >-
             The key's powers of tau have no contribution with a secret, which the key does not show. A new version is
             then labelled development at best
+          schema: {type: boolean, default: false}
+        - name: remove_references
+          in: query
+          description: Remove the references of the version that has these files. The request must have no reference
           schema: {type: boolean, default: false}
       requestBody:
         required: true
@@ -678,6 +683,15 @@ paths:
                     circom's .sym file, with the names of the inputs. Only its first 256 MiB are read, because circom
                     writes the inputs at the beginning. Names from an earlier registration are not replaced
                 input: {type: string, description: "Example inputs (circom's input.json) for the trial proof"}
+                reference:
+                  type: array
+                  maxItems: 32
+                  items: {type: string}
+                  description: >-
+                    One part for each reference: made-up or public inputs (circom's input.json), which are stored
+                    unencrypted. Workers prepare a Groth16 key with them, and proofs then pay only for what differs.
+                    They replace the version's earlier references. Each may be as large as the body of a task.
+                    An error points to /reference/0 for the first one. Other proof systems get 422
                 wasm_upload: {type: string, format: uuid, description: "Instead of wasm: the id of its upload"}
                 zkey_upload: {type: string, format: uuid, description: The same for zkey}
                 r1cs_upload: {type: string, format: uuid, description: The same for r1cs}
@@ -1774,6 +1788,9 @@ components:
           $ref: "#/components/schemas/Digest"
         key_digest: {$ref: "#/components/schemas/Digest"}
         program_digest: {$ref: "#/components/schemas/Digest"}
+        references_digest:
+          description: Of the file that holds all references. Missing if the circuit has none
+          $ref: "#/components/schemas/Digest"
         not_checked:
           type: string
           description: What was not checked, because the circuit was registered without its constraint system

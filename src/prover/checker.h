@@ -136,6 +136,8 @@ class Checker {
       const statement::Statement& statement, base::ByteView beginning, std::uint64_t file_bytes,
       const RegisteredKey& key) const = 0;
 
+  // Returns the proof system that the header of a .zkey names. It does not check the key.
+  [[nodiscard]] virtual std::string_view proof_system_of(base::ByteView zkey) const = 0;
   // Checks that the files are complete and belong together. The network uses only keys that pass.
   // Without the .r1cs, nobody can tell whether the key belongs to the circuit's source, so its
   // setup_kind is never `verified`. This may block for minutes, and can be cancelled. It fails with

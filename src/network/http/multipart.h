@@ -21,7 +21,7 @@ namespace zkp::network::http {
 class MultipartParser {
  public:
   static constexpr std::size_t kMaxHeaderBytes = 8 << 10;  // The limit for each part's header.
-  static constexpr std::size_t kMaxParts = 32;
+  static constexpr std::size_t kMaxParts = 64;
 
   struct NeedMore {};  // The piece has been consumed.
   struct PartBegin {

@@ -143,7 +143,7 @@ TEST(Multipart, BoundsPartsAndTheirHeaders) {
   std::string body;
   for (std::size_t i = 0; i < MultipartParser::kMaxParts; ++i) body += part("name=a", "");
   EXPECT_EQ(parts_of({body + "--B--"}).size(), MultipartParser::kMaxParts);
-  EXPECT_THAT(parts_of({body + part("name=a", "")}).back(), HasSubstr("more than 32 parts"));
+  EXPECT_THAT(parts_of({body + part("name=a", "")}).back(), HasSubstr("more than 64 parts"));
 
   const std::size_t rest = part("name=\"\"", "").size() - std::string("--B\r\n").size();
   const std::string longest(MultipartParser::kMaxHeaderBytes - rest, 'x');

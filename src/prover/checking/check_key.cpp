@@ -89,6 +89,10 @@ Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
   return SetupKind::contributed;
 }
 
+std::string_view CircomChecker::proof_system_of(base::ByteView zkey) const {
+  return engine::system_of_key(zkey).name();
+}
+
 Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
                                             const CheckOptions& options) const {
   std::optional<ProgramFacts> program;

@@ -41,6 +41,7 @@ class CircomChecker final : public Checker {
       const statement::Statement& statement, base::ByteView beginning, std::uint64_t file_bytes,
       const RegisteredKey& key) const override;
 
+  [[nodiscard]] std::string_view proof_system_of(base::ByteView zkey) const override;
   base::Result<CheckedKey> check_key(const CircuitFiles& files,
                                      const CheckOptions& options) const override;
   base::Result<std::shared_ptr<const Verifier>> verifier(

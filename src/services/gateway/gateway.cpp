@@ -106,9 +106,8 @@ class HttpGateway final : public Gateway {
         witnesses_({options.max_witness_bytes, max_small_witness_bytes(options, deps)},
                    {deps.store.tasks(), deps.checker, directory_, deps.fingerprints, submissions_,
                     uploads_, lanes_}),
-        registry_(
-            {deps.store.circuits(), deps.artifacts, deps.checker, deps.clock, submissions_, pins_},
-            {options.max_project_versions, options.max_project_bytes}),
+        registry_({deps.store, deps.artifacts, deps.checker, deps.clock, submissions_, pins_},
+                  {options.max_project_versions, options.max_project_bytes}),
         proofs_({options.max_body_bytes, options.poll_interval, options.heartbeat,
                  options.max_stream_time},
                 {deps.store.tasks(), deps.checker, directory_, deps.fingerprints, deps.clock,

@@ -7,6 +7,7 @@
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "services/gateway/test_circuit_files.h"
 #include "services/gateway/test_gateway.h"
+#include "statement/references.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -174,6 +175,114 @@ TEST_F(RegistrationTest, SubmitsATaskForTheExample) {
   const auto wrong = put("/api/v1/circuits/other", parts);
   EXPECT_EQ(wrong.status, 422U);
   EXPECT_EQ(wrong.json()["errors"][0]["pointer"], "/input/a");
+}
+
+class ReferencesTest : public RegistrationTest {
+ protected:
+  static constexpr const char* kTarget = "/api/v1/circuits/product";
+  static constexpr const char *kFirst = R"({"x": 1, "y": 2})", *kSecond = R"({"x": 3, "y": 4})";
+
+  std::vector<Part> files_with(const std::vector<std::string>& references) {
+    std::vector<Part> parts = files("wasm", program_);
+    for (const std::string& reference : references) parts.push_back({"reference", reference});
+    return parts;
+  }
+  // Registers the files as product@1, and returns the digest of its references, or "".
+  std::string add(const std::vector<std::string>& references, const std::string& query = "") {
+    clock_.advance(base::Duration(5));
+    const auto reply = put(kTarget + query, files_with(references));
+    EXPECT_EQ(reply.json()["circuit"], "product@1") << reply.body;
+    std::string digest = reply.json().value("references_digest", "");
+    EXPECT_EQ(client().get(kTarget).json().value("references_digest", ""), digest);
+    return digest;
+  }
+  bool is_stored(const std::string& digest) { return artifacts_->size_bytes(digest).ok(); }
+
+  const std::string program_ = test_file("testdata/product.wasm");
+};
+
+TEST_F(ReferencesTest, AreStoredUnpackedInOneFileWithoutTheExample) {
+  auto parts = files_with({kFirst, files::piped_through("gzip", kSecond)});
+  parts.push_back({"input", R"({"x": 5, "y": 6})"});
+  const auto reply = put(kTarget, parts);
+  ASSERT_EQ(reply.status, 201U) << reply.body;
+  const base::Bytes file = artifacts_->read(reply.json()["references_digest"], 0, 1000).value();
+  EXPECT_EQ(statement::split_references(base::as_text(file)),
+            (std::vector<std::string_view>{kFirst, kSecond}));
+
+  parts.erase(parts.end() - 3, parts.end() - 1);
+  EXPECT_FALSE(put("/api/v1/circuits/other", parts).json().contains("references_digest"));
+}
+
+TEST_F(ReferencesTest, AreAddedKeptReplacedAndRemovedWithinOneVersion) {
+  options_.max_project_versions = 1;
+  start();
+  EXPECT_EQ(add({}), "");
+  const std::string first = add({kFirst});
+  EXPECT_TRUE(is_stored(first));
+  EXPECT_EQ(add({}), first);
+  EXPECT_EQ(add({kFirst}), first);
+  const std::string both = add({kFirst, kSecond});
+  EXPECT_TRUE(is_stored(both));
+  EXPECT_FALSE(is_stored(first));
+  EXPECT_EQ(put(std::string(kTarget) + "?remove_references=true", files_with({kFirst})).status,
+            422U);
+  EXPECT_EQ(add({}, "?remove_references=true"), "");
+  EXPECT_FALSE(is_stored(both));
+}
+
+TEST_F(ReferencesTest, AreDeletedWithTheLastCircuitThatHasThem) {
+  const std::string digest = add({kFirst});
+  EXPECT_EQ(put("/api/v1/circuits/other", files_with({kFirst})).status, 201U);
+  add({kSecond});
+  EXPECT_TRUE(is_stored(digest));
+  EXPECT_EQ(client().request("DELETE", "/api/v1/circuits/other", "", {}).status, 200U);
+  EXPECT_FALSE(is_stored(digest));
+}
+
+TEST_F(ReferencesTest, CountTowardsTheQuota) {
+  options_.max_project_bytes = r1cs_.size() + zkey_.size() + program_.size() + 20;
+  start();
+  EXPECT_EQ(put(kTarget, files_with({kFirst, kSecond})).status, 429U);
+  EXPECT_EQ(client().get(kTarget).status, 404U);
+  const std::string digest = add({kFirst});
+  EXPECT_EQ(put(kTarget, files_with({kSecond})).status, 429U);
+  EXPECT_EQ(add({kFirst}), digest);
+}
+
+// The key is damaged, so these errors come before its check.
+TEST_F(ReferencesTest, AnErrorNamesTheReference) {
+  const auto refuse = [&](const std::string& reference, const std::string& part) {
+    auto parts = files_with({kFirst, reference});
+    parts[2].content.pop_back();
+    refusal(parts, part);
+  };
+  refuse(R"({"x": 1.5, "y": 2})", "reference/1/x");
+  refuse(R"({"x": [1, 2], "y": 2})", "reference/1/x");
+  refuse(std::string(kFirst) + "\x1e" + kSecond, "reference/1");
+  refuse(test_file("testdata/product.wtns"), "reference/1");
+  refuse("", "reference/1");
+}
+
+TEST_F(ReferencesTest, HaveLimits) {
+  options_.max_body_bytes = 1000;
+  start();
+  refusal(files_with(std::vector<std::string>(33, kFirst)), "reference/32");
+  const std::string large = kFirst + std::string(1000, ' ');
+  for (const std::string& reference : {large, files::piped_through("gzip", large)}) {
+    const auto reply = put(kTarget, files_with({kFirst, reference}));
+    EXPECT_EQ(reply.status, 413U);
+    EXPECT_NE(reply.body.find("/reference/1"), std::string::npos) << reply.body;
+  }
+  EXPECT_NE(add(std::vector<std::string>(32, large.substr(0, 1000))), "");
+}
+
+TEST_F(ReferencesTest, NeedAProgramAndAKeyForGroth16) {
+  auto parts = files_with({kFirst});
+  parts[2].content = test_file("testdata/product_plonk.zkey");
+  EXPECT_NE(refusal(parts, "reference").find("only Groth16"), std::string::npos);
+  EXPECT_NE(refusal({{"zkey", zkey_}, {"reference", kFirst}}, "wasm").find("missing"),
+            std::string::npos);
 }
 
 TEST_F(RegistrationTest, RejectsForgeableKeys) {

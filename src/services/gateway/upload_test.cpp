@@ -293,5 +293,14 @@ TEST_F(PartsTest, RegistersACircuitFromUploads) {
   EXPECT_TRUE(nothing_is_left());
 }
 
+TEST_F(PartsTest, ARegistrationWithOtherReferencesIsNoRepetition) {
+  const Part wasm{"wasm", test_file("testdata/product.wasm")};
+  const Part zkey{"zkey_upload", upload("zkey", zkey_)};
+  const Part reference{"reference", R"({"x": 1, "y": 2})"};
+  ASSERT_EQ(put_circuit({wasm, zkey, reference}).status, 201U);
+  EXPECT_EQ(put_circuit({wasm, zkey, reference}).status, 200U);
+  EXPECT_THAT(put_circuit({wasm, zkey, reference, reference}).body, HasSubstr("upload_lost"));
+}
+
 }  // namespace
 }  // namespace zkp::services::gateway

@@ -73,6 +73,9 @@ class SquareChecker final : public prover::Checker {
                                                    const nlohmann::json&) const override {
     ZKP_ASSERT(false);
   }
+  [[nodiscard]] std::string_view proof_system_of(base::ByteView) const override {
+    ZKP_ASSERT(false);
+  }
   base::Result<statement::InputSignals> inputs_of(base::ByteView) const override {
     ZKP_ASSERT(false);
   }

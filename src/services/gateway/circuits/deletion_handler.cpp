@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "base/log/log.h"
+#include "services/gateway/circuits/unused_files.h"
 #include "services/gateway/requests/replies.h"
 
 namespace zkp::services::gateway {
@@ -67,7 +68,9 @@ base::Result<network::http::Response> DeletionHandler::remove(const Caller& call
 
   ZKP_CHECK(deps_.store.circuits().delete_circuits(deletion));
   base::log_info("Project {}: {}", caller.project.value, deletion.audit_entry().change);
-  if (const base::Status removed = remove_if_unused(caller.project, files); !removed.ok()) {
+  const base::Status removed =
+      remove_if_unused(deps_.store, deps_.artifacts, deps_.pins, caller.project, files);
+  if (!removed.ok()) {
     base::log_warning("The leader will remove the files of {} later: {}", deletion.name.name,
                       removed.error().message);
   }
@@ -86,21 +89,6 @@ base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project
   if (!found.ok()) return found.error();
   return {base::ErrorCode::not_found,
           fmt::format("want a name or a version, such as {}", found->id.id_in_project())};
-}
-
-// Removes the files that no circuit or running registration uses. The order of the steps matters. A
-// registration that has not pinned a file yet will mark it as used after `now`, which prevents the
-// removal, or find that it is gone. One that has released its pin is already in the inventory.
-base::Status DeletionHandler::remove_if_unused(const statement::ProjectId& project,
-                                               const std::set<std::string>& digests) const {
-  ZKP_TRY(const base::Time now, deps_.store.now());
-  std::set<std::string> free = digests;
-  std::erase_if(free, [&](const std::string& digest) { return deps_.pins.has(digest); });
-  ZKP_TRY(const auto inventory, deps_.store.circuits().inventory(project, free));
-  for (const auto& [digest, file] : inventory.files) {
-    if (!file.is_used) ZKP_CHECK(deps_.artifacts.remove(digest, now));
-  }
-  return {};
 }
 
 }  // namespace zkp::services::gateway

@@ -38,8 +38,6 @@ class DeletionHandler {
                                                              const Circuits& versions) const;
   [[nodiscard]] base::Error no_such_circuit(const statement::ProjectId& project,
                                             const std::string& name) const;
-  [[nodiscard]] base::Status remove_if_unused(const statement::ProjectId& project,
-                                              const std::set<std::string>& digests) const;
 
   const Dependencies deps_;
 };

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "base/log/log.h"
+#include "services/gateway/circuits/unused_files.h"
 #include "services/gateway/requests/body_reader.h"
 
 namespace zkp::services::gateway {
@@ -78,7 +80,53 @@ bool have_same_files(const Circuit& a, const Circuit& b) {
          a.program_digest == b.program_digest;
 }
 
+// Returns the digest of the references that the version must have after this request.
+std::string references_after(const CircuitUpload& upload, const Circuit& version) {
+  if (upload.joined_references) return upload.joined_references->digest();
+  return upload.removes_references ? "" : version.references_digest;
+}
+
+// Adds the size of the request's references to the limits.
+network::store::VersionLimits with_references(network::store::VersionLimits limits,
+                                              const CircuitUpload& upload) {
+  if (const auto& file = upload.joined_references) {
+    limits.file_bytes[file->digest()] = file->size_bytes();
+  }
+  return limits;
+}
+
 }  // namespace
+
+Error in_reference(std::size_t index, Error error) {
+  if (error.code == ErrorCode::unavailable) return error;
+  const std::string pointer = fmt::format("/reference/{}", index);
+  // A message about a single input begins with its pointer, which in_member() completes.
+  const bool names_an_input = !error.details.empty() && !error.details.front().pointer.empty();
+  error = in_member(pointer, std::move(error));
+  if (!names_an_input) error.message.insert(0, pointer + ": ");
+  return error;
+}
+
+// Checks the references like the inputs of a task, without running the witness program.
+base::Status Registry::check_references(const CircuitUpload& upload) const {
+  if (upload.references.empty()) return {};
+  ZKP_TRY(const Files files, files_of(upload));
+  const std::string_view system = deps_.checker.proof_system_of(files.zkey.bytes());
+  if (system != statement::kGroth16) {
+    return in_member("/reference",
+                     {ErrorCode::invalid_argument,
+                      fmt::format("only Groth16 keys can be prepared with references, and this "
+                                  "key is for {}: leave them out",
+                                  system)});
+  }
+  ZKP_TRY(const auto signals, deps_.checker.inputs_of(files.wasm.bytes()));
+  for (std::size_t i = 0; i < upload.references.size(); ++i) {
+    ZKP_TRY(const MappedFile reference, upload.references[i]->map());
+    const auto checked = deps_.checker.check_inputs(reference.bytes(), signals);
+    if (!checked.ok()) return in_reference(i, checked.error());
+  }
+  return {};
+}
 
 base::Result<Circuit> Registry::check(const CircuitUpload& upload,
                                       const std::stop_token& stop) const {
@@ -90,11 +138,12 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   // `insecure` or lacks its wire count, or the request has a .sym or an example. The check takes
   // minutes for a large key, so this request may be the retry of a client that has timed out.
   if (!upload.sym && !upload.example) {
-    ZKP_TRY(const auto versions, deps_.store.circuits_of({upload.caller.project, upload.name}, 1));
+    ZKP_TRY(const auto versions,
+            deps_.store.circuits().circuits_of({upload.caller.project, upload.name}, 1));
     if (!versions.empty() && have_same_files(versions.back(), circuit) &&
         versions.back().setup_kind != statement::SetupKind::insecure &&
         versions.back().wire_count > 0) {
-      auto known = deps_.store.find_circuit(versions.back().id);
+      auto known = deps_.store.circuits().find_circuit(versions.back().id);
       if (known.ok() || known.error().code != ErrorCode::not_found) return known;
     }
   }
@@ -115,7 +164,9 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
 
 base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
   ZKP_TRY(const auto limits, check_quota(upload));
+  ZKP_CHECK(check_references(upload));
   ZKP_TRY(Circuit circuit, check(upload, stop));
+  circuit.references_digest = references_after(upload, {});
   circuit.created_at = deps_.clock.now();
 
   Registration registration;
@@ -125,7 +176,8 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
   registration.is_new = registration.circuit.created_at == circuit.created_at;
   // A known version may now get the names of its inputs. It may also just have been deleted.
   if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {
-    const base::Status named = deps_.store.set_inputs(registration.circuit.id, circuit.inputs);
+    const base::Status named =
+        deps_.store.circuits().set_inputs(registration.circuit.id, circuit.inputs);
     if (!named.ok() && named.error().code != ErrorCode::not_found) return named.error();
     registration.circuit.inputs = circuit.inputs;
   }
@@ -144,13 +196,14 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
 base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
                                             const statement::CircuitId& id) const {
   Registration registration;
-  ZKP_TRY(registration.circuit, deps_.store.find_circuit(id));
+  ZKP_TRY(registration.circuit, deps_.store.circuits().find_circuit(id));
   const Circuit& circuit = registration.circuit;
   const auto is_other = [](const std::optional<TemporaryFile>& file, const std::string& digest) {
     return file && file->digest() != digest;
   };
   if (id.name().name != upload.name || is_other(upload.r1cs, circuit.circuit_digest) ||
-      is_other(upload.zkey, circuit.key_digest) || is_other(upload.wasm, circuit.program_digest)) {
+      is_other(upload.zkey, circuit.key_digest) || is_other(upload.wasm, circuit.program_digest) ||
+      references_after(upload, circuit) != circuit.references_digest) {
     return Error{ErrorCode::not_found, "the uploads were used for another circuit"};
   }
   ZKP_TRY(registration.key_warnings,
@@ -162,13 +215,13 @@ base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
 base::Status Registry::check_file_size(const statement::ProjectId& project,
                                        std::uint64_t size_bytes) const {
   if (size_bytes <= quota_.max_bytes) return {};
-  ZKP_TRY(const auto inventory, deps_.store.inventory(project, {}));
+  ZKP_TRY(const auto inventory, deps_.store.circuits().inventory(project, {}));
   if (size_bytes <= inventory.file_bytes) return {};
   return network::store::VersionLimits{.max_bytes = quota_.max_bytes}.check(inventory, size_bytes);
 }
 
 // Checks the quota early; the store checks it again. A request without any new file is allowed
-// beyond the quota if it repeats an existing version.
+// beyond the quota if it repeats an existing version, whose new references need only their bytes.
 base::Result<network::store::VersionLimits> Registry::check_quota(
     const CircuitUpload& upload) const {
   ZKP_CHECK(files_of(upload));
@@ -180,14 +233,20 @@ base::Result<network::store::VersionLimits> Registry::check_quota(
     limits.file_bytes[(*file)->digest()] = (*file)->size_bytes();
     digests.insert((*file)->digest());
   }
-  ZKP_TRY(const auto inventory, deps_.store.inventory(upload.caller.project, digests));
-  const std::uint64_t more_bytes = limits.more_bytes(inventory);
+  std::set<std::string> all_digests = digests;
+  if (upload.joined_references) all_digests.insert(upload.joined_references->digest());
+  ZKP_TRY(const auto inventory,
+          deps_.store.circuits().inventory(upload.caller.project, all_digests));
+  const std::uint64_t more_bytes = with_references(limits, upload).more_bytes(inventory);
   const base::Status room = limits.check(inventory, more_bytes);
   if (room.ok()) return limits;
-  if (more_bytes > 0) return room.error();
-  ZKP_TRY(const auto versions,
-          deps_.store.circuits_of({upload.caller.project, upload.name}, quota_.max_versions));
-  const auto has_these_files = [&](const Circuit& version) {
+  if (limits.more_bytes(inventory) > 0) return room.error();
+  ZKP_CHECK(
+      network::store::VersionLimits{.max_bytes = quota_.max_bytes}.check(inventory, more_bytes));
+  ZKP_TRY(const auto versions, deps_.store.circuits().circuits_of(
+                                   {upload.caller.project, upload.name}, quota_.max_versions));
+  const auto has_these_files = [&](Circuit version) {
+    version.references_digest.clear();
     return network::store::files_of(version) == digests;
   };
   if (std::ranges::none_of(versions, has_these_files)) return room.error();
@@ -202,15 +261,34 @@ base::Result<Circuit> Registry::store(const CircuitUpload& upload, const Circuit
   const FilePins::Pin pin(deps_.pins, network::store::files_of(circuit));
   for (int tries = 0; tries < kMaxTries; ++tries) {
     ZKP_CHECK(store_files(upload, stop));
-    auto registered = deps_.store.register_circuit({upload.caller.project, upload.name}, circuit,
-                                                   upload.caller.author(), limits);
+    auto registered = deps_.store.circuits().register_circuit(
+        {upload.caller.project, upload.name}, circuit, upload.caller.author(), limits);
+    if (registered.ok()) registered = set_references(upload, *std::move(registered));
     if (registered.ok() || registered.error().code != ErrorCode::not_found) return registered;
   }
   return Error{ErrorCode::unavailable, "circuits with the same files are being deleted; try again"};
 }
 
+// The replaced file is removed at once, because it no longer counts towards the quota.
+base::Result<Circuit> Registry::set_references(const CircuitUpload& upload, Circuit version) {
+  const std::string digest = references_after(upload, version);
+  if (digest == version.references_digest) return version;
+  const network::store::ReferencesChange change{*version.id.registered(), digest,
+                                                upload.caller.author(), deps_.clock.now()};
+  ZKP_TRY(Circuit changed, deps_.store.circuits().set_references(
+                               change, with_references({.max_bytes = quota_.max_bytes}, upload)));
+  if (version.references_digest.empty()) return changed;
+  const base::Status removed = remove_if_unused(deps_.store, deps_.artifacts, deps_.pins,
+                                                upload.caller.project, {version.references_digest});
+  if (!removed.ok()) {
+    base::log_warning("The leader will remove the former references of {} later: {}",
+                      version.id.to_string(), removed.error().message);
+  }
+  return changed;
+}
+
 base::Status Registry::store_files(const CircuitUpload& upload, const std::stop_token& stop) {
-  for (const auto* file : {&upload.r1cs, &upload.wasm, &upload.zkey}) {
+  for (const auto* file : {&upload.r1cs, &upload.wasm, &upload.zkey, &upload.joined_references}) {
     if (*file) ZKP_CHECK(store_file(**file, stop));
   }
   return {};

@@ -23,12 +23,20 @@ struct CircuitUpload {
   std::string name;
   std::optional<TemporaryFile> r1cs, wasm, zkey, sym;
   std::optional<base::GrowingSecret<std::uint8_t>> example;  // The content of input.json.
+  // Each of the references, and the file in which they are stored (statement/references.h).
+  std::vector<std::optional<TemporaryFile>> references;
+  std::optional<TemporaryFile> joined_references;
+  // Without references and without this flag, a version that exists keeps those that it has.
+  bool removes_references = false;
   std::vector<network::store::Upload> uploads;  // These files were sent before this request.
   // Whether to accept a key with which anybody can forge proofs. It is then labelled `insecure`.
   bool allow_insecure_setup = false;
   // The client says that the powers of tau are unsafe, so the key's label is `development` at best.
   bool has_unsafe_powers = false;
 };
+
+// Makes an error name the reference with this index, unless the gateway itself is at fault.
+base::Error in_reference(std::size_t index, base::Error error);
 
 struct Registration {
   network::store::Circuit circuit;
@@ -44,7 +52,7 @@ class Registry {
  public:
   // REQUIRES: all of these objects outlive the registry.
   struct Dependencies {
-    network::store::CircuitStore& store;
+    network::store::Store& store;
     network::store::ArtifactStore& artifacts;
     const prover::Checker& checker;
     const base::Clock& clock;
@@ -67,7 +75,8 @@ class Registry {
                                                   const statement::CircuitId& circuit) const;
 
   // Stores the files as artifacts, and registers the next version of the circuit. The version is
-  // "on trial" until a proof for the example, or for another task, has been verified.
+  // "on trial" until a proof for the example, or for another task, has been verified. The
+  // request's references replace those of a version that has the same files.
   //
   // The call blocks. It needs memory for the witness program and a few MiB more, regardless of the
   // key's size. It fails with invalid_argument and a pointer to the wrong part, with
@@ -78,11 +87,14 @@ class Registry {
   // Validates the files, and returns the record of their circuit, still without an id.
   base::Result<network::store::Circuit> check(const CircuitUpload& upload,
                                               const std::stop_token& stop) const;
+  base::Status check_references(const CircuitUpload& upload) const;
   base::Result<network::store::VersionLimits> check_quota(const CircuitUpload& upload) const;
   base::Result<network::store::Circuit> store(const CircuitUpload& upload,
                                               const network::store::Circuit& circuit,
                                               const network::store::VersionLimits& limits,
                                               const std::stop_token& stop);
+  base::Result<network::store::Circuit> set_references(const CircuitUpload& upload,
+                                                       network::store::Circuit version);
   base::Status store_files(const CircuitUpload& upload, const std::stop_token& stop);
   base::Status store_file(const TemporaryFile& file, const std::stop_token& stop);
 

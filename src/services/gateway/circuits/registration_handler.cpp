@@ -12,6 +12,7 @@
 #include "services/gateway/requests/body_reader.h"
 #include "services/gateway/requests/plain_content.h"
 #include "services/gateway/requests/replies.h"
+#include "statement/references.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -24,7 +25,7 @@ Error unexpected_part(const std::string& name) {
   return in_member("/" + name,
                    {ErrorCode::invalid_argument,
                     fmt::format("there is no part {}: want wasm, zkey, and perhaps r1cs, "
-                                "sym and input",
+                                "sym, input and reference",
                                 name)});
 }
 
@@ -100,6 +101,7 @@ http::Awaitable<RegistrationHandler::Reply> RegistrationHandler::put(const Reque
   if (!named.ok()) co_return named.error();
   upload.allow_insecure_setup = request.query_value("allow_insecure_setup") == "true";
   upload.has_unsafe_powers = request.query_value("unsafe_powers") == "true";
+  upload.removes_references = request.query_value("remove_references") == "true";
   auto parts = http::MultipartReader::open(request, body);
   if (!parts.ok()) {
     co_return unsupported_media_type(request, "multipart/form-data with wasm and zkey");
@@ -176,6 +178,9 @@ http::Awaitable<base::Status> RegistrationHandler::receive(http::MultipartReader
         status = co_await deps_.lanes.run(Lane::transfer, upload.caller.project.value, [&] {
           return append(upload, kind_of(name), **file, data->bytes);
         });
+      } else if (name == "reference") {
+        status = co_await deps_.lanes.run(Lane::transfer, upload.caller.project.value,
+                                          [&] { return append_to_reference(upload, data->bytes); });
       } else if (name == "input") {
         status = append_example(*upload.example, data->bytes, options_.max_example_bytes, parts);
       } else if (std::string& id = ids[kind_of_upload_part(name)]; id.size() < kMaxIdBytes) {
@@ -191,12 +196,41 @@ base::Status RegistrationHandler::begin_file(const std::string& name, CircuitUpl
     upload.example.emplace();
     return {};
   }
+  if (name == "reference") return begin_reference(upload);
   std::optional<TemporaryFile>* const file = file_of(upload, name);
   if (file == nullptr || *file) return unexpected_part(name);
+  return create_file(*file);
+}
+
+base::Status RegistrationHandler::create_file(std::optional<TemporaryFile>& file) const {
   auto temporary = TemporaryFile::make(options_.upload_folder);
   if (!temporary.ok()) return hide_disk_error(temporary.error());
-  file->emplace(*std::move(temporary));
+  file.emplace(*std::move(temporary));
   return {};
+}
+
+base::Status RegistrationHandler::begin_reference(CircuitUpload& upload) const {
+  if (upload.removes_references) {
+    return in_member("/reference", {ErrorCode::invalid_argument,
+                                    "want either references or remove_references=true"});
+  }
+  if (upload.references.size() == statement::kMaxReferences) {
+    return in_reference(statement::kMaxReferences,
+                        {ErrorCode::invalid_argument,
+                         fmt::format("want at most {} references", statement::kMaxReferences)});
+  }
+  return create_file(upload.references.emplace_back());
+}
+
+base::Status RegistrationHandler::append_to_reference(CircuitUpload& upload,
+                                                      std::string_view piece) const {
+  TemporaryFile& file = *upload.references.back();
+  if (file.size_bytes() + piece.size() > options_.max_example_bytes) {
+    return in_reference(upload.references.size() - 1,
+                        {ErrorCode::too_large, fmt::format("the reference is larger than {} bytes",
+                                                           options_.max_example_bytes)});
+  }
+  return append(upload, files::Kind::json, file, piece);
 }
 
 base::Status RegistrationHandler::collect(const UploadIds& ids, CircuitUpload& upload) const {
@@ -270,9 +304,28 @@ base::Status RegistrationHandler::unpack(CircuitUpload& upload, http::BodySource
     ZKP_CHECK(in_part(part.name, unpack_file(upload, file, wanted, window)));
     total_bytes += file->size_bytes();
   }
+  ZKP_CHECK(unpack_references(upload, window, body));
   if (!upload.example) return {};
   const files::Wanted wanted{files::Kind::json, options_.max_example_bytes};
   return in_part("input", unpack_in_memory(*upload.example, wanted, body));
+}
+
+base::Status RegistrationHandler::unpack_references(CircuitUpload& upload, WindowMemory& window,
+                                                    http::BodySource& body) const {
+  if (upload.references.empty()) return {};
+  ZKP_CHECK(create_file(upload.joined_references));
+  const files::Wanted wanted{files::Kind::json, options_.max_example_bytes};
+  std::size_t memory_bytes = 0;
+  for (std::size_t i = 0; i < upload.references.size(); ++i) {
+    const base::Status unpacked = unpack_file(upload, upload.references[i], wanted, window);
+    if (!unpacked.ok()) return in_reference(i, unpacked.error());
+    ZKP_TRY(const base::MappedFile plain, upload.references[i]->map());
+    for (const auto piece : {statement::kReferenceStart, base::as_text(plain.bytes())}) {
+      ZKP_CHECK(append(upload, wanted.kind, *upload.joined_references, piece));
+    }
+    memory_bytes = std::max(memory_bytes, memory_to_parse(plain.bytes()));
+  }
+  return body.keep(memory_bytes);
 }
 
 base::Status RegistrationHandler::unpack_file(const CircuitUpload& upload,

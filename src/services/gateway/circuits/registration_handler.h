@@ -17,16 +17,16 @@
 namespace zkp::services::gateway {
 
 // Serves PUT /api/v1/circuits/{name}, which registers a circuit. The body is multipart/form-data
-// with the files wasm and zkey, and optionally r1cs, sym and an example, `input`. The files are
-// written to disk as they arrive. Instead of a file, a part such as zkey_upload can name an earlier
-// upload. Thread-safe.
+// with the files wasm and zkey, and optionally r1cs, sym, an example, `input`, and several parts
+// `reference`. The files are written to disk as they arrive. Instead of a file, a part such as
+// zkey_upload can name an earlier upload. Thread-safe.
 class RegistrationHandler {
  public:
   static constexpr std::size_t kMaxUploads = 8;  // The limit of concurrent registrations.
 
   struct Options {
     std::filesystem::path upload_folder;
-    std::size_t max_example_bytes;
+    std::size_t max_example_bytes;    // It also limits each reference.
     std::uint64_t max_circuit_bytes;  // The maximum unpacked size of all files together.
     Compatibility compatibility;
   };
@@ -54,12 +54,18 @@ class RegistrationHandler {
   network::http::Awaitable<base::Status> receive(network::http::MultipartReader& parts,
                                                  CircuitUpload& upload, UploadIds& ids);
   base::Status begin_file(const std::string& name, CircuitUpload& upload) const;
+  base::Status create_file(std::optional<TemporaryFile>& file) const;
+  base::Status begin_reference(CircuitUpload& upload) const;
+  base::Status append_to_reference(CircuitUpload& upload, std::string_view piece) const;
   // Reads the earlier uploads that `ids` names into the temporary files of `upload`.
   base::Status collect(const UploadIds& ids, CircuitUpload& upload) const;
   base::Status append(const CircuitUpload& upload, files::Kind kind, TemporaryFile& file,
                       std::string_view piece) const;
   // Decompresses the files, so that a circuit has the same digests however it was sent.
   base::Status unpack(CircuitUpload& upload, network::http::BodySource& body) const;
+  // Decompresses and joins the references, and reserves the memory for parsing one at a time.
+  base::Status unpack_references(CircuitUpload& upload, WindowMemory& window,
+                                 network::http::BodySource& body) const;
   base::Status unpack_file(const CircuitUpload& upload, std::optional<TemporaryFile>& file,
                            const files::Wanted& wanted, WindowMemory& window) const;
   base::Result<Registration> register_files(const UploadIds& ids, CircuitUpload& upload,

@@ -5,10 +5,9 @@
 #include "services/gateway/requests/witness_upload.h"
 
 namespace zkp::services::gateway {
-namespace {
 
-// Estimates the memory for parsing. A long string is copied a few times on its way to the database.
-// Each value also costs a node of the parsed document, and follows one of the characters below.
+// A long string is copied a few times on its way to the database. Each value also costs a node of
+// the parsed document, and follows one of the characters below.
 std::size_t memory_to_parse(base::ByteView json) {
   constexpr std::size_t kPerByte = 12, kPerValue = 128;
   const auto values = static_cast<std::size_t>(std::ranges::count_if(
@@ -16,8 +15,6 @@ std::size_t memory_to_parse(base::ByteView json) {
   return std::min(kPerByte * json.size() + kPerValue * values,
                   (kMemoryPerJsonByte - 1) * json.size());
 }
-
-}  // namespace
 
 base::Status unpack_in_memory(base::GrowingSecret<std::uint8_t>& content,
                               const files::Wanted& wanted, network::http::BodySource& body) {

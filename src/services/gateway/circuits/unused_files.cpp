@@ -1,0 +1,20 @@
+#include "services/gateway/circuits/unused_files.h"
+
+namespace zkp::services::gateway {
+
+// The order of the steps matters. A registration that has not pinned a file yet will mark it as
+// used after `now`, which prevents the removal, or find that it is gone. One that has released its
+// pin is already in the inventory.
+base::Status remove_if_unused(network::store::Store& store,
+                              network::store::ArtifactStore& artifacts, const FilePins& pins,
+                              const statement::ProjectId& project, std::set<std::string> digests) {
+  ZKP_TRY(const base::Time now, store.now());
+  std::erase_if(digests, [&](const std::string& digest) { return pins.has(digest); });
+  ZKP_TRY(const auto inventory, store.circuits().inventory(project, digests));
+  for (const auto& [digest, file] : inventory.files) {
+    if (!file.is_used) ZKP_CHECK(artifacts.remove(digest, now));
+  }
+  return {};
+}
+
+}  // namespace zkp::services::gateway
