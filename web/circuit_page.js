@@ -34,6 +34,7 @@ const keyFacts = (circuit) =>
       "SHA-256 of the key",
       circuit.key_digest && copyable("the digest", circuit.key_digest.replace("sha256:", ""), "short"),
     ],
+    ["References", circuit.references_digest && "Yes: proofs of similar inputs are faster"],
     ["Not checked", circuit.not_checked],
     ["Problem", circuit.failure],
     ["Files", circuit.verification_key && keyLinks(circuit)],

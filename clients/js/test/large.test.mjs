@@ -96,6 +96,22 @@ test("a gateway without uploads gets a key in one request; the last argument can
   await assert.rejects(client.register("vote", new Blob(["wasm"]), new Blob(["key"]), stopped), /changed my mind/);
 });
 
+test("a registration sends each reference as a part, and an empty list removes them", async () => {
+  const client = await start(() => ({ body: { circuit: "vote@1" } }));
+  for (const references of [[{ a: 1n }, { a: [2] }], [], undefined]) {
+    await client.register("vote", new Blob(["wasm"]), new Blob(["key"]), { references });
+  }
+  const partsOf = (body) => [...body.matchAll(/name="reference".*?\r\n\r\n(.*?)\r\n/gs)].map((found) => found[1]);
+  assert.deepEqual(
+    server.requests.map(({ url, body }) => [url, ...partsOf(body)]),
+    [
+      ["/api/v1/circuits/vote", '{"a":"1"}', '{"a":["2"]}'],
+      ["/api/v1/circuits/vote?remove_references=true"],
+      ["/api/v1/circuits/vote"],
+    ],
+  );
+});
+
 // A task's id and its public signal are its input. So many tasks can wait, and a request can have so many bytes.
 function startWithQueue({ room, mostBytes }) {
   const [known, waiting] = [new Map(), new Set()];

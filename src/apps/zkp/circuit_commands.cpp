@@ -13,6 +13,7 @@
 #include "apps/zkp/witness_files.h"
 #include "cli/client/uploads.h"
 #include "cli/views/views.h"
+#include "statement/references.h"
 #include "statement/statement.h"
 
 namespace zkp::apps {
@@ -22,6 +23,8 @@ struct CircuitOptions {
   ApiOptions api;
   std::string name;
   std::string r1cs, wasm, zkey, sym, ptau, input;
+  std::vector<std::string> references;
+  bool remove_references = false;
   bool allow_insecure_setup = false;
   int timeout_s = 600;
   bool force = false;
@@ -84,16 +87,53 @@ base::Result<Uploads> open_uploads(const CircuitOptions& options) {
   return uploads;
 }
 
+// Opens the references and calculates their witnesses, because a gateway runs no witness program.
+base::Result<std::vector<UserFile>> open_references(const CircuitOptions& options,
+                                                    const Uploads& uploads,
+                                                    const Environment& environment) {
+  namespace engine = prover::engine;
+  std::vector<UserFile> references;
+  if (options.references.empty()) return references;
+  if (options.references.size() > statement::kMaxReferences) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       fmt::format("--reference: want at most {} references, got {}",
+                                   statement::kMaxReferences, options.references.size())};
+  }
+  const std::string_view system = engine::system_of_key(uploads.at("zkey").bytes()).name();
+  if (system != statement::kGroth16) {
+    return base::Error{
+        base::ErrorCode::invalid_argument,
+        fmt::format("--reference: only Groth16 keys can be prepared, and {} is for {}",
+                    options.zkey, system)};
+  }
+  ZKP_TRY_FILE(const auto program, options.wasm, engine::read_program(uploads.at("wasm").bytes()));
+  for (const std::string& path : options.references) {
+    ZKP_TRY(UserFile file, UserFile::open(path, Kind::json));
+    ZKP_TRY(const auto inputs, read_input_file(program->curve(), file, path));
+    ZKP_CHECK(
+        about_file(path, engine::calculate_witness(*program, inputs, engine_options(environment))));
+    references.push_back(std::move(file));
+  }
+  return references;
+}
+
 base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& options,
-                              const Uploads& uploads, bool has_unsafe_powers,
-                              const Environment& environment) {
+                              const Uploads& uploads, std::span<const UserFile> references,
+                              bool has_unsafe_powers, const Environment& environment) {
   ApiClient::Request request{.method = "PUT",
                              .target = "/api/v1/circuits/" + encode_path(options.name),
                              .timeout_s = options.timeout_s,
                              .stop = environment.stop};
-  if (options.allow_insecure_setup) request.target += "?allow_insecure_setup=true";
-  if (has_unsafe_powers) {
-    request.target += options.allow_insecure_setup ? "&unsafe_powers=true" : "?unsafe_powers=true";
+  char separator = '?';
+  for (const auto& [name, is_set] :
+       {std::pair{"allow_insecure_setup", options.allow_insecure_setup},
+        {"unsafe_powers", has_unsafe_powers},
+        {"remove_references", options.remove_references}}) {
+    if (is_set) request.target += fmt::format("{}{}=true", std::exchange(separator, '&'), name);
+  }
+  // The references come first, so that one above the limit is refused before the key is sent.
+  for (const UserFile& file : references) {
+    request.parts.push_back({"reference", "application/octet-stream", file.text()});
   }
   for (const auto& [name, file] : uploads) {
     request.parts.push_back({name, "application/octet-stream", file.text()});
@@ -146,10 +186,12 @@ base::Status add(const CircuitOptions& options, const Environment& environment) 
     const prover::Curve& curve = prover::engine::curve_of_file(uploads.at("zkey").bytes());
     ZKP_CHECK(read_input_file(curve, uploads.at("input"), options.input));
   }
+  ZKP_TRY(const auto references, open_references(options, uploads, environment));
   ZKP_TRY(const bool has_unsafe_powers, options.ptau.empty()
                                             ? base::Result<bool>(false)
                                             : check_ceremony(options, uploads, environment));
-  ZKP_TRY(const Json answer, send_files(api, options, uploads, has_unsafe_powers, environment));
+  ZKP_TRY(const Json answer,
+          send_files(api, options, uploads, references, has_unsafe_powers, environment));
   print_answer(options.format, answer, describe_circuit);
   const std::string circuit = text_at(answer, "circuit");
   if (text_at(answer, "status") == "rejected") {
@@ -222,6 +264,16 @@ void declare_add(CLI::App& command, CircuitOptions& options) {
                      "--input or from the first task");
   command.add_option("--input", options.input,
                      "Example input (JSON) for a trial proof; the circuit is available after it");
+  auto* reference =
+      command
+          .add_option("--reference", options.references,
+                      "Made-up or public inputs (JSON), which are stored unencrypted: proofs pay "
+                      "only for what differs. Can be repeated. Replaces earlier references")
+          ->allow_extra_args(false);
+  command
+      .add_flag("--remove-references", options.remove_references,
+                "Remove the references of the version that has these files")
+      ->excludes(reference);
   command.add_flag("--allow-insecure-setup", options.allow_insecure_setup,
                    "Accept a key with which anyone can forge proofs");
   command

@@ -71,7 +71,7 @@ class Uploader {
 
  private:
   [[nodiscard]] bool is_large(const Part& part) const {
-    return part.name != "task" && part.name != "input" &&
+    return part.name != "task" && part.name != "input" && part.name != "reference" &&
            part.content.size() > options_.above_bytes;
   }
   [[nodiscard]] Json task() const {

@@ -83,6 +83,10 @@ std::string describe_circuit(const Json& circuit, std::size_t width) {
   }
   table.add_value("Key's SHA-256", text_at(circuit, "key_digest"));
   table.add_value("Constraints", count_at(circuit, "constraint_count"));
+  if (circuit.contains("program_digest")) {
+    const std::string references = text_at(circuit, "references_digest");
+    table.add_value("References", references.empty() ? "none" : references);
+  }
   table.add_value("Not checked", text_at(circuit, "not_checked"));
   add_inputs(circuit, table);
   table.add_value("Trial task", text_at(circuit, "trial_task"));

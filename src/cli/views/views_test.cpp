@@ -78,6 +78,13 @@ TEST(CircuitText, ShowsInputsWithTheirDimensions) {
                           HasSubstr("Inputs        root\n              path[20][2]\n")));
 }
 
+TEST(CircuitText, SaysWhetherARegisteredCircuitHasReferences) {
+  Json circuit{{"program_digest", "sha256:p"}};
+  EXPECT_THAT(describe_circuit(circuit, kAnyWidth), HasSubstr("References  none"));
+  circuit["references_digest"] = "sha256:r";
+  EXPECT_THAT(describe_circuit(circuit, kAnyWidth), HasSubstr("References  sha256:r"));
+}
+
 TEST(CircuitText, ListsBuiltInAndRegisteredCircuits) {
   const std::string text = describe_circuits(Json::parse(R"({"circuits": [
       {"circuit_type": "test", "statement": "squares", "example": {"constraint_count": 3}},

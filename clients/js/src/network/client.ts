@@ -17,6 +17,11 @@ export interface RegisterOptions extends UploadOptions {
   r1cs?: InputFile | Blob;
   /** Gives the inputs their names. */
   sym?: InputFile | Blob;
+  /**
+   * Made-up or public inputs, which the network stores unencrypted. Groth16 proofs then pay only for what differs from
+   * them. They replace those of a registered version, and an empty list removes these.
+   */
+  references?: CircuitInputs[];
 }
 
 export interface DeletedCircuit {
@@ -95,6 +100,8 @@ export class Client {
   ): Promise<string> {
     const options: RegisterOptions = settings && "aborted" in settings ? { signal: settings } : (settings ?? {});
     const { signal, r1cs, sym } = options;
+    const references = options.references?.map((inputs) => new Blob([JSON.stringify(toDecimals(inputs))]));
+    const path = circuitPath(name) + (references?.length === 0 ? "?remove_references=true" : "");
     const given = Object.entries({ wasm, zkey, r1cs, sym }).filter(([, file]) => file !== undefined);
     const files = await Promise.all(
       given.map(async ([kind, file]) => ({
@@ -108,13 +115,14 @@ export class Client {
     }
     const put = async (ids: string[]): Promise<string> => {
       const body = new FormData();
+      for (const reference of references ?? []) body.append("reference", reference);
       for (const { kind, content } of files) {
         const id = ids[large.findIndex((file) => file.kind === kind)];
         if (id) body.append(`${kind}_upload`, id);
         else body.append(kind, await toBlob(content));
       }
       type Answer = { circuit: string; key_warnings?: string[] };
-      const answer = await this.gateway.call<Answer>(circuitPath(name), { method: "PUT", body, signal });
+      const answer = await this.gateway.call<Answer>(path, { method: "PUT", body, signal });
       answer.key_warnings?.forEach((warning) => warnOnce(warning));
       return answer.circuit;
     };
