@@ -1,0 +1,38 @@
+"""A real worker of release 3, which knows neither references nor caches of version 2, in a new cluster."""
+
+from pathlib import Path
+
+from harness import TOP
+from references import WITH_REFERENCES, WithReferences
+
+RELEASE_3 = TOP / "build/releases/3"
+
+
+def version_of(cache: Path) -> int:
+    return int.from_bytes(cache.read_bytes()[8:16], "little")
+
+
+class CachesOfRelease3(WithReferences):
+    def run_worker(self, tree: Path, wanted: str) -> str:
+        """Proves with a worker of these programs until its log has the pattern, and once more. Returns the log."""
+        with self.worker("--prepare-after", "1", tree=tree) as worker:
+            self.prove_with(self.api, 3)
+            self.assertTrue(worker.says(wanted))
+            self.prove_with(self.api, 4)
+            return str(worker.log.read_text())
+
+    def test_an_old_and_a_new_worker_use_one_folder_in_turn(self) -> None:
+        self.up()
+        self.each("stop", "worker-1", "worker-2")
+        self.add(self.api)
+        self.run_worker(TOP, "is prepared")
+        (plain,) = self.caches()
+        self.assertEqual(version_of(plain), 2)
+
+        self.add(self.api, *self.reference("public"))
+        self.assertIn("is removed, and will be made again", self.run_worker(RELEASE_3, "is prepared"))
+        self.assertEqual(version_of(plain), 1)
+        self.assertIn("uses its cache from the disk", self.run_worker(TOP, WITH_REFERENCES))
+        for tree in (RELEASE_3, TOP):
+            self.assertNotIn("Preparing", self.run_worker(tree, "uses its cache from the disk"))
+        self.assertEqual(self.words_in_caches("public"), [[], ["public"]])
