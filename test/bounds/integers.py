@@ -204,11 +204,12 @@ class Integers:
 
 @cache  # backends share much of their code
 def solve(script, goals):
-    solver = z3.SolverFor("QF_LRA")
+    context = z3.Context()  # In a shared context, the time of a proof would depend on the proofs before it.
+    solver = z3.SolverFor("QF_LRA", context)
     solver.from_string(script)
     assert solver.check() == z3.sat, "the premises contradict each other"
     for i, what in enumerate(goals):
-        outcome = solver.check(z3.Bool(f"violated{i}"))
+        outcome = solver.check(z3.Bool(f"violated{i}", context))
         assert outcome != z3.unknown, solver.reason_unknown()
         if outcome == z3.sat:
             raise NotProved(what)
