@@ -201,6 +201,15 @@ def ntt_product(proof, result_bound):
     proof.require_number(result, proof.ntt_product_limb, result_bound)
 
 
+def ntt_short_product(proof: Proof, factor_bits: int, result_bound: int) -> None:
+    limbs, digits = ntt_value(proof)
+    factor = proof.variable(0, (1 << factor_bits) * proof.limb_excess**20 - 1)  # The control needs 48 bits to fail.
+    result = proof.run(limbs, [factor])
+    product = proof.multiply(proof.value(digits), factor)
+    proof.require_multiple("the result is congruent", proof.value(result) * 2**proof.bits - product, proof.p)
+    proof.require_number(result, proof.ntt_product_limb, result_bound)
+
+
 def ntt_lane_product(proof, result_bound):
     limbs, digits = ntt_value(proof)
     number, quotient = proof.limbs(proof.carried, proof.count), proof.limbs(proof.carried, proof.count)
@@ -235,7 +244,7 @@ PROOFS = {
     for larger, functions in {
         "values": [carried, difference, negated_where, canonical, canonical_of_carried, reduced, product, fq2_product, lowered]
         + [ntt_product, ntt_lane_product],
-        "limbs": [wide_product, wide_square, ntt_reduced, ntt_cross],
+        "limbs": [wide_product, wide_square, ntt_short_product, ntt_reduced, ntt_cross],
     }.items()
     for function in functions
 }

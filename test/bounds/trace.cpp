@@ -159,6 +159,11 @@ void trace_ntt() {
     output(product(value, twiddle).limb);
     return Arguments{kProductBound};
   });
+  trace<Fr>("ntt_short_product", [] {
+    const auto value = input<Value>();
+    output(short_product(value, factor_limb(broadcast(input_word()))).limb);
+    return Arguments{kShortBits, kReducedBound};
+  });
   trace<Fr>("ntt_lane_product", [] {
     const auto value = input<Value>();
     LaneTwiddle twiddle;

@@ -35,19 +35,16 @@ struct NttPlan {
   const Twiddle* dif;         // dif[i] = w_columns^rev(i) for i < columns / 2
   const Twiddle* dit;         // dit[h + i] = w_(2h)^-i for i < h, for each power of two h < columns
   const Twiddle* coset;       // coset[i] = s^(-rows * rev(i)) for i < columns
-  const Twiddle* degree;      // degree[i] = -rows * rev(i) for i < columns
   // Each block of eight rows has these factors, with one row in each lane and k = rev(row):
   //   w_n^(k * fine * i)        for i < coarse
   //   w_n^(k * i)               for i < fine
   //   1, but -1 for row 0
   //   w_n^(-k * i) * -s^-k / n  for i < fine
   //   w_n^(-k * fine * i)       for i < coarse
-  //   n - k
-  //   n - k, but 0 for row 0
-  //   w_n^(-k * i) / n          for i < fine
+  //   w_n^(-k * i) * 2^52 / n   for i < fine
   const LaneTwiddle* rows_of_eight;
 
-  [[nodiscard]] std::size_t twiddles_per_block() const { return 2 * coarse + 3 * fine + 3; }
+  [[nodiscard]] std::size_t twiddles_per_block() const { return 2 * coarse + 3 * fine + 1; }
 };
 
 // Each step works on the eight columns or rows that start at `column` or `row`. `scratch` holds

@@ -217,22 +217,32 @@ void coset_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void
                  static_cast<Value*>(scratch), multiply);
 }
 
-// With k = rev(row), column i of a row holds the coefficient of degree n - k - rows * rev(i) mod n.
+// Reverses the bits of index < size, where `size` is a power of two from 2 to 2^31.
+ZKP_LANES std::uint32_t reversed(std::size_t index, std::size_t size) {
+  std::uint32_t bits = __builtin_bswap32(static_cast<std::uint32_t>(index));
+  bits = (bits & 0x0f0f0f0f) << 4 | (bits >> 4 & 0x0f0f0f0f);
+  bits = (bits & 0x33333333) << 2 | (bits >> 2 & 0x33333333);
+  bits = (bits & 0x55555555) << 1 | (bits >> 1 & 0x55555555);
+  return bits >> (32 - __builtin_ctzll(size));
+}
+
+// Column i of a row holds the coefficient of degree -rev(row) - rows * rev(i) mod n. The twiddle
+// factors that follow undo the division by 2^52 in short_product().
 void derivative_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void* scratch) {
   const LaneTwiddle* const twiddles =
       plan.rows_of_eight + row / kNttLanes * plan.twiddles_per_block();
-  const LaneTwiddle* const of_row = twiddles + 2 * (plan.coarse + plan.fine) + 1;
+  const std::size_t size = plan.rows * plan.columns;
+  alignas(64) std::uint64_t of_row[kNttLanes];
+  for (std::size_t i = 0; i < kNttLanes; ++i) of_row[i] = size - reversed(row + i, plan.rows);
   const auto multiply = [&](Value* strip, std::size_t lane) {
-    strip[0] = reduced(product(strip[0], PartOfTwiddle{of_row[1], lane}));
-    for (std::size_t i = 1; i < plan.columns; ++i) {
-      Value sum = product(strip[i], PartOfTwiddle{of_row[0], lane});
-      const Value of_column = product(strip[i], plan.degree[i]);
-      for (std::size_t j = 0; j < kLimbs; ++j) sum.limb[j] = sum.limb[j] + of_column.limb[j];
-      strip[i] = reduced(sum);
+    for (std::size_t i = 0; i < plan.columns; ++i) {
+      const Vector degree = load(of_row + lane) - broadcast(reversed(i, size));
+      strip[i] = short_product(strip[i], factor_limb(degree & broadcast(size - 1)));
     }
   };
-  there_and_back(plan, values + row * plan.columns, twiddles, of_row + 2,
-                 static_cast<Value*>(scratch), multiply);
+  there_and_back(plan, values + row * plan.columns, twiddles,
+                 twiddles + 2 * (plan.coarse + plan.fine) + 1, static_cast<Value*>(scratch),
+                 multiply);
 }
 
 // Computes a * b - c. The value d = 16 * a * b / 2^260 - c = a * b / 2^256 - c is the result in

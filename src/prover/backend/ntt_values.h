@@ -18,7 +18,7 @@ struct Value {
 };
 
 // Upper bounds, in multiples of p, for the results of the functions named beside them.
-constexpr unsigned kReducedBound = 2;  // reduced(Value)
+constexpr unsigned kReducedBound = 2;  // reduced(Value) and short_product()
 constexpr unsigned kProductBound = 6;  // product(Value, Twiddle)
 constexpr unsigned kLaneProductBound =
     6 + (kLimbs * kMaxLow + 1) / 2;  // product(Value, LaneTwiddle)
@@ -88,6 +88,21 @@ constexpr Exponents kLowerHalf = [] {
   return exponents;
 }();
 
+// These functions take a Montgomery step. The first finds the multiple of p that makes column 0
+// divisible by 2^52, and the second returns (t + step * p) / 2^52.
+ZKP_LANES FactorLimb montgomery_step(Vector column) {
+  return low_half(before_last_product(column), broadcast_factor(Fr::kInverse));
+}
+ZKP_LANES Value upper_limbs(Vector (&t)[kLimbs + 1], FactorLimb step) {
+  for (std::size_t j = 0; j < kLimbs; ++j) {
+    add_product(t[j], t[j + 1], step, constant_factor<Fr::kValue>(j));
+  }
+  t[1] = t[1] + carry_of(t[0]);
+  Value result;
+  for (std::size_t i = 0; i < kLimbs; ++i) result.limb[i] = t[i + 1];
+  return result;
+}
+
 // Returns value * f as the sum of value.limb[i] * factor.multiple[i], followed by one Montgomery
 // step. The sum is less than 5 * 2^52 p, and the step adds at most 2^52 p.
 ZKP_LANES Value product(Value value, const Twiddle& factor) {
@@ -113,15 +128,28 @@ ZKP_LANES Value product(Value value, const Twiddle& factor) {
     }
   };
   add_columns(0, kEarlyColumns);
-  const FactorLimb step = low_half(before_last_product(t[0]), broadcast_factor(Fr::kInverse));
+  const FactorLimb step = montgomery_step(t[0]);
   add_columns(kEarlyColumns, kLimbs);
+  return upper_limbs(t, step);
+}
+
+constexpr unsigned kShortBits = 28;  // An NTT has at most 2^28 values.
+
+// Returns value * factor / 2^52, with one Montgomery step. REQUIRES: factor < 2^kShortBits.
+ZKP_LANES Value short_product(Value value, FactorLimb factor) {
+  static constexpr Exponents kExponents = [] {
+    Exponents exponents{};
+    for (std::size_t j = 0; j < 2 * kLimbs; ++j) exponents.remove(j % kLimbs);
+    return exponents;
+  }();
+  propagate(value.limb);
+  Vector t[kLimbs + 1];
+  for (std::size_t j = 0; j <= kLimbs; ++j) t[j] = broadcast_entry(kExponents.column[j]);
+  ZKP_UNROLL
   for (std::size_t j = 0; j < kLimbs; ++j) {
-    add_product(t[j], t[j + 1], step, constant_factor<Fr::kValue>(j));
+    add_product(t[j], t[j + 1], factor_limb(value.limb[j]), factor);
   }
-  t[1] = t[1] + carry_of(t[0]);
-  Value result;
-  for (std::size_t i = 0; i < kLimbs; ++i) result.limb[i] = t[i + 1];
-  return result;
+  return upper_limbs(t, montgomery_step(t[0]));
 }
 
 // A view of the kLanes lanes of a LaneTwiddle that start at `first`.

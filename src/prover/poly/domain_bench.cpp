@@ -56,6 +56,7 @@ void register_all() {
     };
     add("forward", &Domain::forward);
     add("to_odd_coset", &Domain::to_odd_coset);
+    add("to_derivative", &Domain::to_derivative);
     const auto add_alone = [&](const char* name, auto* function) {
       const std::string title = std::string(name) + '/' + choice.kernels->name;
       benchmark::RegisterBenchmark(title.c_str(), function, choice.kernels)

@@ -56,14 +56,6 @@ std::vector<Twiddle> twiddles(const NttKernel& kernel, std::vector<Fr> numbers) 
   return result;
 }
 
-// Returns rev(i) * step for each i < size.
-std::vector<Fr> bit_reversed_multiples(std::size_t size, const Fr& step) {
-  std::vector<Fr> multiples(size);
-  for (std::size_t i = 1; i < size; ++i) multiples[i] = multiples[i - 1] + step;
-  bit_reverse(multiples);
-  return multiples;
-}
-
 // Generates one geometric sequence per lane, with the ratio ratio[lane] or ratio[lane]^fine.
 class LanePowers {
  public:
@@ -113,12 +105,10 @@ class LaneNtt final : public Ntt {
     const Fr shift = root_of_order(std::min(log + 1, Domain::kMaxLog)).inverse();
     coset_ =
         twiddles(kernel, bit_reversed_powers(plan_.columns, shift.power(plan_.rows), Fr::one()));
-    degree_ = twiddles(kernel, bit_reversed_multiples(plan_.columns, -Fr::from_u64(plan_.rows)));
     make_lane_twiddles(log, shift, field);
     plan_.dif = dif_.data();
     plan_.dit = dit_.data();
     plan_.coset = coset_.data();
-    plan_.degree = degree_.data();
     plan_.rows_of_eight = rows_of_eight_.data();
   }
 
@@ -167,15 +157,13 @@ class LaneNtt final : public Ntt {
   void make_lane_twiddles(std::size_t log, const Fr& shift,
                           const backend::FieldKernels<Fr>& field) {
     const Fr root = root_of_order(log);
-    const Fr size = Fr::from_u64(power_of_two(log));
-    const Fr size_inverse = size.inverse();
+    const Fr size_inverse = Fr::from_u64(power_of_two(log)).inverse();
     const std::vector<Fr> ratios = bit_reversed_powers(plan_.rows, root, Fr::one());
     const std::vector<Fr> inverse_ratios =
         bit_reversed_powers(plan_.rows, root.inverse(), Fr::one());
     const std::vector<Fr> shifts = bit_reversed_powers(plan_.rows, shift, -size_inverse);
-    std::vector<Fr> degrees = bit_reversed_multiples(plan_.rows, -Fr::one());
-    for (Fr& degree : degrees) degree += size;
-    const std::vector<Fr> ones(kNttLanes, Fr::one()), size_inverses(kNttLanes, size_inverse);
+    const std::vector<Fr> ones(kNttLanes, Fr::one());
+    const std::vector<Fr> scales(kNttLanes, size_inverse * Fr::from_u64(std::uint64_t{1} << 52));
     const std::size_t count = plan_.twiddles_per_block();
     rows_of_eight_.resize(plan_.rows / kNttLanes * count);
     parallel::for_each(plan_.rows / kNttLanes, [&](std::size_t block) {
@@ -190,10 +178,7 @@ class LaneNtt final : public Ntt {
       if (row == 0) next[-static_cast<std::ptrdiff_t>(kNttLanes)] = -Fr::one();
       next = inverse_powers.add_fine(&shifts[row], plan_.fine, next);
       next = inverse_powers.add_coarse(ones.data(), plan_.coarse, next);
-      next = std::copy_n(&degrees[row], kNttLanes, next);
-      next = std::copy_n(&degrees[row], kNttLanes, next);
-      if (row == 0) next[-static_cast<std::ptrdiff_t>(kNttLanes)] = Fr::zero();
-      inverse_powers.add_fine(size_inverses.data(), plan_.fine, next);
+      inverse_powers.add_fine(scales.data(), plan_.fine, next);
       kernel_.make_lane_twiddles(words_of(std::span<const Fr>(numbers)), count,
                                  &rows_of_eight_[block * count]);
     });
@@ -201,7 +186,7 @@ class LaneNtt final : public Ntt {
 
   const NttKernel& kernel_;
   NttPlan plan_{};
-  std::vector<Twiddle> dif_, dit_, coset_, degree_;
+  std::vector<Twiddle> dif_, dit_, coset_;
   std::vector<LaneTwiddle> rows_of_eight_;
 };
 
