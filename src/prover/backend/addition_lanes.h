@@ -179,6 +179,37 @@ struct Padded {
   Additions<Point> additions() { return {a, b, out, negate, kLanes}; }
 };
 
+// Returns the additions that share a vector with addition number index * kLanes.
+template <class Point>
+ZKP_LANES Additions<Point> group_of(const Additions<Point>& batch, std::size_t index) {
+  const std::size_t first = index * kLanes;
+  return {batch.a + first, batch.b + first, batch.out + first, batch.negate + first,
+          batch.count - first < kLanes ? batch.count - first : kLanes};
+}
+
+// Points are prefetched this many groups before they are needed.
+constexpr std::size_t kAhead = 4;
+
+template <class Point>
+ZKP_LANES void prefetch(const Additions<Point>& batch, std::size_t first) {
+  const std::size_t end = first + kLanes < batch.count ? first + kLanes : batch.count;
+  for (std::size_t i = first; i < end; ++i) {
+    for (std::size_t line = 0; line < sizeof(Point); line += 64) {
+      __builtin_prefetch(reinterpret_cast<const char*>(batch.a[i]) + line);
+      __builtin_prefetch(reinterpret_cast<const char*>(batch.b[i]) + line);
+    }
+  }
+}
+
+// Returns whether all lanes add a point to itself, as most steps of a scalar multiplication do.
+template <class Point>
+ZKP_LANES bool are_doublings(const Additions<Point>& at) {
+  for (std::size_t i = 0; i < kLanes; ++i) {
+    if (at.a[i] != at.b[i] || at.negate[i] != 0) return false;
+  }
+  return true;
+}
+
 template <class Group>
 struct Adder {
   using Point = typename Group::Point;
@@ -196,17 +227,12 @@ struct Adder {
     const ArithmeticMode mode;
     auto* const works = static_cast<Work<Group>*>(scratch);
     const std::size_t full = batch.count / kLanes;
-    const auto additions = [&batch](std::size_t i) -> Additions<Point> {
-      const std::size_t first = i * kLanes;
-      return {batch.a + first, batch.b + first, batch.out + first, batch.negate + first,
-              batch.count - first < kLanes ? batch.count - first : kLanes};
-    };
-    Padded<Point> rest(additions(full));
+    Padded<Point> rest(group_of(batch, full));
     FqFactor<kProduct> product = one();
     for (std::size_t i = 0; i < kAhead; ++i) prefetch(batch, i * kLanes);
     for (std::size_t i = 0; i < full; ++i) {
       prefetch(batch, (i + kAhead) * kLanes);
-      prepare(additions(i), works[i], product);
+      prepare(group_of(batch, i), works[i], product);
     }
     if (full * kLanes < batch.count) prepare(rest.additions(), works[full], product);
     FqFactor<kProduct> inverse = quarter_of_inverse(product, invert);
@@ -214,7 +240,7 @@ struct Adder {
     for (std::size_t left = full; left > 0;) {
       const std::size_t count = left < kBlock ? left : kBlock;
       left -= count;
-      finish(additions(left), count, &works[left], inverse);
+      finish(group_of(batch, left), count, &works[left], inverse);
     }
   }
 
@@ -222,33 +248,12 @@ struct Adder {
   // The second pass takes this many groups of kLanes additions at once, which fit the L1 cache.
   static constexpr std::size_t kBlock = kLanes == 8 ? 4 : 16;
 
-  // Points are prefetched this many groups before they are needed.
-  static constexpr std::size_t kAhead = 4;
-
-  ZKP_LANES static void prefetch(const Additions<Point>& batch, std::size_t first) {
-    const std::size_t end = first + kLanes < batch.count ? first + kLanes : batch.count;
-    for (std::size_t i = first; i < end; ++i) {
-      for (std::size_t line = 0; line < sizeof(Point); line += 64) {
-        __builtin_prefetch(reinterpret_cast<const char*>(batch.a[i]) + line);
-        __builtin_prefetch(reinterpret_cast<const char*>(batch.b[i]) + line);
-      }
-    }
-  }
-
   [[gnu::noinline]] static void prepare(const Additions<Point>& at, Work<Group>& work,
                                         FqFactor<kProduct>& product_before) {
     if (!are_doublings(at) || !set_doublings(at, work)) set_additions(at, work);
     work.divisor = Group::divisor(work.run);
     work.product_before = product_before;
     product_before = factor_of(product(product_before, work.divisor.of(work.run)));
-  }
-
-  // Returns whether all lanes add a point to itself, as most steps of a scalar multiplication do.
-  ZKP_LANES static bool are_doublings(const Additions<Point>& at) {
-    for (std::size_t i = 0; i < kLanes; ++i) {
-      if (at.a[i] != at.b[i] || at.negate[i] != 0) return false;
-    }
-    return true;
   }
 
   // Sets up `work` for doublings. Does nothing and returns false if any of the points is infinity.

@@ -10,16 +10,16 @@
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
-// Makes this thread round toward zero for the lifetime of the object, as all multiplications
-// require. Setting and restoring the mode take 10 ns together. The assembly statements only keep
-// the compiler from moving memory accesses out of that lifetime, so a function must load its inputs
-// and store its results while the object exists.
+// Sets the rounding mode of this thread for the lifetime of the object. The multiplications here
+// need the default. Setting and restoring the mode take 10 ns together. The assembly statements
+// only keep the compiler from moving memory accesses out of that lifetime, so a function must load
+// its inputs and store its results while the object exists.
 class ArithmeticMode {
  public:
-  ZKP_LANES ArithmeticMode() : previous_(_mm_getcsr()) {
-    // This also masks exceptions.
-    const unsigned toward_zero = _MM_MASK_MASK | _MM_ROUND_TOWARD_ZERO;
-    __asm__ volatile("ldmxcsr %0" : : "m"(toward_zero) : "memory");
+  ZKP_LANES explicit ArithmeticMode(unsigned rounding = _MM_ROUND_TOWARD_ZERO)
+      : previous_(_mm_getcsr()) {
+    const unsigned without_exceptions = _MM_MASK_MASK | rounding;
+    __asm__ volatile("ldmxcsr %0" : : "m"(without_exceptions) : "memory");
   }
   ZKP_LANES ~ArithmeticMode() { __asm__ volatile("ldmxcsr %0" : : "m"(previous_) : "memory"); }
   ArithmeticMode(const ArithmeticMode&) = delete;
