@@ -1,10 +1,13 @@
 """Proves the bounds of the vector kernels for all inputs. docs/SECURITY.md says what that does and does not show."""
 
+from pathlib import Path
+
 import gappa
 import pytest
 from contracts import PROOFS, prove
 from integers import NotProved
-from tracing import BACKENDS, trace
+from signed_contracts import SIGNED_PROOFS, SignedProof
+from tracing import BACKENDS, SIGNED, Trace, trace
 
 # `lowered` is for the pairing, which only AVX-512 IFMA has.
 CASES = [
@@ -55,3 +58,28 @@ def test_gappa_fails_for_limbs_of_53_bits(rounding, minuend):
 def test_fails_for_a_fault_in_the_source(tmp_path, fault, proof):
     with pytest.raises(NotProved):
         prove(of_proof(trace("avx2fma", tmp_path, fault), proof)[-1])
+
+
+@pytest.fixture(scope="module")
+def signed_traces(tmp_path_factory: pytest.TempPathFactory) -> list[Trace]:
+    return trace(SIGNED, tmp_path_factory.mktemp(SIGNED))
+
+
+@pytest.mark.parametrize("proof", SIGNED_PROOFS)
+def test_signed_limbs_are_exact_up_to_their_bounds(signed_traces: list[Trace], proof: str) -> None:
+    for each in of_proof(signed_traces, proof):
+        prove(each, False, SIGNED_PROOFS, SignedProof)
+        with pytest.raises(NotProved):
+            prove(each, True, SIGNED_PROOFS, SignedProof)
+
+
+@pytest.mark.parametrize(
+    ("fault", "proof"),
+    [
+        (("signed_columns.h", "size + more > 8", "size + more > 9"), "signed_product"),
+        (("signed_slopes.h", "{{kRadix, kRadix - 1, kRadix - 1, kRadix - 1, -1}}", "{}"), "signed_x"),
+    ],
+)
+def test_signed_limbs_fail_for_a_fault_in_the_source(tmp_path: Path, fault: tuple[str, str, str], proof: str) -> None:
+    with pytest.raises(NotProved):
+        prove(of_proof(trace(SIGNED, tmp_path, fault), proof)[-1], False, SIGNED_PROOFS, SignedProof)

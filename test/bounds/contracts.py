@@ -10,10 +10,13 @@ The types bound only values. Limbs other than the top one are of three kinds:
 
 from instructions import Double, Machine
 from integers import Integers, NotProved, both
+from tracing import Trace
 
 
 class Proof(Integers):
     """`larger` is "values" or "limbs" for a negative control: these are then larger than the function allows."""
+
+    CONTROL_EXCESS = 4
 
     def __init__(self, trace, larger=None):
         super().__init__()
@@ -22,7 +25,7 @@ class Proof(Integers):
         self.bits = trace.limb_mask.bit_length()
         self.p = self.value(trace.modulus)
         self.radix = 1 << self.bits * self.count
-        self.value_excess = 4 if larger == "values" else 1
+        self.value_excess = self.CONTROL_EXCESS if larger == "values" else 1
         self.limb_excess = 2 if larger == "limbs" else 1
         # Ranges, without their ends
         self.carried = 0, 1 << self.bits
@@ -250,10 +253,10 @@ PROOFS = {
 }
 
 
-def prove(trace, is_control=False):
+def prove(trace: Trace, is_control: bool = False, proofs: dict = PROOFS, kind: type[Proof] = Proof) -> None:
     """Raises NotProved if the traced function can break its promise."""
-    function, larger = PROOFS[trace.proof]
-    proof = Proof(trace, larger if is_control else None)
+    function, larger = proofs[trace.proof]
+    proof = kind(trace, larger if is_control else None)
     try:
         function(proof, *trace.arguments)
         proof.prove()

@@ -5,6 +5,7 @@ bits matter, such as a shift to the right, adds the goal that the polynomial is 
 """
 
 import struct
+from collections.abc import Callable
 from dataclasses import dataclass
 
 import gappa
@@ -73,9 +74,12 @@ class Machine:
             return results[int(given)] if isinstance(given, str) else given
 
         for name, *arguments in calls:
-            results.append(INSTRUCTIONS[name](self, *map(argument, arguments)))
+            results.append(self.instruction(name)(self, *map(argument, arguments)))
         assert next(self.inputs, None) is None, "the trace has fewer inputs than the proof"
         return self.outputs
+
+    def instruction(self, name: str) -> Callable:
+        return INSTRUCTIONS[name]
 
     # The forms of a vector
 

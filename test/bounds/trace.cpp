@@ -2,6 +2,7 @@
 // line of JSON for each function and choice of bounds. For each name, contracts.py has a function
 // that describes the inputs and states what must hold for the outputs.
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <utility>
 #include <vector>
@@ -9,6 +10,9 @@
 #include "prover/backend/fq2_lanes.h"
 #if defined(TRACE_NTT)
 #include "prover/backend/ntt_values.h"
+#endif
+#if defined(TRACE_SIGNED)
+#include "prover/backend/signed_slopes.h"
 #endif
 #if defined(__AVX512IFMA__)
 #include "prover/backend/pairing_avx512ifma.cpp"
@@ -186,12 +190,179 @@ void trace_ntt() {
 }
 #endif
 
+#if defined(TRACE_SIGNED)
+static_assert(kFitsSignedLimbs);
+
+void input(Limbs& value) {
+  for (Doubles& limb : value.limb) limb = {broadcast(input_word()).lanes};
+}
+Limbs input_digits() {
+  Limbs digits;
+  input(digits);
+  return digits;
+}
+void output(const Limbs& value) {
+  for (const Doubles& limb : value.limb) traced::Intrinsic{"output"}(limb.lanes);
+}
+// These functions return the bound that the type states.
+template <unsigned Bound>
+unsigned input(Balanced<Bound>& value) {
+  input(static_cast<Limbs&>(value));
+  return Bound;
+}
+template <unsigned Bound>
+unsigned output(const Balanced<Bound>& value) {
+  output(static_cast<const Limbs&>(value));
+  return Bound;
+}
+
+template <class Body>
+void trace_signed(const char* proof, const Body& body) {
+  trace<Fq>(proof, [&] {
+    const ArithmeticMode mode(kToNearest);
+    return body();
+  });
+}
+
+template <unsigned A, unsigned B>
+void trace_signed_product() {
+  trace_signed("signed_product", [] {
+    Balanced<A> a;
+    Balanced<B> b;
+    return Arguments{input(a), input(b), output(computed(a * b))};
+  });
+}
+template <unsigned A>
+void trace_signed_square() {
+  trace_signed("signed_square", [] {
+    Balanced<A> a;
+    return Arguments{input(a), output(computed(squared(a)))};
+  });
+}
+// The proof gets the factors of a b, c d, a^2 and c^2 in the formula.
+void trace_signed_sum(const std::array<int, 4>& factors, const auto& formula) {
+  trace_signed("signed_sum", [&] {
+    Small a, b, c, d;
+    for (Small* each : {&a, &b, &c, &d}) input(*each);
+    Arguments arguments{kSmall, output(computed(formula(a, b, c, d)))};
+    arguments.insert(arguments.end(), factors.begin(), factors.end());
+    return arguments;
+  });
+}
+template <unsigned Times, unsigned Bound>
+void trace_signed_multiple() {
+  trace_signed("signed_multiple", [] {
+    Balanced<Bound> a;
+    return Arguments{Times, input(a), output(multiple<Times>(a))};
+  });
+}
+
+// Traces the products and multiples with the bounds that they have in signed_addition.h.
+void trace_signed_products() {
+  trace_signed_product<kSmall, kSmall>();
+  trace_signed_product<kSmall, kChain>();
+  trace_signed_product<kChain, kChain>();
+  trace_signed_product<kSmall, kMedium>();
+  trace_signed_product<kSmall, kInverted>();
+  trace_signed_product<kMedium, kInverted>();
+  trace_signed_square<kSmall>();
+  trace_signed_square<kMedium>();
+  using In = const Small&;
+  trace_signed_sum({2, 0, 0, 0}, [](In a, In b, In, In) { return Twice{a * b}; });
+  for (const int sign : {1, -1}) {
+    trace_signed_sum({1, sign, 0, 0},
+                     [&](In a, In b, In c, In d) { return Sum{a * b, 1.0 * sign, c * d}; });
+    trace_signed_sum({0, 0, 1, sign},
+                     [&](In a, In, In c, In) { return Sum{squared(a), 1.0 * sign, squared(c)}; });
+  }
+  trace_signed_multiple<1, kMaxMultiple>();
+  trace_signed_multiple<3, kMaxMultiple / 3>();
+  trace_signed_multiple<4, kMaxMultiple / 4>();
+}
+
+void trace_signed_conversions() {
+  trace_signed("signed_from_words", [] {
+    Vector word[kWords];
+    for (Vector& each : word) each = broadcast(input_word());
+    output(digits_of(word));
+    return Arguments{};
+  });
+  trace_signed("signed_to_words", [] {
+    Vector word[kWords];
+    to_canonical_words(input_digits(), word);
+    output(word);
+    return Arguments{};
+  });
+  trace_signed("signed_rare_words", [] {
+    Vector word[kWords];
+    for (Vector& each : word) each = broadcast(input_word());
+    const FqLanes<1> lanes = from_words<Fq>(word);
+    to_words(lanes, word);
+    output(lanes.limb);
+    output(word);
+    return Arguments{};
+  });
+  trace_signed("signed_lowered", [] {
+    Small value;
+    const unsigned bound = input(value);
+    output(digits_of(value));
+    return Arguments{bound};
+  });
+}
+
+void trace_signed_slopes() {
+  Part part;
+  for (const unsigned opposite : {0, 1}) {
+    trace_signed("signed_chord", [&] {
+      const Limbs x_a = input_digits(), x_b = input_digits();
+      const Limbs y_a = input_digits(), y_b = input_digits();
+      part.set_x(x_a, x_b);
+      part.set_y(y_a, y_b, all(opposite));
+      return Arguments{opposite, output(part.run), output(part.rise)};
+    });
+  }
+  trace_signed("signed_tangent", [&] {
+    part.set_tangent_x(input_digits());
+    part.set_tangent_y(input_digits());
+    return Arguments{output(part.run), output(part.tangent_x)};
+  });
+  trace_signed("signed_x", [&] {
+    const Limbs x_a = input_digits(), x_b = input_digits();
+    part.set_x(x_a, x_b);
+    Balanced<kSquared> square;
+    const unsigned bound = input(square);
+    for (std::size_t step = 0; step < kLimbs; ++step) part.compute_x(step, square);
+    output(part.x);
+    return Arguments{bound, output(part.to_sum)};
+  });
+  for (const unsigned negate : {0, 1}) {
+    trace_signed("signed_y", [&] {
+      input(part.y_a);
+      Balanced<kMedium> product;
+      const unsigned bound = input(product);
+      Limbs y;
+      for (std::size_t step = 0; step < kLimbs; ++step) {
+        part.compute_y(step, product, all(negate != 0 ? -1 : 1), y);
+      }
+      output(y);
+      return Arguments{negate, bound};
+    });
+  }
+}
+#endif
+
 }  // namespace
 }  // namespace zkp::prover::backend
 
 int main() {
   using namespace zkp::prover;
   using namespace zkp::prover::backend;
+#if defined(TRACE_SIGNED)
+  trace_signed_products();
+  trace_signed_conversions();
+  trace_signed_slopes();
+  return 0;
+#endif
   trace_sums<Modulus<curve_constants::FrParams>>();
   trace_sums<Modulus<curve_constants::FqParams>>();
   trace_products<Modulus<curve_constants::FrParams>>();

@@ -50,6 +50,10 @@ inline std::string json(const void* words) {
   return json(static_cast<const std::uint64_t*>(words), 8);
 }
 
+constexpr Traced constant(double number) {
+  return Traced{std::bit_cast<std::uint64_t>(number), std::bit_cast<std::uint64_t>(number)};
+}
+
 struct Result {
   std::uint64_t word;
 

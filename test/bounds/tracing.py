@@ -16,11 +16,13 @@ BACKENDS = {
     "relaxed": ["TRACE_NTT", "__wasm__", "__wasm_relaxed_simd__"],
     "simd128": ["__wasm__"],
 }
+SIGNED = "signed"  # the signed limbs of avx2fma
+MACROS = {**BACKENDS, SIGNED: ["TRACE_SIGNED"]}
 
 # Nothing else is changed. Assembly that is not listed here does not compile.
 REWRITES = [
     (r"#include <(immintrin|wasm_simd128)\.h>", '#include "traced.h"'),
-    (r"gnu::always_inline, ", ""),  # to compile in a fraction of the time
+    (r"gnu::always_inline, |__attribute__\(\(always_inline\)\)", ""),  # to compile in a fraction of the time
     (r'__asm__( volatile)?\("" :[^;]*;', ""),
     (r'__asm__ volatile\("ldmxcsr %0" : : "m"\((\w+)\)[^;]*;', r"_mm_setcsr(\1);"),
     (r'__asm__\("local.get %1\\n(\w+)\.(\w+)\\nlocal.set %0"\s*: "=r"\((\w+)\)\s*: "r"\((\w+)\)\);', r"\3 = wasm_\1_\2(\4);"),
@@ -28,6 +30,7 @@ REWRITES = [
         r'__asm__\("local.get %1\\nlocal.get %2\\n(\w+)\.(\w+)\\nlocal.set %0"\s*: "=r"\((\w+)\)\s*: "r"\((\w+)\), "r"\((\w+)\)\);',
         r"\3 = wasm_\1_\2(\4, \5);",
     ),
+    (r"__m256d\{(\w+), \1, \1, \1\}", r"traced::constant(\1)"),
     (r"__asm__", "unknown_assembly"),
     (r"_mm256_testz_si256\((\w+), \1\) == 0|wasm_v128_any_true\((\w+)\)", r"traced::any(\1\2)"),
     (r"\b(_mm\d*_\w+|_k\w+_mask8|wasm_\w+)\(", r'traced::Intrinsic{"\1"}('),
@@ -59,7 +62,7 @@ def trace(backend: str, folder: Path, fault: tuple[str, str, str] | None = None)
             text = re.sub(pattern, replacement, text)
         (copies / file.name).write_text(text)
     program = folder / "trace"
-    options = [f"-D{macro}" for macro in ("ZKP_CURVE=bn254", *BACKENDS[backend])] + [f"-I{path}" for path in (folder, HERE, SOURCE)]
+    options = [f"-D{macro}" for macro in ("ZKP_CURVE=bn254", *MACROS[backend])] + [f"-I{path}" for path in (folder, HERE, SOURCE)]
     subprocess.run(["clang++-19", "-std=c++20", *options, HERE / "trace.cpp", "-o", program], check=True)
     lines = subprocess.run([program], check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines()
     return [Trace(**json.loads(line)) for line in lines]

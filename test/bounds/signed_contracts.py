@@ -1,0 +1,143 @@
+"""What the functions of signed_limbs.h, signed_products.h and signed_slopes.h need and promise. Bounds are in percent of p.
+
+Each result has the form that the next step takes as its input:
+  digits    limbs from 0 to 2^51 - 1 of a reduced coordinate
+  balanced  limbs within ±(2^50 + 16), and a top limb within the bound
+  lowered   limbs from 0 to 2^51 - 1 of a value below 2 p
+"""
+
+from contracts import Proof
+from doubles import DoublesMachine, Real
+from integers import NotProved, Polynomial, polynomial
+
+BITS, COUNT = 51, 5
+MAX_DIGIT, MAX_BALANCED = 2**BITS - 1, 2**50 + 16
+Limbs = list[Real]
+
+
+def value(limbs: Limbs) -> Polynomial:
+    return polynomial(sum(limb.integer() * (1 << BITS * i) for i, limb in enumerate(limbs)))
+
+
+def slices(bits: list[Polynomial], size: int) -> list[Polynomial]:
+    return [polynomial(sum(bit * (1 << i) for i, bit in enumerate(bits[at : at + size]))) for at in range(0, len(bits), size)]
+
+
+class SignedProof(Proof):
+    CONTROL_EXCESS = 16
+
+    @property
+    def top(self) -> int:
+        return self.p >> BITS * (COUNT - 1)
+
+    def ranges(self, form: str | int) -> list[tuple[int, int]]:
+        """`form` is "digits", "lowered", or the bound of balanced limbs."""
+        if isinstance(form, str):
+            return [(0, MAX_DIGIT)] * (COUNT - 1) + [(0, self.top if form == "digits" else 2 * self.top - 1)]
+        return [(-MAX_BALANCED, MAX_BALANCED)] * (COUNT - 1) + [(-(self.top * form // 100), self.top * form // 100)]
+
+    def element(self, form: str | int) -> Limbs:
+        *lower, (low, high) = self.ranges(form)
+        return [Real.of(self.variable(*each)) for each in (*lower, (low * self.value_excess, high * self.value_excess))]
+
+    def run(self, *inputs: list) -> list:
+        return DoublesMachine(self, [word for words in inputs for word in words]).run(self.trace.calls)
+
+    def results(self, *inputs: list) -> list[Limbs]:
+        outputs = self.run(*inputs)
+        return [outputs[at : at + COUNT] for at in range(0, len(outputs), COUNT)]
+
+    def require_element(self, limbs: Limbs, form: str | int, expected: Polynomial, factor: int = 1) -> None:
+        """The limbs have this form, and their value times `factor` is congruent to `expected`."""
+        self.require_multiple("the result is congruent", value(limbs) * factor - expected, self.p)
+        for i, (limb, (low, high)) in enumerate(zip(limbs, self.ranges(form), strict=True)):
+            least, greatest = limb.interval()
+            if least < low or greatest > high:
+                raise NotProved(f"limb {i} is in its range")
+
+
+def signed_from_words(proof: SignedProof) -> None:
+    bits = [proof.variable(0, 1) for _ in range(256)]
+    (number,) = slices(bits, 256)
+    proof.assume(proof.less(number, proof.p * proof.value_excess))
+    (digits,) = proof.results(slices(bits, 64))
+    proof.require_equal(value(digits), number)
+    for digit, (low, high) in zip(digits, proof.ranges("digits"), strict=True):
+        proof.require_within("a digit is in its range", digit.integer(), low, high + 1)
+
+
+def signed_to_words(proof: SignedProof) -> None:
+    """For any digits, the words are right, and they are less than p unless the branch to canonical() is taken."""
+    bits = [proof.variable(0, 1) for _ in range(BITS * COUNT)]
+    words = proof.run([Real.of(digit * proof.value_excess) for digit in slices(bits, BITS)])
+    for word, expected in zip(words, slices(bits, 64), strict=True):
+        proof.require_multiple("a word has its bits", word - expected, 2**256)
+    proof.require_within("the result is below p", slices(bits, 256)[0], 0, proof.p)
+
+
+def signed_rare_words(proof: SignedProof) -> None:
+    """That branch converts the words to limbs of 52 bits and back. contracts.py proves canonical() between the two."""
+    bits = [proof.variable(0, 1) for _ in range(256)]
+    results = proof.run([word * proof.value_excess for word in slices(bits, 64)])
+    for result, expected in zip(results, slices(bits, proof.bits) + slices(bits, 64), strict=True):
+        proof.require_multiple("a limb or word has its bits", result - expected, 2**256)
+
+
+def signed_product(proof: SignedProof, a_bound: int, b_bound: int, result_bound: int) -> None:
+    a, b = proof.element(a_bound), proof.element(b_bound)
+    proof.require_element(proof.run(a, b), result_bound, value(a) * value(b), 2**255)
+
+
+def signed_square(proof: SignedProof, bound: int, result_bound: int) -> None:
+    a = proof.element(bound)
+    proof.require_element(proof.run(a), result_bound, value(a) * value(a), 2**255)
+
+
+def signed_sum(proof: SignedProof, bound: int, result_bound: int, *factors: int) -> None:
+    inputs = [proof.element(bound) for _ in range(4)]
+    a, b, c, d = map(value, inputs)
+    terms = (term * ((factor + 2**63) % 2**64 - 2**63) for term, factor in zip((a * b, c * d, a * a, c * c), factors, strict=True))
+    proof.require_element(proof.run(*inputs), result_bound, polynomial(sum(terms)), 2**255)
+
+
+def signed_multiple(proof: SignedProof, times: int, bound: int, result_bound: int) -> None:
+    a = proof.element(bound)
+    proof.require_element(proof.run(a), result_bound, value(a) * times)
+
+
+def signed_lowered(proof: SignedProof, bound: int) -> None:
+    a = proof.element(bound)
+    proof.require_element(proof.run(a), "lowered", value(a))
+
+
+def signed_chord(proof: SignedProof, opposite: int, run_bound: int, rise_bound: int) -> None:
+    x_a, x_b, y_a, y_b = (proof.element("digits") for _ in range(4))
+    run, rise = proof.results(x_a, x_b, y_a, y_b)
+    proof.require_element(run, run_bound, value(x_b) - value(x_a))
+    proof.require_element(rise, rise_bound, value(y_b) * (-1) ** opposite - value(y_a))
+
+
+def signed_tangent(proof: SignedProof, run_bound: int, rise_bound: int) -> None:
+    x, y = proof.element("digits"), proof.element("digits")
+    run, rise = proof.results(x, y)
+    proof.require_element(run, run_bound, value(y) * 4)
+    proof.require_element(rise, rise_bound, value(x))
+
+
+def signed_x(proof: SignedProof, square_bound: int, to_sum_bound: int) -> None:
+    x_a, x_b, square = proof.element("digits"), proof.element("digits"), proof.element(square_bound)
+    x, to_sum = proof.results(x_a, x_b, square)
+    proof.require_element(x, "lowered", value(square) * 2 - value(x_a) - value(x_b))
+    proof.require_element(to_sum, to_sum_bound, value(x_a) - value(x))
+
+
+def signed_y(proof: SignedProof, negate: int, product_bound: int) -> None:
+    y_a, product = proof.element("digits"), proof.element(product_bound)
+    proof.require_element(proof.run(y_a, product), "lowered", (value(product) - value(y_a)) * (-1) ** negate)
+
+
+SIGNED_PROOFS = {
+    function.__name__: (function, "values")
+    for function in [signed_from_words, signed_to_words, signed_rare_words, signed_product, signed_square, signed_sum]
+    + [signed_multiple, signed_lowered, signed_chord, signed_tangent, signed_x, signed_y]
+}
