@@ -3,7 +3,7 @@
 #include "prover/field/field.h"
 
 // These functions give tests factors that cause extreme intermediate values in a multiplication
-// with 52-bit limbs (lanes.h).
+// with 52-bit limbs (lanes.h) or with signed limbs (signed_limbs.h).
 namespace zkp::prover::backend {
 
 // Bit i of `pattern` says whether limb i of the element times 2^shift has only ones or only zeros.
@@ -16,6 +16,20 @@ Field with_extreme_limbs(unsigned pattern, std::size_t shift) {
     element.limb[bit / 64] |= value << (bit % 64);
   }
   if (!field::less_than(element.limb, Field::kModulus)) element.limb[3] &= 0x2fffffffffffffff;
+  return element;
+}
+
+// Each pair of bits in `pattern` chooses a digit of 51 bits: 0, 2^50 - 1, 2^50 or 2^51 - 1. The two
+// in the middle become the largest signed limbs. The top digit is 0, or 1 less than that of p.
+template <class Field>
+Field with_extreme_digits(unsigned pattern) {
+  constexpr std::size_t kTopDigit = 4 * 51;
+  Field element{};
+  if ((pattern >> 8 & 1) != 0) element.limb[3] = ((Field::kModulus[3] >> 12) - 1) << 12;
+  for (std::size_t bit = 0; bit < kTopDigit; ++bit) {
+    const std::uint64_t value = pattern >> (bit / 51 * 2 + (bit % 51 == 50 ? 1 : 0)) & 1;
+    element.limb[bit / 64] |= value << (bit % 64);
+  }
   return element;
 }
 

@@ -15,18 +15,24 @@ using backend::FuzzInput;
 
 constexpr std::size_t kMax = 24;
 
+// `has_extreme_digits` chooses coordinates that are extreme for signed limbs.
 template <class Params>
-AffinePoint<Params> next_point(FuzzInput& input);
+AffinePoint<Params> next_point(FuzzInput& input, bool has_extreme_digits);
 template <>
-G1Affine next_point(FuzzInput& input) {
-  const auto x = input.element<Fq>();
-  const auto y = input.element<Fq>();
+G1Affine next_point(FuzzInput& input, bool has_extreme_digits) {
+  const auto coordinate = [&] {
+    if (!has_extreme_digits) return input.element<Fq>();
+    const unsigned low = input.byte();
+    return backend::with_extreme_digits<Fq>(low + 256U * input.byte());
+  };
+  const Fq x = coordinate();
+  const Fq y = coordinate();
   return {x, y.is_zero() ? Fq::one() : y};  // No point of the curve has y = 0.
 }
 template <>
-G2Affine next_point(FuzzInput& input) {
-  const G1Affine c0 = next_point<G1Params>(input);
-  const G1Affine c1 = next_point<G1Params>(input);
+G2Affine next_point(FuzzInput& input, bool has_extreme_digits) {
+  const G1Affine c0 = next_point<G1Params>(input, has_extreme_digits);
+  const G1Affine c1 = next_point<G1Params>(input, has_extreme_digits);
   return {{c0.x, c1.x}, {c0.y, c1.y}};
 }
 
@@ -44,13 +50,13 @@ struct Batch {
         a.push_back(multiples[input.byte() % multiples.size()]);
         b.push_back(multiples[input.byte() % multiples.size()]);
       } else {
-        a.push_back(next_point<Params>(input));
-        b.push_back(next_point<Params>(input));
+        a.push_back(next_point<Params>(input, (kind >> 5 & 1) != 0));
+        b.push_back(next_point<Params>(input, (kind >> 6 & 1) != 0));
         if ((kind >> 4 & 1) != 0) {  // Treat the second point as the sum, and solve for b.
           const Affine other = plus(b.back(), -signed_by(a.back(), kNegateA));
           b.back() = signed_by(other, kNegateB);
         }
-        if (a.back().x == b.back().x || b.back().y.is_zero()) b.back() = a.back();
+        if (kind >> 7 != 0 || a.back().x == b.back().x || b.back().y.is_zero()) b.back() = a.back();
       }
       sums.push_back(plus(signed_by(a.back(), kNegateA), signed_by(b.back(), kNegateB)));
     }
@@ -73,7 +79,7 @@ void check(const Batch<Params>& batch, const backend::Kernels& kernels) {
   std::vector<Affine*> out;
   for (std::size_t i = 0; i < sums.size(); ++i) {
     a.push_back(&batch.a[i]);
-    b.push_back(&batch.b[i]);
+    b.push_back(batch.b[i] == batch.a[i] ? a.back() : &batch.b[i]);  // Kernels compare addresses.
     out.push_back(&sums[i]);
   }
   make_batch_adder<Params>(kernels, kMax)

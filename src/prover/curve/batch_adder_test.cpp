@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "prover/backend/testing_limbs.h"
 #include "prover/curve/testing_points.h"
 
 #if defined(__x86_64__)
@@ -55,6 +56,21 @@ struct Sums {
   }
 };
 
+// Returns points, not of the curve, whose coordinates consist of the results of next_element().
+template <class Params>
+std::vector<AffinePoint<Params>> points_of(std::size_t count, const auto& next_element) {
+  const auto coordinate = [&]() -> Params::Coordinate {
+    if constexpr (std::is_same_v<Params, G1Params>) {
+      return next_element();
+    } else {
+      return {next_element(), next_element()};
+    }
+  };
+  std::vector<AffinePoint<Params>> points(count);
+  for (AffinePoint<Params>& point : points) point = {coordinate(), coordinate()};
+  return points;
+}
+
 class EveryBackendAdds : public testing::TestWithParam<backend::KernelsChoice> {
  protected:
   void SetUp() override {
@@ -106,6 +122,51 @@ class EveryBackendAdds : public testing::TestWithParam<backend::KernelsChoice> {
     const auto expected = sums.expected();
     EXPECT_EQ(sums.add(*adder), expected);
   }
+
+  // The formulas need no points of the curve, so the coordinates of an operand or of the sum can be
+  // any numbers. Doublings come in runs, so that some vectors have only these and others a mixture.
+  template <class Params>
+  void check_extreme_digits() {
+    constexpr std::size_t kCount = 2001;
+    base::SeededRandom random(2);
+    const auto points = points_of<Params>(2 * kCount, [&] {
+      const Fq extreme = backend::with_extreme_digits<Fq>(random.next_u64() % 512);
+      return random.next_u64() % 4 == 0 ? -extreme : extreme;
+    });
+    Sums<Params> sums(points, std::vector<std::uint8_t>(kCount), Sums<Params>::To::a);
+    for (std::size_t i = 0; i < kCount; ++i) {
+      AffinePoint<Params>&a = sums.values[i], &b = sums.values[kCount + i];
+      if (i % 101 == 0 || a.y.is_zero()) a = AffinePoint<Params>::infinity();
+      if (i % 3 == 0) b = (JacobianPoint<Params>::from_affine(b) + -a).to_affine();
+      if (i % 31 < 10 || a.x == b.x || b.y.is_zero()) {
+        sums.b[i] = &a;
+      } else if (i % 3 != 0) {
+        sums.negate[i] = static_cast<std::uint8_t>(random.next_u64() % 4);
+      }
+    }
+    const auto expected = sums.expected();
+    EXPECT_EQ(sums.add(*make_batch_adder<Params>(*GetParam().kernels, kCount)), expected);
+  }
+
+  // Such coordinates can come from a file. Their sums mean nothing, but the adder stays usable.
+  template <class Params>
+  void check_unreduced_coordinates() {
+    constexpr std::size_t kCount = 400;
+    constexpr std::uint64_t kOnes = ~std::uint64_t{0};
+    const std::array numbers = {Fq{}, Fq::one(), Fq{Fq::kModulus},
+                                Fq{{kOnes, kOnes, kOnes, kOnes}}};
+    base::SeededRandom random(3);
+    const auto points =
+        points_of<Params>(2 * kCount, [&] { return numbers[random.next_u64() % numbers.size()]; });
+    const std::vector<std::uint8_t> signs(kCount, kNegateA);
+    const auto adder = make_batch_adder<Params>(*GetParam().kernels, kCount);
+    Sums<Params>(points, signs, Sums<Params>::To::a).add(*adder);
+    const auto valid = points_for_tests(Params{});
+    Sums<Params> sums({valid[1], valid[0], valid[2], valid[3], valid[0], valid[2]}, {0, 0, 0},
+                      Sums<Params>::To::a);
+    const auto expected = sums.expected();
+    EXPECT_EQ(sums.add(*adder), expected);
+  }
 };
 
 INSTANTIATE_TEST_SUITE_P(Kernels, EveryBackendAdds, testing::ValuesIn(backend::all_kernels()),
@@ -132,6 +193,10 @@ TEST_P(EveryBackendAdds, EveryCountInG1) { check_every_count<G1Params>(); }
 TEST_P(EveryBackendAdds, EveryCountInG2) { check_every_count<G2Params>(); }
 TEST_P(EveryBackendAdds, EveryPairInG1) { check_every_pair<G1Params>(); }
 TEST_P(EveryBackendAdds, EveryPairInG2) { check_every_pair<G2Params>(); }
+TEST_P(EveryBackendAdds, ExtremeDigitsInG1) { check_extreme_digits<G1Params>(); }
+TEST_P(EveryBackendAdds, ExtremeDigitsInG2) { check_extreme_digits<G2Params>(); }
+TEST_P(EveryBackendAdds, SurvivesUnreducedG1) { check_unreduced_coordinates<G1Params>(); }
+TEST_P(EveryBackendAdds, SurvivesUnreducedG2) { check_unreduced_coordinates<G2Params>(); }
 
 }  // namespace
 }  // namespace zkp::prover::curve
