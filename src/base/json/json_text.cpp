@@ -110,7 +110,9 @@ class Builder final : public nlohmann::json_sax<json> {
 
 Result<json> parse_json(std::string_view text, JsonLimits limits) {
   Builder builder(text, limits);
-  json::sax_parse(text.begin(), text.end(), &builder);
+  if (json::sax_parse(text.begin(), text.end(), &builder)) {
+    ZKP_CHECK(check_nothing_follows_nul(text));
+  }
   return builder.take();
 }
 

@@ -85,6 +85,12 @@ TEST(ParseJson, NamesTheCause) {
   }
 }
 
+TEST(ParseJson, RefusesTextAfterANul) {
+  const std::string ended = std::string("{}") + '\0';
+  EXPECT_TRUE(parse_json(ended + " \n").ok());
+  EXPECT_EQ(error_of(ended + " {}"), "JSON: line 1, column 3: want UTF-8 without NUL bytes");
+}
+
 TEST(ParseJson, NeverQuotesTheText) {
   EXPECT_EQ(error_of("{\"private_inputs\": [\"hunter2\" \"hunter2\"]}").find("hunter"),
             std::string::npos);

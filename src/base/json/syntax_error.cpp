@@ -64,6 +64,7 @@ const char* cause_at(std::string_view text, std::size_t at) {
     if (rest[0] == '"') return "a comma or colon is missing before this text";
     return "a text has a line break or a wrong escape, or its closing quote is missing";
   }
+  if (rest[0] == '\0') return "want UTF-8 without NUL bytes";
   if (rest.starts_with("//") || rest.starts_with("/*") || rest[0] == '#') {
     return "JSON has no comments: remove this one";
   }
@@ -91,6 +92,13 @@ Error json_syntax_error(std::string_view text, JsonFault fault) {
                                                             : cause_at(text, before.size());
   return {ErrorCode::invalid_argument,
           fmt::format("JSON: line {}, column {}: {}", line, before.size() - line_start + 1, cause)};
+}
+
+Status check_nothing_follows_nul(std::string_view text) {
+  constexpr std::size_t kNone = std::string_view::npos;
+  const std::size_t nul = text.find('\0');
+  if (nul == kNone || text.find_first_not_of(kSpaces, nul + 1) == kNone) return {};
+  return json_syntax_error(text, {.read_bytes = nul + 1, .exception_id = 0});
 }
 
 }  // namespace zkp::base

@@ -17,4 +17,7 @@ struct JsonFault {
 // comma. Unlike the parser's own message, the error never quotes the text, which may be secret.
 Error json_syntax_error(std::string_view text, JsonFault fault);
 
+// The parser takes a NUL for the end of the text. This fails if more than white space follows one.
+Status check_nothing_follows_nul(std::string_view text);
+
 }  // namespace zkp::base

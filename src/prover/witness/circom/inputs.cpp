@@ -223,7 +223,9 @@ class Reader final : public nlohmann::json_sax<json> {
 base::Result<Inputs> read_inputs_json(std::string_view text,
                                       std::vector<base::ErrorDetail>* warnings) {
   Reader reader(text);
-  json::sax_parse(text.begin(), text.end(), &reader);
+  if (json::sax_parse(text.begin(), text.end(), &reader)) {
+    ZKP_CHECK(base::as_wrong_input(base::check_nothing_follows_nul(text)));
+  }
   return reader.take(warnings);
 }
 

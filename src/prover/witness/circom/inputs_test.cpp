@@ -116,6 +116,12 @@ TEST(Inputs, RefusesListsThatAreTooDeep) {
   EXPECT_EQ(error_of(nested(100'000)).code, ErrorCode::invalid_argument);
 }
 
+TEST(Inputs, RefusesTextAfterANul) {
+  const std::string ended = std::string(R"({"a": 1})") + '\0';
+  EXPECT_TRUE(read_inputs_json(ended + " \n").ok());
+  EXPECT_FALSE(read_inputs_json(ended + R"({"a": 2})").ok());
+}
+
 TEST(Inputs, ReportsThePositionOfInvalidJson) {
   EXPECT_EQ(error_of("{\n  \"a\": 1,}").message,
             "JSON: line 2, column 10: remove the trailing comma before this bracket");
