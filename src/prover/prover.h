@@ -84,7 +84,7 @@ struct CacheTask {
   std::optional<base::ByteView> constraints = {};
   // The limit for the memory that make_cache() allocates. The cache takes at most half of it.
   std::uint64_t memory_bytes = 0;
-  std::optional<References> references = {};  // Their witnesses count towards memory_bytes.
+  std::optional<References> references = {};  // Their calculation counts towards memory_bytes.
 };
 
 // Implementations are thread-safe.
@@ -130,6 +130,7 @@ class Prover {
   //   conflict, invalid_argument  The constraints or the program do not belong to the key.
   //   failed_precondition         The proof system has no caches, or no reference can be used.
   //   resource_exhausted          Memory is short.
+  //   deadline_exceeded           The witnesses of the references take too long together.
   //   cancelled                   A stop was requested.
   virtual base::Result<base::SharedBytes> make_cache(const CacheTask& /*task*/,
                                                      const ProveOptions& /*options*/) const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <chrono>
 
 #include <fmt/format.h>
 
@@ -34,6 +35,9 @@ using statement::Statement;
 constexpr std::uint64_t kMaxProgramBytes = std::uint64_t{2} << 30;
 // A setup's memory, measured with Poseidon: the constraint system, the key and the files of both.
 constexpr std::uint64_t kSetupBytesPerWire = 2000;
+// The time for the witnesses of all references of a key. Other keys wait for their preparation
+// meanwhile, and a witness cannot pause for proofs.
+constexpr std::chrono::milliseconds kMaxReferencesTime = std::chrono::seconds(60);
 
 // Gets a file from `get_file`. REQUIRES: T is the type that load() makes for this kind.
 template <class T>
@@ -76,11 +80,20 @@ std::uint64_t witness_bytes_of(const LoadedKey& key) {
   return std::uint64_t{key.wire_count()} * sizeof(field::Uint256);
 }
 
+// Estimates the memory for reading inputs. A value takes three times its size while its list grows.
+std::uint64_t memory_to_read(std::string_view json) {
+  constexpr std::uint64_t kPerByte = 4, kPerValue = 3 * sizeof(field::Uint256), kPerName = 512;
+  const auto count = [&](char c) {
+    return static_cast<std::uint64_t>(std::ranges::count(json, c));
+  };
+  return kPerByte * json.size() + kPerValue * count(',') + kPerName * count(':');
+}
+
 // The message of the error is not used, because it can quote the inputs.
 const char* why_reference_failed(const Error& error) {
   if (error.code == ErrorCode::invalid_argument) return "it does not fit the circuit's inputs";
   if (error.code == ErrorCode::failed_precondition) return "it does not satisfy the circuit";
-  return "the witness program has failed, or has exceeded its time or memory";
+  return "the witness program has failed, or has exceeded its memory";
 }
 
 }  // namespace
@@ -255,32 +268,56 @@ Result<NewKey> CircomProver::make_key(const Shape& shape, const ProveOptions& op
   });
 }
 
-// The witnesses may take a quarter of the memory, and the running program half of it. The program
-// is read anew, so that it shares nothing with the one that calculates the witnesses of tasks.
+// The running program may take half of the memory, the witnesses a quarter, and the program's code
+// with the inputs of one reference the rest. The program is read anew, so that it shares nothing
+// with the one that calculates the witnesses of tasks.
 Result<std::vector<Witness>> CircomProver::calculate_references(const LoadedKey& key,
                                                                 const CacheTask& task,
                                                                 const ProveOptions& options) const {
+  using Clock = std::chrono::steady_clock;
   const References& references = *task.references;
-  const std::uint64_t max_count = task.memory_bytes / 4 / witness_bytes_of(key);
+  const std::uint64_t quarter = task.memory_bytes / 4;
   witness::Limits limits = options_.witness_limits;
-  limits.memory_bytes = std::min(limits.memory_bytes, task.memory_bytes / 2);
+  limits.memory_bytes = std::min(limits.memory_bytes, 2 * quarter);
   ZKP_TRY(const auto program, CircomProgram::read(references.program, {.limits = limits}));
   ZKP_CHECK(engine::check_one_circuit(key, program));
+  if (program.memory_bytes() > quarter) {
+    return Error{ErrorCode::resource_exhausted,
+                 fmt::format("the code of the witness program takes {} bytes, want at most {}",
+                             program.memory_bytes(), quarter)};
+  }
+  const std::uint64_t max_input_bytes = quarter - program.memory_bytes();
+  const std::chrono::milliseconds max_time = std::min(limits.time, kMaxReferencesTime);
+  Clock::duration time_left = max_time;
   const auto calculate = [&](std::string_view json) -> Result<Witness> {
+    if (time_left <= Clock::duration::zero()) return Error{ErrorCode::deadline_exceeded, "late"};
     ZKP_TRY(const witness::Inputs inputs, witness::read_inputs_json(json));
-    return engine::calculate_witness(program, inputs, for_engine(options));
+    engine::Options timed = for_engine({.threads = options.threads, .stop = options.stop});
+    timed.witness_time = std::chrono::ceil<std::chrono::milliseconds>(time_left);
+    return engine::calculate_witness(program, inputs, timed);
   };
 
   std::vector<Witness> witnesses;
   for (std::size_t i = 0; i < references.inputs.size(); ++i) {
-    if (witnesses.size() >= max_count) {
+    if (witnesses.size() >= quarter / witness_bytes_of(key)) {
       references.on_unusable(i, "its witness does not fit into the memory for the preparation");
       continue;
     }
+    if (memory_to_read(references.inputs[i]) > max_input_bytes) {
+      references.on_unusable(i, "its inputs do not fit into the memory for the preparation");
+      continue;
+    }
+    enter(Stage::witness, options);  // The caller may pause here, which does not count as time.
+    const Clock::time_point start = Clock::now();
     Result<Witness> calculated = calculate(references.inputs[i]);
+    time_left -= Clock::now() - start;
     if (options.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
     if (calculated.ok()) {
       witnesses.push_back(*std::move(calculated));
+    } else if (calculated.error().code == ErrorCode::deadline_exceeded) {
+      // A cache of the earlier references would depend on how busy the machine was.
+      return Error{ErrorCode::deadline_exceeded,
+                   fmt::format("their witnesses take more than {} ms together", max_time.count())};
     } else {
       references.on_unusable(i, why_reference_failed(calculated.error()));
     }

@@ -247,6 +247,19 @@ class CircomProverReferenceTest : public CircomProverTest {
                               {});
   }
 
+  base::Result<base::SharedBytes> make_cache_within(std::chrono::milliseconds time,
+                                                    std::vector<std::string_view> inputs,
+                                                    const ProveOptions& options = {}) {
+    const CircomProver hurried{{.kernels = backend::portable_kernels(),
+                                .random = random_,
+                                .witness_limits = {.time = time}}};
+    const auto note = [&](std::size_t index, std::string_view why) { unusable_[index] = why; };
+    return hurried.make_cache({.key = *files_.at(FileKind::key),
+                               .memory_bytes = 1 << 28,
+                               .references = References{wasm_, std::move(inputs), note}},
+                              options);
+  }
+
   // The first value is the text "MARKER" in little-endian bytes.
   static constexpr const char* kMarked = R"({"a": ["0x52454b52414d", 2, 3, 4, 5, 6], "b": 7})";
   static constexpr const char* kUnsatisfied = R"({"a": [1, 2, 3, 4, 5, 6], "b": 98765})";
@@ -266,6 +279,33 @@ TEST_F(CircomProverReferenceTest, TheCacheHasTheUsableReferences) {
     EXPECT_TRUE(prove({"default:vote@1", InputKind::signals}, inputs).ok());
   }
   EXPECT_FALSE(files_.at(FileKind::key)->has_refuted_cache());
+}
+
+TEST_F(CircomProverReferenceTest, AllShareOneTimeLimitAndGiveNoCacheBeyondIt) {
+  std::vector<std::string_view> inputs(20'000, kUnsatisfied);
+  inputs.front() = kMarked;
+  const auto cache = make_cache_within(std::chrono::milliseconds(20), inputs);
+  ASSERT_FALSE(cache.ok());
+  EXPECT_EQ(cache.error().code, ErrorCode::deadline_exceeded);
+  EXPECT_LT(unusable_.size(), inputs.size() - 1);
+}
+
+TEST_F(CircomProverReferenceTest, APauseBeforeEachDoesNotCountAsTime) {
+  constexpr std::chrono::milliseconds kLimit(1000);
+  int pauses = 0;
+  const auto pause = [&](Stage stage, double) {
+    if (stage == Stage::witness && ++pauses == 2) std::this_thread::sleep_for(kLimit);
+  };
+  EXPECT_TRUE(make_cache_within(kLimit, {kMarked, kMarked, kMarked}, {.progress = pause}).ok());
+  EXPECT_EQ(pauses, 3);
+}
+
+TEST_F(CircomProverReferenceTest, TheCodeAndTheInputsCountTowardsTheMemory) {
+  // Reading a text takes four times its size, so this one would just fit without the code.
+  constexpr std::size_t kQuarter = 1 << 20;
+  const std::string large = kMarked + std::string(kQuarter / 4 - 1000, ' ');
+  ASSERT_TRUE(make_cache({large, kMarked}, 4 * kQuarter).ok());
+  EXPECT_EQ(unusable_[0], "its inputs do not fit into the memory for the preparation");
 }
 
 TEST_F(CircomProverReferenceTest, MakesNoCacheIfNoneIsUsable) {
