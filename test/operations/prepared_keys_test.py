@@ -96,7 +96,7 @@ class References(WithReferences):
             self.prove_with(self.api, 3)
             self.assertTrue(worker.says(r"is prepared, without a \.r1cs and with its references"))
             self.prove_with(self.api, 3)
-        self.assertRegex(worker.log.read_text(), r"without reference number 1 of \S+: it does not satisfy the circuit")
+        self.assertRegex(worker.log.read_text(), r"cannot use /reference/0 of \S+: it does not satisfy the circuit")
         self.assertFalse(holds(worker.log, marker("wrong")))
         self.assertEqual(self.words_in_caches("wrong", "right"), [["right"]])
 
@@ -112,3 +112,5 @@ class References(WithReferences):
         self.assertEqual(sorted(holds(cache, marker("later")) for cache in self.folder.glob("dev/**/*.prepared")), [False, True])
         self.assertRegex(self.zkp(api, "circuit", "show", "vote").stdout, r"References +sha256:")
         self.assertNotIn("references_digest", self.add(api, "--remove-references"))
+        self.prove_with(api, 3)
+        self.assertEqual([holds(cache, marker("later")) for cache in self.folder.glob("dev/**/*.prepared")], [False])

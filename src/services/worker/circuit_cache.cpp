@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 #include "base/crypto/sha256.h"
 
@@ -9,6 +10,7 @@ namespace zkp::services::worker {
 namespace {
 
 constexpr std::uint64_t kMaxProgramBytes = 256 << 20;
+constexpr std::size_t kMaxKnownCircuits = 16384;
 
 // A key in memory is a mapped file, which keeps its disk space even if ArtifactFiles evicts it.
 std::uint64_t key_bytes(const CircuitCache::Options& options) {
@@ -41,9 +43,7 @@ CircuitCache::CircuitCache(const Options& options, const prover::Prover& prover,
 base::Result<prover::LoadedFileRef> CircuitCache::load(prover::FileKind kind, const std::string& id,
                                                        std::stop_token stop) {
   ZKP_TRY(auto file, files_->get(KeyPreparer::digest_of(id), std::move(stop)));
-  ZKP_TRY(prover::LoadedFileRef loaded, prover_.load(kind, std::move(file)));
-  if (kind == prover::FileKind::key) preparer_.add(id, loaded);
-  return loaded;
+  return prover_.load(kind, std::move(file));
 }
 
 base::Result<prover::LoadedFileRef> CircuitCache::get(prover::FileKind kind,
@@ -52,12 +52,42 @@ base::Result<prover::LoadedFileRef> CircuitCache::get(prover::FileKind kind,
                                                       const KeyPreparer::Sources& sources) {
   ZKP_CHECK(base::parse_digest_name(digest));
   ZKP_CHECK(files_->check_storage(digest));
-  const bool is_key = kind == prover::FileKind::key;
-  FileCache& cache = is_key ? keys_ : programs_;
-  const std::string id = is_key ? preparer_.id_of(digest, sources) : digest;
-  ZKP_TRY(auto file, cache.get(id, std::move(stop)));
+  ZKP_TRY(auto file, kind == prover::FileKind::key ? get_key(digest, sources, std::move(stop))
+                                                   : programs_.get(digest, std::move(stop)));
   files_->mark_used(digest);
   return file;
+}
+
+base::Result<prover::LoadedFileRef> CircuitCache::get_key(const std::string& digest,
+                                                          const KeyPreparer::Sources& sources,
+                                                          std::stop_token stop) {
+  const KeyUse use{preparer_.id_of(digest, sources), !sources.references_digest.empty()};
+  note_use(sources.circuit, use);
+  auto key = keys_.get(use.id, std::move(stop), [&](const prover::LoadedFileRef& loaded) {
+    preparer_.add(digest, sources, loaded);
+  });
+  // The circuit may have got other references while its key was being loaded.
+  const std::lock_guard lock(mutex_);
+  const auto latest = uses_.find(sources.circuit);
+  if (latest != uses_.end() && latest->second.id != use.id) drop_if_unused(use);
+  return key;
+}
+
+void CircuitCache::note_use(const std::string& circuit, const KeyUse& use) {
+  if (circuit.empty()) return;
+  const std::lock_guard lock(mutex_);
+  if (uses_.size() >= kMaxKnownCircuits && !uses_.contains(circuit)) uses_.clear();
+  const auto known = uses_.try_emplace(circuit, use).first;
+  if (known->second.id != use.id) drop_if_unused(std::exchange(known->second, use));
+}
+
+// A cache without references stays on the disk, because the key uses it until it has a better one.
+// REQUIRES: the caller holds mutex_.
+void CircuitCache::drop_if_unused(const KeyUse& use) {
+  if (std::ranges::any_of(uses_, [&](const auto& each) { return each.second.id == use.id; }))
+    return;
+  keys_.evict(use.id);
+  if (use.has_references) preparer_.remove_cache(use.id);
 }
 
 std::vector<std::string> CircuitCache::loaded_keys() const {

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <vector>
 
@@ -28,8 +30,10 @@ class CircuitCache {
                                                           const prover::Prover& prover,
                                                           ArtifactFiles::Fetch fetch);
 
-  // Returns the loaded file. A prepared key uses the cache that was made for `sources`. Fails
-  // as ArtifactFiles::get() and Prover::load() do.
+  // Returns the loaded file. A prepared key uses the cache that was made for `sources`. If the
+  // circuit had other sources before, which no other circuit has, the key that was loaded for them
+  // is evicted, and a cache with their references is deleted. Fails as ArtifactFiles::get() and
+  // Prover::load() do.
   base::Result<prover::LoadedFileRef> get(prover::FileKind kind, const std::string& digest,
                                           std::stop_token stop,
                                           const KeyPreparer::Sources& sources = {});
@@ -50,10 +54,22 @@ class CircuitCache {
 
   base::Result<prover::LoadedFileRef> load(prover::FileKind kind, const std::string& id,
                                            std::stop_token stop);
+  base::Result<prover::LoadedFileRef> get_key(const std::string& digest,
+                                              const KeyPreparer::Sources& sources,
+                                              std::stop_token stop);
+  // A key as one circuit uses it.
+  struct KeyUse {
+    std::string id;  // The result of KeyPreparer::id_of().
+    bool has_references = false;
+  };
+  void note_use(const std::string& circuit, const KeyUse& use);
+  void drop_if_unused(const KeyUse& use);
 
   const prover::Prover& prover_;
   std::unique_ptr<ArtifactFiles> files_;
   FileCache keys_, programs_;
+  std::mutex mutex_;  // It guards uses_, and is locked before the mutexes of the other members.
+  std::map<std::string, KeyUse> uses_;  // Each circuit's latest use, which outlasts an eviction.
   KeyPreparer preparer_;  // The preparer's thread uses all other members, so it comes last.
 };
 

@@ -6,7 +6,8 @@ namespace zkp::services::worker {
 
 using prover::LoadedFileRef;
 
-base::Result<LoadedFileRef> FileCache::get(const std::string& id, std::stop_token stop) {
+base::Result<LoadedFileRef> FileCache::get(const std::string& id, std::stop_token stop,
+                                           const OnLoad& on_load) {
   std::unique_lock lock(mutex_);
   const bool free = changed_.wait(lock, stop, [&] { return !loading_.contains(id); });
   if (!free) return base::Error{base::ErrorCode::cancelled, "the attempt was cancelled"};
@@ -14,6 +15,7 @@ base::Result<LoadedFileRef> FileCache::get(const std::string& id, std::stop_toke
   loading_.insert(id);
   lock.unlock();
   base::Result<LoadedFileRef> loaded = load_(id, std::move(stop));
+  if (loaded.ok() && on_load) on_load(*loaded);
   lock.lock();
   loading_.erase(id);
   changed_.notify_all();
@@ -22,6 +24,14 @@ base::Result<LoadedFileRef> FileCache::get(const std::string& id, std::stop_toke
   entries_.push_front({id, *loaded});
   evict_excess();
   return loaded;
+}
+
+void FileCache::evict(const std::string& id) {
+  const std::lock_guard lock(mutex_);
+  const auto found = std::ranges::find(entries_, id, &Entry::id);
+  if (found == entries_.end()) return;
+  if (on_evict_) on_evict_(id);
+  entries_.erase(found);
 }
 
 void FileCache::trim() {

@@ -29,7 +29,13 @@ class FileCache {
       : max_bytes_(max_bytes), load_(std::move(load)), on_evict_(std::move(on_evict)) {}
 
   // Blocks while the file is being loaded. Fails with cancelled, or with the error of `load`.
-  base::Result<prover::LoadedFileRef> get(const std::string& id, std::stop_token stop);
+  // If this call loads the file, it passes it to `on_load` before any caller gets it.
+  using OnLoad = std::function<void(const prover::LoadedFileRef& file)>;
+  base::Result<prover::LoadedFileRef> get(const std::string& id, std::stop_token stop,
+                                          const OnLoad& on_load = {});
+
+  // Evicts a file, if it is in the cache.
+  void evict(const std::string& id);
 
   // Evicts files beyond the limit. Call this when a file has grown.
   void trim();

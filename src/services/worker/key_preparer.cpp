@@ -1,31 +1,42 @@
 #include "services/worker/key_preparer.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/crypto/sha256.h"
 #include "base/hex.h"
 #include "base/log/log.h"
 #include "services/worker/failure.h"
+#include "services/worker/fetching.h"
 #include "statement/references.h"
 
 namespace zkp::services::worker {
 namespace {
 
-// In an id, this mark follows the part that names the key and the constraints.
-constexpr const char* kReferencesMark = ".ref-";
+constexpr const char* kCacheSuffix = ".prepared";
+// The number of proofs between the tries of a preparation doubles at most this often.
+constexpr unsigned kMaxDoublings = 10;
 
-std::string without_references(const std::string& id) {
-  return id.substr(0, id.find(kReferencesMark));
+// Returns whether the same preparation may succeed later.
+bool is_temporary(const base::Error& error) {
+  return should_decline(error) || error.code == base::ErrorCode::data_loss ||
+         error.code == base::ErrorCode::deadline_exceeded;
 }
 
 }  // namespace
 
 // The members that can change are guarded by mutex_.
 struct KeyPreparer::Key {
-  const std::string id, digest;
+  const std::string id, id_without_references, digest;
+  const bool has_constraints;
   const prover::LoadedFileRef file;
-  Basis best;            // The best basis that has not failed.
-  unsigned proofs_left;  // The key is prepared after this many further proofs.
+  const std::uint64_t plain_bytes;  // The memory of the key without any cache.
+  Basis best;                       // The best basis that has not failed.
+  unsigned proofs_left;             // The key is prepared after this many further proofs.
+  // A basis that has failed for a temporary reason becomes `best` again after some proofs.
+  Basis postponed = Basis::none;
+  std::uint64_t proofs_until_retry = 0;
+  unsigned postponements = 0;
   Basis in_use = Basis::none;
   bool is_preparing = false, was_refuted = false;  // A refuted cache gave an invalid proof.
 };
@@ -38,29 +49,33 @@ std::string KeyPreparer::id_of(const std::string& digest, const Sources& sources
   if (sources.references_digest.empty()) return id;
   // The witnesses also depend on the program. Both digests would be too long for a file's name.
   const std::string both = sources.program_digest + " " + sources.references_digest;
-  return id + kReferencesMark + base::to_hex(base::sha256(base::as_bytes(both)));
+  return id + ".ref-" + base::to_hex(base::sha256(base::as_bytes(both)));
 }
 
 std::string KeyPreparer::name_of(const Key& key, Basis basis) {
-  if (basis == Basis::references) return key.id + ".prepared";
-  return (basis == Basis::constraints ? without_references(key.id) : key.digest) + ".prepared";
+  if (basis == Basis::references) return key.id + kCacheSuffix;
+  return (basis == Basis::constraints ? key.id_without_references : key.digest) + kCacheSuffix;
 }
 
 KeyPreparer::Basis KeyPreparer::basis_below(const Key& key, Basis basis) {
-  const bool has_constraints = without_references(key.id) != key.digest;
-  if (basis == Basis::references && has_constraints) return Basis::constraints;
+  if (basis == Basis::references && key.has_constraints) return Basis::constraints;
   return basis > Basis::key ? Basis::key : Basis::none;
 }
 
-void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
+void KeyPreparer::add(const std::string& digest, const Sources& sources,
+                      prover::LoadedFileRef file) {
   if (options_.after_proofs == 0 || !file->can_have_cache()) return;
-  const auto key = std::make_shared<Key>(Key{.id = id,
-                                             .digest = digest_of(id),
+  const std::string plain_id = id_of(digest, {sources.built_in, sources.r1cs_digest});
+  const std::uint64_t plain_bytes = file->memory_bytes();
+  const auto key = std::make_shared<Key>(Key{.id = id_of(digest, sources),
+                                             .id_without_references = plain_id,
+                                             .digest = digest,
+                                             .has_constraints = plain_id != digest,
                                              .file = std::move(file),
+                                             .plain_bytes = plain_bytes,
                                              .best = Basis::references,
                                              .proofs_left = options_.after_proofs});
-  if (without_references(id) == id) key->best = basis_below(*key, Basis::references);
-  const std::string& digest = key->digest;
+  if (key->id == plain_id) key->best = basis_below(*key, Basis::references);
   std::size_t discarded = 0;
   for (Basis basis = key->best; basis != Basis::none; basis = basis_below(*key, basis)) {
     const base::Status used = use_stored(*key, basis);
@@ -77,13 +92,13 @@ void KeyPreparer::add(const std::string& id, prover::LoadedFileRef file) {
     ++discarded;
   }
   const std::lock_guard lock(mutex_);
-  keys_[id] = key;
+  keys_[key->id] = key;
   discarded_ += discarded;
 }
 
 base::Status KeyPreparer::use_stored(const Key& key, Basis basis) const {
   ZKP_TRY(base::MappedFile cache, deps_.files.find_derived(name_of(key, basis)));
-  if (key.file->memory_bytes() + cache.bytes().size() > max_key_bytes_) {
+  if (key.plain_bytes + cache.bytes().size() > max_key_bytes_) {
     return base::Error{base::ErrorCode::resource_exhausted,
                        "it does not fit into the memory for keys"};
   }
@@ -96,6 +111,10 @@ void KeyPreparer::drop(const std::string& id) {
   if (dropped && running_ && running_->key == dropped.mapped().get()) running_->stop.request_stop();
 }
 
+void KeyPreparer::remove_cache(const std::string& id) const {
+  deps_.files.remove_derived(id + kCacheSuffix);
+}
+
 void KeyPreparer::count_proof(const std::string& digest, const Sources& sources) {
   std::unique_lock lock(mutex_);
   const auto found = keys_.find(id_of(digest, sources));
@@ -103,6 +122,9 @@ void KeyPreparer::count_proof(const std::string& digest, const Sources& sources)
   const std::shared_ptr<Key> key = found->second;
   if (key->in_use != Basis::none && key->file->has_refuted_cache()) discard_refuted(*key);
   if (key->proofs_left > 0) --key->proofs_left;
+  if (key->postponed != Basis::none && !key->is_preparing && --key->proofs_until_retry == 0) {
+    key->best = std::exchange(key->postponed, Basis::none);
+  }
   const Basis basis = key->best, in_use = key->in_use;
   const bool begins = key->proofs_left == 0 && basis > in_use && !key->is_preparing;
   if (begins) key->is_preparing = true;
@@ -124,7 +146,7 @@ void KeyPreparer::discard_refuted(Key& key) {
       key.was_refuted ? "the key stays unprepared"
                       : "will be made again without the .r1cs and references");
   deps_.files.remove_derived(name_of(key, key.in_use));
-  key.in_use = Basis::none;
+  key.in_use = key.postponed = Basis::none;
   key.best = key.was_refuted ? Basis::none : Basis::key;
   key.was_refuted = true;
   key.proofs_left = 0;
@@ -133,7 +155,7 @@ void KeyPreparer::discard_refuted(Key& key) {
 
 void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
                       const std::stop_token& shutdown) {
-  const std::uint64_t room = max_key_bytes_ - std::min(max_key_bytes_, key.file->memory_bytes());
+  const std::uint64_t room = max_key_bytes_ - std::min(max_key_bytes_, key.plain_bytes);
   const Running running{&key, std::min(room, options_.memory_bytes / 2), {}};
   const std::stop_callback on_shutdown(shutdown,
                                        [stop = running.stop]() mutable { stop.request_stop(); });
@@ -162,8 +184,20 @@ void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
   } else if (was_stopped) {
     key.proofs_left = options_.after_proofs;
   } else {
-    key.best = std::min(key.best, basis_below(key, basis));
+    give_up(key, basis, status.error());
   }
+}
+
+// Lets the key go on with the next best basis. After a temporary failure, the basis is tried again,
+// ever more rarely, so that slow references cannot keep the thread from other keys.
+// REQUIRES: the caller holds mutex_.
+void KeyPreparer::give_up(Key& key, Basis basis, const base::Error& error) const {
+  if (basis > key.best) return;  // A refuted cache has ruled it out in the meantime.
+  key.best = basis_below(key, basis);
+  if (!is_temporary(error)) return;
+  key.postponed = std::max(key.postponed, basis);
+  key.proofs_until_retry = std::uint64_t{options_.after_proofs} << key.postponements;
+  key.postponements = std::min(key.postponements + 1, kMaxDoublings);
 }
 
 base::Status KeyPreparer::prepare(const Key& key, Basis basis, const Sources& sources,
@@ -186,8 +220,8 @@ base::Status KeyPreparer::prepare(const Key& key, Basis basis, const Sources& so
     ZKP_TRY(references, deps_.files.get(sources.references_digest, stop));
     ZKP_TRY(program, deps_.files.get(sources.program_digest, stop));
     const auto warn = [&](std::size_t index, std::string_view why) {
-      base::log_warning("The key {} is prepared without reference number {} of {}: {}", key.digest,
-                        index + 1, sources.references_digest, why);
+      base::log_warning("The key {} cannot use /reference/{} of {}: {}", key.digest, index,
+                        sources.references_digest, why);
     };
     task.references = {program->bytes(),
                        statement::split_references(base::as_text(references->bytes())), warn};
@@ -202,16 +236,19 @@ base::Status KeyPreparer::prepare(const Key& key, Basis basis, const Sources& so
 base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, base::SharedBytes cache,
                                         const std::stop_token& stop) {
   auto stored = deps_.files.store_derived(name_of(key, basis), cache.bytes, stop);
+  if (stop.stop_requested()) {
+    // The references may have been removed just before the file appeared.
+    if (basis == Basis::references) remove_cache(key.id);
+    return base::Error{base::ErrorCode::cancelled, "cancelled"};
+  }
   if (stored.ok()) {
     cache = base::SharedBytes::of(*std::move(stored));
-  } else if (stop.stop_requested()) {
-    return stored.error();
   } else {
     base::log_warning("The cache of the key {} is kept in memory only: {}", key.digest,
                       stored.error().message);
   }
   ZKP_CHECK(deps_.prover.use_cache(*key.file, cache));
-  const bool has_constraints = basis > Basis::key && without_references(key.id) != key.digest;
+  const bool has_constraints = basis > Basis::key && key.has_constraints;
   base::log_info("The key {} is prepared, {} .r1cs{}. Its cache has {} KiB", key.digest,
                  has_constraints ? "with its" : "without a",
                  basis == Basis::references ? " and with its references" : "",

@@ -32,7 +32,8 @@ class KeyPreparer {
     ArtifactFiles& files;
     std::function<void()> on_key_grown;  // It runs when a key has got a cache, which takes memory.
   };
-  // A key may use `max_key_bytes` together with its cache, or with its preparation.
+  // A key may use `max_key_bytes` together with its cache, or with its preparation. A cache that
+  // the preparation replaces does not count, because the new one would stay smaller for ever.
   // REQUIRES: the objects in `deps` outlive this object.
   KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Dependencies deps)
       : options_(options), max_key_bytes_(max_key_bytes), deps_(std::move(deps)) {}
@@ -43,6 +44,7 @@ class KeyPreparer {
     std::optional<statement::Shape> built_in = {};
     std::string r1cs_digest = {};
     std::string program_digest = {}, references_digest = {};
+    std::string circuit = {};  // The id of the circuit, which is no part of the id of its key.
   };
   // Returns the id under which a key is loaded for these sources. Each id has its own cache, so a
   // task only uses a cache that was made from its own sources. Otherwise one project could learn
@@ -52,9 +54,11 @@ class KeyPreparer {
   static std::string digest_of(const std::string& id) { return id.substr(0, id.find('.')); }
 
   // Registers a key that has been loaded. If its cache is on disk, the key uses it from now on.
-  void add(const std::string& id, prover::LoadedFileRef file);
+  void add(const std::string& digest, const Sources& sources, prover::LoadedFileRef file);
   // Unregisters a key that is evicted from memory, and stops its preparation.
   void drop(const std::string& id);
+  // Deletes the cache that was made from all sources of this id. REQUIRES: the key was dropped.
+  void remove_cache(const std::string& id) const;
   // Counts a finished proof, and queues the key's preparation if it is due. It does not wait.
   void count_proof(const std::string& digest, const Sources& sources);
 
@@ -93,6 +97,7 @@ class KeyPreparer {
   static Basis basis_below(const Key& key, Basis basis);
   base::Status use_stored(const Key& key, Basis basis) const;
   void discard_refuted(Key& key);
+  void give_up(Key& key, Basis basis, const base::Error& error) const;
   void run(Key& key, Basis basis, const Sources& sources, const std::stop_token& shutdown);
   base::Status prepare(const Key& key, Basis basis, const Sources& sources, const Running& running);
   base::Status store_and_use(const Key& key, Basis basis, base::SharedBytes cache,

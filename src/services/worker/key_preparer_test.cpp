@@ -68,6 +68,7 @@ class TextProver final : public prover::Prover {
       for (const std::string_view inputs : task.references->inputs)
         cache.append("+").append(inputs);
     }
+    if (task.references && is_slow) return base::Error{base::ErrorCode::deadline_exceeded, "slow"};
     if (cache.ends_with("wrong")) return base::Error{base::ErrorCode::failed_precondition, "wrong"};
     return base::SharedBytes::of(base::mapped_file(base::as_bytes(cache)));
   }
@@ -83,6 +84,7 @@ class TextProver final : public prover::Prover {
   }
 
   std::atomic<bool> keeps_running = false;  // While it is true, make_cache() does not return.
+  std::atomic<bool> is_slow = false;        // While it is true, references exceed their time.
   mutable std::atomic<std::uint64_t> begun = 0, steps = 0, memory_bytes = 0, threads = 0;
   mutable std::atomic<int> niceness = 0;
 };
@@ -94,8 +96,9 @@ class KeyPreparerTest : public testing::Test {
 
   void restart() {
     cache.reset();
-    const auto fetch = [](const std::string& digest, std::uint64_t, const ArtifactFiles::Sink& sink,
-                          const std::stop_token&) {
+    const auto fetch = [this](const std::string& digest, std::uint64_t,
+                              const ArtifactFiles::Sink& sink, const std::stop_token&) {
+      if (fetches_fail) return base::Status(disk_error({base::ErrorCode::internal, "full"}));
       for (const char* file :
            {"a", "b", "plonk", "r1cs", "foreign", "p", "q", kOne, kTwo, kWrong}) {
         if (digest_of(file) == digest) return sink(base::as_bytes(file));
@@ -121,6 +124,17 @@ class KeyPreparerTest : public testing::Test {
   }
   static KeyPreparer::Sources with(const char* references, const char* program = "p") {
     return {{}, digest_of("r1cs"), digest_of(program), digest_of(references)};
+  }
+  static KeyPreparer::Sources of(const char* circuit, KeyPreparer::Sources sources) {
+    sources.circuit = circuit;
+    return sources;
+  }
+  // Proves with the key "a", and lets each preparation end before the next proof.
+  void prove_slowly(unsigned times, const KeyPreparer::Sources& sources) {
+    for (unsigned i = 0; i < times; ++i) {
+      prove("a", 1, sources);
+      finish();
+    }
   }
   KeyPreparer::Counts counts() { return cache->preparer().counts(); }
   void finish() {
@@ -150,6 +164,7 @@ class KeyPreparerTest : public testing::Test {
       .max_disk_bytes = 1 << 20,
       .max_key_memory_bytes = 2 * kKeyBytes,
       .preparing = {.after_proofs = kProofs, .pausing_computations = 2, .memory_bytes = 10'000}};
+  std::atomic<bool> fetches_fail = false;
   TextProver prover;
   std::unique_ptr<CircuitCache> cache;
 };
@@ -272,6 +287,60 @@ TEST_F(KeyPreparerTest, DoesWithoutReferencesThatAreUnusableOrMissing) {
   }
   EXPECT_THAT(caches_on_disk(), testing::UnorderedElementsAre("a:r1cs", "b:r1cs"));
   EXPECT_EQ(prover.begun, 3U);
+}
+
+TEST_F(KeyPreparerTest, TheCacheThatIsReplacedTakesNoMemoryFromThePreparation) {
+  prove_slowly(kProofs, r1cs);
+  prove_slowly(kProofs, with(kOne));
+  EXPECT_EQ(prover.begun, 2U);
+  EXPECT_EQ(prover.memory_bytes, options.max_key_memory_bytes - kKeyBytes);
+}
+
+TEST_F(KeyPreparerTest, OtherReferencesStopThePreparationAndFreeTheKey) {
+  options.max_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  prover.keeps_running = true;
+  prove("a", kProofs, of("vote", with(kOne)));
+  ASSERT_TRUE(base::eventually([&] { return prover.steps > 0; }));
+  const std::weak_ptr key =
+      cache->get(prover::FileKind::key, digest_of("a"), {}, of("vote", with(kOne))).value();
+  load("a", of("vote", with(kTwo)));
+  EXPECT_TRUE(base::eventually([&] { return key.expired(); }));
+  EXPECT_THAT(caches_on_disk(), IsEmpty());
+}
+
+TEST_F(KeyPreparerTest, ACacheWithReferencesIsDeletedWhenNoCircuitHasThemAnyMore) {
+  options.max_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  prove_slowly(kProofs, of("vote", r1cs));
+  prove_slowly(kProofs, of("vote", with(kOne)));
+  EXPECT_EQ(counts().prepared, 1U);
+  load("a", of("poll", with(kOne)));
+  EXPECT_EQ(load("a", of("vote", r1cs)).cache_bytes, 6U);
+  EXPECT_THAT(caches_on_disk(), testing::UnorderedElementsAre("a:r1cs", "a:r1cs+p+x"));
+  load("a", of("poll", r1cs));
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:r1cs"));
+  EXPECT_EQ(counts().prepared, 1U);
+}
+
+TEST_F(KeyPreparerTest, TriesSlowReferencesAgainEverMoreRarely) {
+  prover.is_slow = true;
+  prove_slowly(8 * kProofs, with(kOne));
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:r1cs"));
+  EXPECT_EQ(prover.begun, 5U);  // Four tries had the references.
+  prover.is_slow = false;
+  prove_slowly(8 * kProofs, with(kOne));
+  EXPECT_EQ(load("a", with(kOne)).cache_bytes, 10U);
+}
+
+TEST_F(KeyPreparerTest, TriesAgainWhenTheFilesCanBeFetched) {
+  load("a", with(kOne));
+  fetches_fail = true;
+  prove_slowly(kProofs + 2, with(kOne));
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
+  fetches_fail = false;
+  prove_slowly(2 * kProofs, with(kOne));
+  EXPECT_EQ(load("a", with(kOne)).cache_bytes, 10U);
 }
 
 TEST_F(KeyPreparerTest, OnlyDigestsBecomeNamesOfFiles) {

@@ -284,6 +284,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const auto proof = catch_bad_alloc([&]() -> base::Result<statement::Proof> {
       ZKP_TRY(const auto statement, network::rpc::read_statement(assign.statement()));
       receipt.circuit = statement.circuit.id_in_project();
+      sources.circuit = statement.circuit.to_string();
       if (const statement::Shape* shape = statement.circuit.shape()) sources.built_in = *shape;
       const auto open_inputs = [&]() -> base::Result<base::SecretBytes> {
         is_declined = true;
