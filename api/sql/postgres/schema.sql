@@ -1057,6 +1057,9 @@ BEGIN
   SELECT t.file_bytes INTO bytes FROM project_totals t WHERE t.project = of_project;
   SELECT coalesce(sum(a.size_bytes), 0) INTO more_bytes FROM artifacts a WHERE a.digest = new_digest
     AND NOT EXISTS (SELECT FROM project_files f WHERE f.digest = a.digest AND f.project = of_project OFFSET 0);
+  -- The replaced file makes room if this is its last use.
+  SELECT more_bytes - coalesce(sum(f.size_bytes), 0) INTO more_bytes FROM project_files f
+  WHERE f.digest = old_digest AND f.project = of_project AND f.uses = 1;
   IF more_bytes > 0 AND bytes + more_bytes > max_bytes THEN
     outcome := 'no_room';
     RETURN;

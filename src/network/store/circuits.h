@@ -146,7 +146,7 @@ class CircuitStore {
                                                  const VersionLimits& limits = {}) = 0;
   // Replaces the references of a version, and returns it. `limits` has the size of the new file.
   // Fails with not_found if the version does not exist, and otherwise as register_circuit() does.
-  // The replaced file still counts in that check. REQUIRES: limits.max_versions is kNoLimit.
+  // Only growth of the project's files needs room. REQUIRES: limits.max_versions is kNoLimit.
   virtual base::Result<Circuit> set_references(const ReferencesChange& change,
                                                const VersionLimits& limits) = 0;
   // Changes the current version. The outcome is also `applied` if `to` is already current, because

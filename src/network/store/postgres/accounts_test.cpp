@@ -65,6 +65,30 @@ TEST_F(PostgresAccountsTest, ReferencesNeedRoomAndOutlastTheCleanUpOfOlderReleas
   EXPECT_EQ(number("SELECT count(*) FROM artifacts"), 0);
 }
 
+TEST_F(PostgresAccountsTest, ReplacedReferencesMakeRoomUnlessAnotherVersionHasThem) {
+  const auto store = open();
+  const CircuitName poll{kVote.project, "poll"};
+  ok(store->circuits().register_circuit(kVote, circuit(), {}));
+  ok(store->circuits().register_circuit(poll, circuit(), {}));
+  run(*outsider_,
+      "WITH upload AS (INSERT INTO artifact_uploads DEFAULT VALUES RETURNING id) "
+      "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
+      "SELECT 'sha256:r', id, 10, 10 FROM upload");
+  run(*outsider_,
+      "WITH upload AS (INSERT INTO artifact_uploads DEFAULT VALUES RETURNING id) "
+      "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
+      "SELECT 'sha256:s', id, 9, 9 FROM upload");
+  const auto set = [&](const CircuitName& name, const char* digest) {
+    return store->circuits().set_references({{name, 1}, digest}, {.max_bytes = 10});
+  };
+  ok(set(kVote, "sha256:r"));
+  ok(set(poll, "sha256:r"));
+  EXPECT_EQ(code_of(set(kVote, "sha256:s")), ErrorCode::resource_exhausted);
+  ok(set(poll, ""));
+  ok(set(kVote, "sha256:s"));
+  EXPECT_EQ(ok(store->circuits().inventory(kVote.project, {})).file_bytes, 9U);
+}
+
 TEST_F(PostgresAccountsTest, ADeletionWaitsForASubmissionAndCountsIt) {
   const auto store = open();
   ok(store->circuits().register_circuit(kVote, circuit(), {}));

@@ -141,8 +141,15 @@ base::Result<Circuit> replace_references(Connection& connection, const Reference
   Circuit after = before;
   after.references_digest = change.digest;
   if (before.references_digest == change.digest) return after;
-  ZKP_CHECK(add_files(connection, change.circuit.name.project, after, limits));
-  ZKP_CHECK(release_files(connection, change.circuit.name.project, before));
+  // Only the growth needs room. A failure rolls the inventory back.
+  const ProjectId& project = change.circuit.name.project;
+  ZKP_TRY(const Inventory old_files, read_inventory(connection, project, {}));
+  ZKP_CHECK(add_files(connection, project, after, {.file_bytes = limits.file_bytes}));
+  ZKP_CHECK(release_files(connection, project, before));
+  ZKP_TRY(const Inventory new_files, read_inventory(connection, project, {}));
+  if (new_files.file_bytes > old_files.file_bytes) {
+    ZKP_CHECK(limits.check(old_files, new_files.file_bytes - old_files.file_bytes));
+  }
   ZKP_CHECK(connection.run("UPDATE circuits SET references_digest = ? WHERE id = ?", change.digest,
                            after.id.to_string()));
   ZKP_CHECK(log_change(connection, change.audit_entry()));
