@@ -662,10 +662,6 @@ paths:
             The key's powers of tau have no contribution with a secret, which the key does not show. A new version is
             then labelled development at best
           schema: {type: boolean, default: false}
-        - name: remove_references
-          in: query
-          description: Remove the references of the version that has these files. The request must have no reference
-          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:
@@ -692,6 +688,12 @@ paths:
                     unencrypted. Workers prepare a Groth16 key with them, and proofs then pay only for what differs.
                     They replace the version's earlier references. Each may be as large as the body of a task.
                     An error points to /reference/0 for the first one. Other proof systems get 422
+                remove_references:
+                  type: string
+                  enum: ["true"]
+                  description: >-
+                    Removes the references of the version that has these files. The request gets 422 if it has a
+                    reference, or if no version has these files and another version has references
                 wasm_upload: {type: string, format: uuid, description: "Instead of wasm: the id of its upload"}
                 zkey_upload: {type: string, format: uuid, description: The same for zkey}
                 r1cs_upload: {type: string, format: uuid, description: The same for r1cs}
@@ -1788,6 +1790,13 @@ components:
           $ref: "#/components/schemas/Digest"
         key_digest: {$ref: "#/components/schemas/Digest"}
         program_digest: {$ref: "#/components/schemas/Digest"}
+        has_references:
+          type: boolean
+          description: Only for registered circuits. Gateways of release 3 omit it, even if the circuit has references
+        warnings:
+          description: Only in the answer to a registration. The first 20 values of references that may not be what was meant
+          type: array
+          items: {$ref: "#/components/schemas/Detail"}
         references_digest:
           description: Of the file that holds all references. Missing if the circuit has none
           $ref: "#/components/schemas/Digest"

@@ -34,7 +34,11 @@ const keyFacts = (circuit) =>
       "SHA-256 of the key",
       circuit.key_digest && copyable("the digest", circuit.key_digest.replace("sha256:", ""), "short"),
     ],
-    ["References", circuit.references_digest && "Yes: proofs of similar inputs are faster"],
+    [
+      "SHA-256 of the references",
+      circuit.references_digest &&
+        copyable("the digest of the references", circuit.references_digest.replace("sha256:", ""), "short"),
+    ],
     ["Not checked", circuit.not_checked],
     ["Problem", circuit.failure],
     ["Files", circuit.verification_key && keyLinks(circuit)],

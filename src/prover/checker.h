@@ -72,6 +72,9 @@ struct CheckOptions {
   std::stop_token stop = {};
   // If set, this is called with each part of a file once it has been read, to release its memory.
   std::function<void(base::ByteView part)> evict = {};
+  // If set, this gets the inputs of the witness program before the key is checked, and can
+  // fail the whole check.
+  std::function<base::Status(const statement::InputSignals& inputs)> on_inputs = {};
 };
 
 // A family of circuits that comes with the network.

@@ -101,12 +101,13 @@ test("a registration sends each reference as a part, and an empty list removes t
   for (const references of [[{ a: 1n }, { a: [2] }], [], undefined]) {
     await client.register("vote", new Blob(["wasm"]), new Blob(["key"]), { references });
   }
-  const partsOf = (body) => [...body.matchAll(/name="reference".*?\r\n\r\n(.*?)\r\n/gs)].map((found) => found[1]);
+  const partsOf = (body) =>
+    [...body.matchAll(/ name="(\w*references?)".*?\r\n\r\n(.*?)\r\n/gs)].map(([, name, value]) => `${name}=${value}`);
   assert.deepEqual(
     server.requests.map(({ url, body }) => [url, ...partsOf(body)]),
     [
-      ["/api/v1/circuits/vote", '{"a":"1"}', '{"a":["2"]}'],
-      ["/api/v1/circuits/vote?remove_references=true"],
+      ["/api/v1/circuits/vote", 'reference={"a":"1"}', 'reference={"a":["2"]}'],
+      ["/api/v1/circuits/vote", "remove_references=true"],
       ["/api/v1/circuits/vote"],
     ],
   );

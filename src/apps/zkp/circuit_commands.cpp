@@ -127,10 +127,11 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
   char separator = '?';
   for (const auto& [name, is_set] :
        {std::pair{"allow_insecure_setup", options.allow_insecure_setup},
-        {"unsafe_powers", has_unsafe_powers},
-        {"remove_references", options.remove_references}}) {
+        {"unsafe_powers", has_unsafe_powers}}) {
     if (is_set) request.target += fmt::format("{}{}=true", std::exchange(separator, '&'), name);
   }
+  if (options.remove_references)
+    request.parts.push_back({"remove_references", "text/plain", "true"});
   // The references come first, so that one above the limit is refused before the key is sent.
   for (const UserFile& file : references) {
     request.parts.push_back({"reference", "application/octet-stream", file.text()});

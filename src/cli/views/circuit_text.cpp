@@ -83,10 +83,9 @@ std::string describe_circuit(const Json& circuit, std::size_t width) {
   }
   table.add_value("Key's SHA-256", text_at(circuit, "key_digest"));
   table.add_value("Constraints", count_at(circuit, "constraint_count"));
-  if (circuit.contains("program_digest")) {
-    const std::string references = text_at(circuit, "references_digest");
-    table.add_value("References", references.empty() ? "none" : references);
-  }
+  // An older gateway says nothing about references, even if the circuit has some.
+  const bool has_none = circuit.contains("has_references") && !flag_at(circuit, "has_references");
+  table.add_value("References", has_none ? "none" : text_at(circuit, "references_digest"));
   table.add_value("Not checked", text_at(circuit, "not_checked"));
   add_inputs(circuit, table);
   table.add_value("Trial task", text_at(circuit, "trial_task"));

@@ -80,7 +80,10 @@ TEST(CircuitText, ShowsInputsWithTheirDimensions) {
 
 TEST(CircuitText, SaysWhetherARegisteredCircuitHasReferences) {
   Json circuit{{"program_digest", "sha256:p"}};
+  EXPECT_THAT(describe_circuit(circuit, kAnyWidth), testing::Not(HasSubstr("References")));
+  circuit["has_references"] = false;
   EXPECT_THAT(describe_circuit(circuit, kAnyWidth), HasSubstr("References  none"));
+  circuit["has_references"] = true;
   circuit["references_digest"] = "sha256:r";
   EXPECT_THAT(describe_circuit(circuit, kAnyWidth), HasSubstr("References  sha256:r"));
 }

@@ -98,6 +98,7 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
   std::optional<ProgramFacts> program;
   if (files.program) {
     ZKP_TRY(program, check_program(*files.program, options));
+    if (options.on_inputs) ZKP_CHECK(options.on_inputs(program->inputs));
     ZKP_TRY(program->inputs, name_inputs(files, std::move(program->inputs), options));
   }
   const ProofSystem& system = engine::system_of_key(files.key);

@@ -8,6 +8,7 @@
 #include "services/gateway/test_circuit_files.h"
 #include "services/gateway/test_gateway.h"
 #include "statement/references.h"
+#include "testing/store/faulty_store.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -187,13 +188,19 @@ class ReferencesTest : public RegistrationTest {
     for (const std::string& reference : references) parts.push_back({"reference", reference});
     return parts;
   }
+  static std::vector<Part> with_removal(std::vector<Part> parts, const char* value = "true") {
+    parts.push_back({"remove_references", value});
+    return parts;
+  }
   // Registers the files as product@1, and returns the digest of its references, or "".
-  std::string add(const std::vector<std::string>& references, const std::string& query = "") {
+  std::string add(const std::vector<std::string>& references, bool removes = false) {
     clock_.advance(base::Duration(5));
-    const auto reply = put(kTarget + query, files_with(references));
+    const auto reply =
+        put(kTarget, removes ? with_removal(files_with(references)) : files_with(references));
     EXPECT_EQ(reply.json()["circuit"], "product@1") << reply.body;
     std::string digest = reply.json().value("references_digest", "");
     EXPECT_EQ(client().get(kTarget).json().value("references_digest", ""), digest);
+    EXPECT_EQ(reply.json()["has_references"], !digest.empty());
     return digest;
   }
   bool is_stored(const std::string& digest) { return artifacts_->size_bytes(digest).ok(); }
@@ -225,9 +232,9 @@ TEST_F(ReferencesTest, AreAddedKeptReplacedAndRemovedWithinOneVersion) {
   const std::string both = add({kFirst, kSecond});
   EXPECT_TRUE(is_stored(both));
   EXPECT_FALSE(is_stored(first));
-  EXPECT_EQ(put(std::string(kTarget) + "?remove_references=true", files_with({kFirst})).status,
-            422U);
-  EXPECT_EQ(add({}, "?remove_references=true"), "");
+  EXPECT_EQ(put(kTarget, with_removal(files_with({kFirst}))).status, 422U);
+  EXPECT_EQ(put(kTarget, with_removal(files_with({}), "false")).status, 422U);
+  EXPECT_EQ(add({}, true), "");
   EXPECT_FALSE(is_stored(both));
 }
 
@@ -246,8 +253,70 @@ TEST_F(ReferencesTest, CountTowardsTheQuota) {
   EXPECT_EQ(put(kTarget, files_with({kFirst, kSecond})).status, 429U);
   EXPECT_EQ(client().get(kTarget).status, 404U);
   const std::string digest = add({kFirst});
-  EXPECT_EQ(put(kTarget, files_with({kSecond})).status, 429U);
+  EXPECT_EQ(put(kTarget, files_with({kFirst, kSecond})).status, 429U);
   EXPECT_EQ(add({kFirst}), digest);
+}
+
+TEST_F(ReferencesTest, MakeRoomForThoseThatReplaceThemUnlessAnotherCircuitHasThem) {
+  const std::string three = add({kFirst, kSecond, kFirst});
+  options_.max_project_bytes = r1cs_.size() + zkey_.size() + program_.size() + 20;
+  start();
+  EXPECT_NE(add({kFirst, kSecond}), three);  // The project stays above its quota.
+  add({kFirst});
+  add({kSecond});
+  EXPECT_EQ(put("/api/v1/circuits/other", files_with({kSecond})).status, 201U);
+  EXPECT_EQ(put(kTarget, files_with({kFirst})).status, 429U);
+}
+
+TEST_F(ReferencesTest, ARemovalNeedsTheFilesOfAVersionIfOneHasReferences) {
+  EXPECT_EQ(add({}, true), "");
+  const std::string digest = add({kFirst});
+  const auto other_files = with_removal({{"wasm", program_}, {"zkey", zkey_}});
+  const auto refused = put(kTarget, other_files);
+  EXPECT_EQ(refused.status, 422U);
+  EXPECT_NE(refused.body.find("product@1 would keep"), std::string::npos) << refused.body;
+  EXPECT_EQ(add({}), digest);
+  EXPECT_EQ(add({}, true), "");
+  EXPECT_EQ(put(kTarget, other_files).status, 201U);
+}
+
+TEST_F(ReferencesTest, ARepeatedRequestCompletesAnInterruptedOne) {
+  using network::store::FaultyStore;
+  gateway_.reset();
+  auto real = std::move(store_);
+  auto faulty = std::make_unique<FaultyStore>(*real);
+  FaultyStore& faults = *faulty;
+  store_ = std::move(faulty);
+  start();
+  faults.set([](std::string_view call) {
+    return call.starts_with("set_references") ? FaultyStore::Fault::not_sent
+                                              : FaultyStore::Fault::none;
+  });
+  const auto reply = put(kTarget, files_with({kFirst}));
+  EXPECT_EQ(reply.status, 503U);
+  EXPECT_NE(reply.body.find("product@1 is registered, but"), std::string::npos) << reply.body;
+  faults.heal();
+  EXPECT_TRUE(is_stored(add({kFirst})));
+  gateway_.reset();
+  store_ = std::move(real);
+}
+
+TEST_F(ReferencesTest, AreCheckedForNewAndKnownVersions) {
+  for (const unsigned status : {201U, 200U}) {
+    clock_.advance(base::Duration(5));
+    EXPECT_EQ(put(kTarget, files_with({R"({"x": [1, 2], "y": 2})"})).status, 422U);
+    const auto reply = put(kTarget, files_with({kFirst, R"({"x": 9007199254740993, "y": 2})"}));
+    EXPECT_EQ(reply.status, status);
+    EXPECT_EQ(reply.json()["warnings"][0]["pointer"], "/reference/1/x") << reply.body;
+  }
+}
+
+TEST_F(ReferencesTest, CountUnpackedTowardsTheSizeOfACircuit) {
+  options_.max_circuit_bytes = r1cs_.size() + zkey_.size() + program_.size() + 25'000;
+  start();
+  const std::string packed = files::piped_through("gzip", kFirst + std::string(10'000, ' '));
+  EXPECT_EQ(put(kTarget, files_with({packed, packed, packed})).status, 413U);
+  EXPECT_NE(add({packed, packed}), "");
 }
 
 // The key is damaged, so these errors come before its check.
@@ -261,6 +330,8 @@ TEST_F(ReferencesTest, AnErrorNamesTheReference) {
   refuse(R"({"x": [1, 2], "y": 2})", "reference/1/x");
   refuse(std::string(kFirst) + "\x1e" + kSecond, "reference/1");
   refuse(test_file("testdata/product.wtns"), "reference/1");
+  refuse(std::string(kFirst) + '\0' + "\x1e" + kSecond, "reference/1");
+  refuse(std::string(kFirst) + '\0' + kSecond, "reference/1");
   refuse("", "reference/1");
 }
 

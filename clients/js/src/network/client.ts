@@ -101,7 +101,6 @@ export class Client {
     const options: RegisterOptions = settings && "aborted" in settings ? { signal: settings } : (settings ?? {});
     const { signal, r1cs, sym } = options;
     const references = options.references?.map((inputs) => new Blob([JSON.stringify(toDecimals(inputs))]));
-    const path = circuitPath(name) + (references?.length === 0 ? "?remove_references=true" : "");
     const given = Object.entries({ wasm, zkey, r1cs, sym }).filter(([, file]) => file !== undefined);
     const files = await Promise.all(
       given.map(async ([kind, file]) => ({
@@ -116,14 +115,16 @@ export class Client {
     const put = async (ids: string[]): Promise<string> => {
       const body = new FormData();
       for (const reference of references ?? []) body.append("reference", reference);
+      if (references?.length === 0) body.append("remove_references", "true");
       for (const { kind, content } of files) {
         const id = ids[large.findIndex((file) => file.kind === kind)];
         if (id) body.append(`${kind}_upload`, id);
         else body.append(kind, await toBlob(content));
       }
-      type Answer = { circuit: string; key_warnings?: string[] };
-      const answer = await this.gateway.call<Answer>(path, { method: "PUT", body, signal });
+      type Answer = { circuit: string; key_warnings?: string[]; warnings?: { pointer: string; detail: string }[] };
+      const answer = await this.gateway.call<Answer>(circuitPath(name), { method: "PUT", body, signal });
       answer.key_warnings?.forEach((warning) => warnOnce(warning));
+      answer.warnings?.forEach(({ pointer, detail }) => warnOnce(`${pointer}: ${detail}`));
       return answer.circuit;
     };
     return (large.length > 0 && (await orAborted(withUploads(this.gateway, large, options, put), signal))) || put([]);

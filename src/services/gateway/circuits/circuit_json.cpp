@@ -13,6 +13,7 @@ nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit,
     json["current"] = circuit.current;
     json["status"] = status_of(circuit);
     json["program_digest"] = circuit.program_digest;
+    json["has_references"] = !circuit.references_digest.empty();
     if (!circuit.references_digest.empty()) json["references_digest"] = circuit.references_digest;
   }
   if (!circuit.failure.empty()) json["failure"] = circuit.failure;

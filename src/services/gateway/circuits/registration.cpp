@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "base/input_errors.h"
 #include "base/log/log.h"
 #include "services/gateway/circuits/unused_files.h"
 #include "services/gateway/requests/body_reader.h"
@@ -75,15 +76,51 @@ base::Status check_key_policy(const prover::CheckedKey& key, bool allow_insecure
                              .subject = base::Subject::zkey});
 }
 
-bool have_same_files(const Circuit& a, const Circuit& b) {
-  return a.circuit_digest == b.circuit_digest && a.key_digest == b.key_digest &&
-         a.program_digest == b.program_digest;
+// REQUIRES: the upload has a .wasm and a .zkey.
+bool has_files_of(const CircuitUpload& upload, const Circuit& version) {
+  return version.circuit_digest == (upload.r1cs ? upload.r1cs->digest() : "") &&
+         version.key_digest == upload.zkey->digest() &&
+         version.program_digest == upload.wasm->digest();
+}
+
+base::Status check_takes_references(std::string_view proof_system) {
+  if (proof_system == statement::kGroth16) return {};
+  return in_member("/reference",
+                   {ErrorCode::invalid_argument,
+                    fmt::format("only Groth16 keys can be prepared with references, and this "
+                                "key is for {}: leave them out",
+                                proof_system)});
+}
+
+// Checks the references like the inputs of a task, without running the witness program.
+base::Status check_references(const CircuitUpload& upload, const statement::InputSignals& signals,
+                              const prover::Checker& checker,
+                              std::vector<base::ErrorDetail>& warnings) {
+  for (std::size_t i = 0; i < upload.references.size(); ++i) {
+    ZKP_TRY(const MappedFile reference, upload.references[i]->map());
+    const auto checked = checker.check_inputs(reference.bytes(), signals);
+    if (!checked.ok()) return in_reference(i, checked.error());
+    for (const auto& [pointer, detail] : checked->warnings) {
+      if (warnings.size() == base::InputErrors::kMaxDetails) break;
+      warnings.push_back({fmt::format("/reference/{}{}", i, pointer), detail});
+    }
+  }
+  return {};
 }
 
 // Returns the digest of the references that the version must have after this request.
 std::string references_after(const CircuitUpload& upload, const Circuit& version) {
   if (upload.joined_references) return upload.joined_references->digest();
   return upload.removes_references ? "" : version.references_digest;
+}
+
+// Returns the digests of the files that the request stores.
+std::set<std::string> digests_of(const CircuitUpload& upload) {
+  std::set<std::string> digests;
+  for (const auto* file : {&upload.r1cs, &upload.wasm, &upload.zkey, &upload.joined_references}) {
+    if (*file) digests.insert((*file)->digest());
+  }
+  return digests;
 }
 
 // Adds the size of the request's references to the limits.
@@ -107,30 +144,41 @@ Error in_reference(std::size_t index, Error error) {
   return error;
 }
 
-// Checks the references like the inputs of a task, without running the witness program.
-base::Status Registry::check_references(const CircuitUpload& upload) const {
-  if (upload.references.empty()) return {};
-  ZKP_TRY(const Files files, files_of(upload));
-  const std::string_view system = deps_.checker.proof_system_of(files.zkey.bytes());
-  if (system != statement::kGroth16) {
-    return in_member("/reference",
-                     {ErrorCode::invalid_argument,
-                      fmt::format("only Groth16 keys can be prepared with references, and this "
-                                  "key is for {}: leave them out",
-                                  system)});
+base::Result<std::vector<Circuit>> Registry::versions_of(const CircuitUpload& upload) const {
+  // A project can have more versions than its quota, if that was lowered.
+  ZKP_TRY(const auto inventory, deps_.store.circuits().inventory(upload.caller.project, {}));
+  return deps_.store.circuits().circuits_of({upload.caller.project, upload.name},
+                                            inventory.versions + 1);
+}
+
+// With other files, a removal would add a version, and seem to have removed references that stay.
+base::Status Registry::check_removal(const CircuitUpload& upload) const {
+  if (!upload.removes_references) return {};
+  ZKP_TRY(const auto versions, versions_of(upload));
+  const Circuit* keeper = nullptr;
+  for (const Circuit& version : versions) {
+    if (has_files_of(upload, version)) return {};
+    if (!version.references_digest.empty() && (!keeper || !keeper->current)) keeper = &version;
   }
-  ZKP_TRY(const auto signals, deps_.checker.inputs_of(files.wasm.bytes()));
-  for (std::size_t i = 0; i < upload.references.size(); ++i) {
-    ZKP_TRY(const MappedFile reference, upload.references[i]->map());
-    const auto checked = deps_.checker.check_inputs(reference.bytes(), signals);
-    if (!checked.ok()) return in_reference(i, checked.error());
-  }
-  return {};
+  if (keeper == nullptr) return {};
+  return in_member("/remove_references",
+                   {ErrorCode::invalid_argument,
+                    fmt::format("no version has these files, so {} would keep its references: "
+                                "send the same files as for that version, {} .r1cs",
+                                keeper->id.id_in_project(),
+                                keeper->circuit_digest.empty() ? "without a" : "with its")});
 }
 
 base::Result<Circuit> Registry::check(const CircuitUpload& upload,
+                                      std::vector<base::ErrorDetail>& warnings,
                                       const std::stop_token& stop) const {
   ZKP_TRY(const Files files, files_of(upload));
+  if (!upload.references.empty()) {
+    ZKP_CHECK(check_takes_references(deps_.checker.proof_system_of(files.zkey.bytes())));
+  }
+  const auto on_inputs = [&](const statement::InputSignals& signals) {
+    return check_references(upload, signals, deps_.checker, warnings);
+  };
   Circuit circuit{.circuit_digest = upload.r1cs ? upload.r1cs->digest() : "",
                   .key_digest = upload.zkey->digest(),
                   .program_digest = upload.wasm->digest()};
@@ -140,15 +188,20 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   if (!upload.sym && !upload.example) {
     ZKP_TRY(const auto versions,
             deps_.store.circuits().circuits_of({upload.caller.project, upload.name}, 1));
-    if (!versions.empty() && have_same_files(versions.back(), circuit) &&
+    if (!versions.empty() && has_files_of(upload, versions.back()) &&
         versions.back().setup_kind != statement::SetupKind::insecure &&
         versions.back().wire_count > 0) {
       auto known = deps_.store.circuits().find_circuit(versions.back().id);
+      if (known.ok() && !upload.references.empty()) {
+        ZKP_TRY(const auto signals, deps_.checker.inputs_of(files.wasm.bytes()));
+        ZKP_CHECK(on_inputs(signals));
+      }
       if (known.ok() || known.error().code != ErrorCode::not_found) return known;
     }
   }
-  ZKP_TRY(auto key, deps_.checker.check_key(files.to_check(upload),
-                                            {.stop = stop, .evict = &MappedFile::evict}));
+  ZKP_TRY(auto key, deps_.checker.check_key(
+                        files.to_check(upload),
+                        {.stop = stop, .evict = &MappedFile::evict, .on_inputs = on_inputs}));
   ZKP_CHECK(check_key_policy(key, upload.allow_insecure_setup));
   circuit.proof_system = std::move(key.proof_system);
   circuit.verification_key_json = std::move(key.verification_key_json);
@@ -164,12 +217,11 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
 
 base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
   ZKP_TRY(const auto limits, check_quota(upload));
-  ZKP_CHECK(check_references(upload));
-  ZKP_TRY(Circuit circuit, check(upload, stop));
-  circuit.references_digest = references_after(upload, {});
+  ZKP_CHECK(check_removal(upload));
+  Registration registration;
+  ZKP_TRY(Circuit circuit, check(upload, registration.warnings, stop));
   circuit.created_at = deps_.clock.now();
 
-  Registration registration;
   ZKP_TRY(const MappedFile zkey, upload.zkey->map());
   ZKP_TRY(registration.key_warnings, deps_.checker.key_warnings(zkey.bytes()));
   ZKP_TRY(registration.circuit, store(upload, circuit, limits, stop));
@@ -221,36 +273,40 @@ base::Status Registry::check_file_size(const statement::ProjectId& project,
 }
 
 // Checks the quota early; the store checks it again. A request without any new file is allowed
-// beyond the quota if it repeats an existing version, whose new references need only their bytes.
+// beyond the quota if it repeats an existing version, whose new references need only what they add.
 base::Result<network::store::VersionLimits> Registry::check_quota(
     const CircuitUpload& upload) const {
   ZKP_CHECK(files_of(upload));
   network::store::VersionLimits limits{.max_versions = quota_.max_versions,
                                        .max_bytes = quota_.max_bytes};
-  std::set<std::string> digests;
   for (const auto* file : {&upload.r1cs, &upload.wasm, &upload.zkey}) {
-    if (!*file) continue;
-    limits.file_bytes[(*file)->digest()] = (*file)->size_bytes();
-    digests.insert((*file)->digest());
+    if (*file) limits.file_bytes[(*file)->digest()] = (*file)->size_bytes();
   }
-  std::set<std::string> all_digests = digests;
-  if (upload.joined_references) all_digests.insert(upload.joined_references->digest());
   ZKP_TRY(const auto inventory,
-          deps_.store.circuits().inventory(upload.caller.project, all_digests));
+          deps_.store.circuits().inventory(upload.caller.project, digests_of(upload)));
   const std::uint64_t more_bytes = with_references(limits, upload).more_bytes(inventory);
   const base::Status room = limits.check(inventory, more_bytes);
   if (room.ok()) return limits;
   if (limits.more_bytes(inventory) > 0) return room.error();
-  ZKP_CHECK(
-      network::store::VersionLimits{.max_bytes = quota_.max_bytes}.check(inventory, more_bytes));
-  ZKP_TRY(const auto versions, deps_.store.circuits().circuits_of(
-                                   {upload.caller.project, upload.name}, quota_.max_versions));
-  const auto has_these_files = [&](Circuit version) {
-    version.references_digest.clear();
-    return network::store::files_of(version) == digests;
-  };
-  if (std::ranges::none_of(versions, has_these_files)) return room.error();
+  ZKP_TRY(const auto versions, versions_of(upload));
+  const auto same = std::ranges::find_if(
+      versions, [&](const Circuit& version) { return has_files_of(upload, version); });
+  if (same == versions.end()) return room.error();
+  ZKP_TRY(const std::uint64_t freed, freed_bytes(upload, *same));
+  ZKP_CHECK(network::store::VersionLimits{.max_bytes = quota_.max_bytes}.check(
+      inventory, more_bytes - std::min(more_bytes, freed)));
   return limits;
+}
+
+base::Result<std::uint64_t> Registry::freed_bytes(const CircuitUpload& upload,
+                                                  const Circuit& version) const {
+  const std::string& digest = version.references_digest;
+  if (digest.empty() || digest == references_after(upload, version)) return std::uint64_t{0};
+  ZKP_TRY(auto inventory, deps_.store.circuits().inventory(upload.caller.project, {digest}));
+  if (inventory.files[digest].uses != 1) return std::uint64_t{0};
+  auto size_bytes = deps_.artifacts.size_bytes(digest);
+  if (size_bytes.ok() || size_bytes.error().code != ErrorCode::not_found) return size_bytes;
+  return std::uint64_t{0};  // Another request has just replaced the file.
 }
 
 // Stores the files and the record. Retries, as another gateway may be deleting the same files.
@@ -258,25 +314,36 @@ base::Result<Circuit> Registry::store(const CircuitUpload& upload, const Circuit
                                       const network::store::VersionLimits& limits,
                                       const std::stop_token& stop) {
   constexpr int kMaxTries = 5;
-  const FilePins::Pin pin(deps_.pins, network::store::files_of(circuit));
+  const FilePins::Pin pin(deps_.pins, digests_of(upload));
   for (int tries = 0; tries < kMaxTries; ++tries) {
     ZKP_CHECK(store_files(upload, stop));
     auto registered = deps_.store.circuits().register_circuit(
         {upload.caller.project, upload.name}, circuit, upload.caller.author(), limits);
-    if (registered.ok()) registered = set_references(upload, *std::move(registered));
+    if (registered.ok()) registered = set_references(upload, *registered);
     if (registered.ok() || registered.error().code != ErrorCode::not_found) return registered;
   }
   return Error{ErrorCode::unavailable, "circuits with the same files are being deleted; try again"};
 }
 
-// The replaced file is removed at once, because it no longer counts towards the quota.
-base::Result<Circuit> Registry::set_references(const CircuitUpload& upload, Circuit version) {
+// The replaced file is removed at once, because it no longer counts towards the quota. If
+// another request has set references since `version` was read, the leader removes their file.
+base::Result<Circuit> Registry::set_references(const CircuitUpload& upload,
+                                               const Circuit& version) {
   const std::string digest = references_after(upload, version);
   if (digest == version.references_digest) return version;
   const network::store::ReferencesChange change{*version.id.registered(), digest,
                                                 upload.caller.author(), deps_.clock.now()};
-  ZKP_TRY(Circuit changed, deps_.store.circuits().set_references(
-                               change, with_references({.max_bytes = quota_.max_bytes}, upload)));
+  auto changed = deps_.store.circuits().set_references(
+      change, with_references({.max_bytes = quota_.max_bytes}, upload));
+  if (!changed.ok()) {
+    Error error = std::move(changed).error();
+    const std::string state =
+        fmt::format("{} is registered, but needs this request again for its references: ",
+                    version.id.id_in_project());
+    error.message.insert(0, state);
+    if (!error.for_clients.empty()) error.for_clients.insert(0, state);
+    return error;
+  }
   if (version.references_digest.empty()) return changed;
   const base::Status removed = remove_if_unused(deps_.store, deps_.artifacts, deps_.pins,
                                                 upload.caller.project, {version.references_digest});

@@ -42,6 +42,7 @@ struct Registration {
   network::store::Circuit circuit;
   bool is_new = false;  // The flag is false if a version with the same files already existed.
   std::vector<std::string> key_warnings;
+  std::vector<base::ErrorDetail> warnings;  // They are about suspicious values in the references.
   // If there is an example, this is the task that proves it, or the error of its submission. The
   // registration succeeds in both cases.
   std::optional<base::Result<network::task::Task>> trial;
@@ -76,7 +77,8 @@ class Registry {
 
   // Stores the files as artifacts, and registers the next version of the circuit. The version is
   // "on trial" until a proof for the example, or for another task, has been verified. The
-  // request's references replace those of a version that has the same files.
+  // request's references replace those of a version that has the same files. They are set in a
+  // second step: if only that fails, the version exists, and repeating the request completes it.
   //
   // The call blocks. It needs memory for the witness program and a few MiB more, regardless of the
   // key's size. It fails with invalid_argument and a pointer to the wrong part, with
@@ -84,17 +86,23 @@ class Registry {
   base::Result<Registration> add(const CircuitUpload& upload, std::stop_token stop);
 
  private:
-  // Validates the files, and returns the record of their circuit, still without an id.
+  // Validates the files, and returns the record of their circuit, still without an id. It adds the
+  // warnings about the references to `warnings`.
   base::Result<network::store::Circuit> check(const CircuitUpload& upload,
+                                              std::vector<base::ErrorDetail>& warnings,
                                               const std::stop_token& stop) const;
-  base::Status check_references(const CircuitUpload& upload) const;
+  base::Status check_removal(const CircuitUpload& upload) const;
+  base::Result<std::vector<network::store::Circuit>> versions_of(const CircuitUpload& upload) const;
+  // Returns the bytes that the project gets back if the request replaces the version's references.
+  base::Result<std::uint64_t> freed_bytes(const CircuitUpload& upload,
+                                          const network::store::Circuit& version) const;
   base::Result<network::store::VersionLimits> check_quota(const CircuitUpload& upload) const;
   base::Result<network::store::Circuit> store(const CircuitUpload& upload,
                                               const network::store::Circuit& circuit,
                                               const network::store::VersionLimits& limits,
                                               const std::stop_token& stop);
   base::Result<network::store::Circuit> set_references(const CircuitUpload& upload,
-                                                       network::store::Circuit version);
+                                                       const network::store::Circuit& version);
   base::Status store_files(const CircuitUpload& upload, const std::stop_token& stop);
   base::Status store_file(const TemporaryFile& file, const std::stop_token& stop);
 

@@ -25,7 +25,7 @@ Error unexpected_part(const std::string& name) {
   return in_member("/" + name,
                    {ErrorCode::invalid_argument,
                     fmt::format("there is no part {}: want wasm, zkey, and perhaps r1cs, "
-                                "sym, input and reference",
+                                "sym, input, reference and remove_references",
                                 name)});
 }
 
@@ -76,6 +76,18 @@ base::Status append_example(base::GrowingSecret<std::uint8_t>& example, std::str
   return {};
 }
 
+// The removal is a part and not a query, because older gateways refuse only unknown parts.
+base::Status read_removal(const std::optional<std::string>& value, CircuitUpload& upload) {
+  if (!value) return {};
+  if (*value != "true" || !upload.references.empty()) {
+    return in_member("/remove_references",
+                     {ErrorCode::invalid_argument,
+                      "want remove_references with the value true, and without any reference"});
+  }
+  upload.removes_references = true;
+  return {};
+}
+
 // Adds the part's name to an error, unless the gateway itself is at fault.
 base::Status in_part(std::string_view name, base::Status status) {
   if (status.ok() || status.error().code == ErrorCode::unavailable) return status;
@@ -101,7 +113,6 @@ http::Awaitable<RegistrationHandler::Reply> RegistrationHandler::put(const Reque
   if (!named.ok()) co_return named.error();
   upload.allow_insecure_setup = request.query_value("allow_insecure_setup") == "true";
   upload.has_unsafe_powers = request.query_value("unsafe_powers") == "true";
-  upload.removes_references = request.query_value("remove_references") == "true";
   auto parts = http::MultipartReader::open(request, body);
   if (!parts.ok()) {
     co_return unsupported_media_type(request, "multipart/form-data with wasm and zkey");
@@ -160,16 +171,21 @@ base::Result<Registration> RegistrationHandler::repeat(const UploadIds& ids, Cir
 http::Awaitable<base::Status> RegistrationHandler::receive(http::MultipartReader& parts,
                                                            CircuitUpload& upload, UploadIds& ids) {
   using Parser = http::MultipartParser;
-  std::string name;  // The name of the current part.
+  std::string name;                    // The name of the current part.
+  std::optional<std::string> removal;  // The content of the part remove_references.
   while (true) {
     auto event = co_await parts.next();
     if (!event.ok()) co_return event.error();
-    if (std::holds_alternative<http::MultipartReader::End>(*event)) co_return base::Status{};
+    if (std::holds_alternative<http::MultipartReader::End>(*event)) {
+      co_return read_removal(removal, upload);
+    }
     base::Status status;
     if (const auto* part = std::get_if<Parser::PartBegin>(&*event)) {
       name = part->name;
       if (name.ends_with(kUploadSuffix) && file_of(upload, kind_of_upload_part(name)) != nullptr) {
         if (!ids.try_emplace(kind_of_upload_part(name)).second) status = unexpected_part(name);
+      } else if (name == "remove_references" && !removal) {
+        removal.emplace();
       } else {
         status = begin_file(name, upload);
       }
@@ -181,6 +197,8 @@ http::Awaitable<base::Status> RegistrationHandler::receive(http::MultipartReader
       } else if (name == "reference") {
         status = co_await deps_.lanes.run(Lane::transfer, upload.caller.project.value,
                                           [&] { return append_to_reference(upload, data->bytes); });
+      } else if (name == "remove_references") {
+        *removal += data->bytes.substr(0, kMaxIdBytes - removal->size());
       } else if (name == "input") {
         status = append_example(*upload.example, data->bytes, options_.max_example_bytes, parts);
       } else if (std::string& id = ids[kind_of_upload_part(name)]; id.size() < kMaxIdBytes) {
@@ -210,10 +228,6 @@ base::Status RegistrationHandler::create_file(std::optional<TemporaryFile>& file
 }
 
 base::Status RegistrationHandler::begin_reference(CircuitUpload& upload) const {
-  if (upload.removes_references) {
-    return in_member("/reference", {ErrorCode::invalid_argument,
-                                    "want either references or remove_references=true"});
-  }
   if (upload.references.size() == statement::kMaxReferences) {
     return in_reference(statement::kMaxReferences,
                         {ErrorCode::invalid_argument,
@@ -304,13 +318,14 @@ base::Status RegistrationHandler::unpack(CircuitUpload& upload, http::BodySource
     ZKP_CHECK(in_part(part.name, unpack_file(upload, file, wanted, window)));
     total_bytes += file->size_bytes();
   }
-  ZKP_CHECK(unpack_references(upload, window, body));
+  ZKP_CHECK(unpack_references(upload, options_.max_circuit_bytes - total_bytes, window, body));
   if (!upload.example) return {};
   const files::Wanted wanted{files::Kind::json, options_.max_example_bytes};
   return in_part("input", unpack_in_memory(*upload.example, wanted, body));
 }
 
-base::Status RegistrationHandler::unpack_references(CircuitUpload& upload, WindowMemory& window,
+base::Status RegistrationHandler::unpack_references(CircuitUpload& upload, std::uint64_t max_bytes,
+                                                    WindowMemory& window,
                                                     http::BodySource& body) const {
   if (upload.references.empty()) return {};
   ZKP_CHECK(create_file(upload.joined_references));
@@ -320,6 +335,16 @@ base::Status RegistrationHandler::unpack_references(CircuitUpload& upload, Windo
     const base::Status unpacked = unpack_file(upload, upload.references[i], wanted, window);
     if (!unpacked.ok()) return in_reference(i, unpacked.error());
     ZKP_TRY(const base::MappedFile plain, upload.references[i]->map());
+    if (plain.bytes().size() > max_bytes) {
+      return in_reference(i,
+                          {ErrorCode::too_large,
+                           fmt::format("the files and references have more than {} bytes together",
+                                       options_.max_circuit_bytes)});
+    }
+    max_bytes -= plain.bytes().size();
+    if (base::as_text(plain.bytes()).find(statement::kReferenceStart) != std::string_view::npos) {
+      return in_reference(i, {ErrorCode::invalid_argument, "want JSON, got the byte 0x1e"});
+    }
     for (const auto piece : {statement::kReferenceStart, base::as_text(plain.bytes())}) {
       ZKP_CHECK(append(upload, wanted.kind, *upload.joined_references, piece));
     }
@@ -350,6 +375,9 @@ base::Status RegistrationHandler::unpack_file(const CircuitUpload& upload,
 http::Response RegistrationHandler::reply_to(const Registration& registration) const {
   auto json = circuit_json(registration.circuit, options_.compatibility);
   if (!registration.key_warnings.empty()) json["key_warnings"] = registration.key_warnings;
+  for (const auto& [pointer, detail] : registration.warnings) {
+    json["warnings"].push_back({{"pointer", pointer}, {"detail", detail}});
+  }
   json["input_schema"] = input_schema(registration.circuit.inputs);
   if (registration.trial && registration.trial->ok()) {
     json["trial_task"] = registration.trial->value().id.to_string();

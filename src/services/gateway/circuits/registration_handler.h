@@ -18,8 +18,8 @@ namespace zkp::services::gateway {
 
 // Serves PUT /api/v1/circuits/{name}, which registers a circuit. The body is multipart/form-data
 // with the files wasm and zkey, and optionally r1cs, sym, an example, `input`, and several parts
-// `reference`. The files are written to disk as they arrive. Instead of a file, a part such as
-// zkey_upload can name an earlier upload. Thread-safe.
+// `reference` or one `remove_references`. The files are written to disk as they arrive. Instead of
+// a file, a part such as zkey_upload can name an earlier upload. Thread-safe.
 class RegistrationHandler {
  public:
   static constexpr std::size_t kMaxUploads = 8;  // The limit of concurrent registrations.
@@ -64,8 +64,9 @@ class RegistrationHandler {
   // Decompresses the files, so that a circuit has the same digests however it was sent.
   base::Status unpack(CircuitUpload& upload, network::http::BodySource& body) const;
   // Decompresses and joins the references, and reserves the memory for parsing one at a time.
-  base::Status unpack_references(CircuitUpload& upload, WindowMemory& window,
-                                 network::http::BodySource& body) const;
+  // They may have `max_bytes` together.
+  base::Status unpack_references(CircuitUpload& upload, std::uint64_t max_bytes,
+                                 WindowMemory& window, network::http::BodySource& body) const;
   base::Status unpack_file(const CircuitUpload& upload, std::optional<TemporaryFile>& file,
                            const files::Wanted& wanted, WindowMemory& window) const;
   base::Result<Registration> register_files(const UploadIds& ids, CircuitUpload& upload,
