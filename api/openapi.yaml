@@ -40,6 +40,8 @@ info:
 
     - Body of a GET or DELETE: 4 KiB. Beyond it: 413.
 
+    - Parts of a multipart body: 64. Beyond it: 413.
+
     - Headers of a multipart part: 8 KiB. Beyond it: 413.
 
     - Layers of compression: 3. Beyond it: 400, or 422 in a part.
