@@ -13,7 +13,7 @@ base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits) 
   Image image;
   ZKP_TRY(image.code, translate(module));
   ZKP_TRY(static_cast<Interface&>(image), read_interface(module, image.code, limits));
-  mark_shortcuts(image.code);
+  if constexpr (kUsesShortcuts) mark_shortcuts(image.code);
 
   const auto imports = static_cast<std::uint32_t>(module.imports.size());
   for (const std::uint32_t function : module.table) {

@@ -116,7 +116,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
   if (!enter(function, 0)) return too_deep();
 
   while (true) {
-    if (!kIsObserved && next->shortcut != 0) {
+    if (kUsesShortcuts && !kIsObserved && next->shortcut != 0) {
       next =
           run_shortcuts(code, next, r, {memory, static_cast<std::size_t>(memory_bytes_)}, budget_);
     }

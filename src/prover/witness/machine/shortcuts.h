@@ -15,6 +15,14 @@
 // instruction that could fail, and leave it to Machine.
 namespace zkp::prover::witness::inline ZKP_CURVE {
 
+// In WebAssembly, the host's engine runs most witness programs, so shortcuts would not be worth
+// their download.
+#if defined(__wasm__)
+inline constexpr bool kUsesShortcuts = false;
+#else
+inline constexpr bool kUsesShortcuts = true;
+#endif
+
 // Marks each instruction with the longest shortcut that begins there.
 void mark_shortcuts(Code& code);
 
