@@ -4,6 +4,7 @@
 #include <numeric>
 #include <utility>
 
+#include "base/heap_sort.h"
 #include "prover/curve/msm_scalars.h"
 #include "prover/msm/request.h"
 #include "prover/msm/slices.h"
@@ -202,7 +203,7 @@ void MsmDispatcher::share_evenly(PendingMsm& msm) {
 // The most expensive MSM is assigned first, so that the cheap ones fill the gaps.
 void MsmDispatcher::assign(std::span<PendingMsm*> msms, double imbalance, std::span<double> loads) {
   const auto cost_of = [](const PendingMsm* msm) { return msm->terms.cost(); };
-  std::ranges::sort(msms, std::greater{}, cost_of);
+  base::heap_sort(msms, std::greater{}, cost_of);
   double total = std::accumulate(loads.begin(), loads.end(), 0.0);
   for (const PendingMsm* msm : msms) total += cost_of(msm);
   const double target_load = total / static_cast<double>(loads.size()) * imbalance;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/heap_sort.h"
 #include "prover/curve/msm_scalars.h"
 
 namespace zkp::prover::groth16::inline ZKP_CURVE {
@@ -25,7 +26,7 @@ class Repeats {
     for (const Values example : examples) {
       std::ranges::transform(example, std::back_inserter(hashes_), hash_of);
     }
-    std::ranges::sort(hashes_);
+    base::heap_sort(hashes_);
   }
   [[nodiscard]] std::size_t of(const Uint256& value) const {
     return std::ranges::equal_range(hashes_, hash_of(value)).size();
@@ -69,7 +70,7 @@ Examples summarize(std::span<const circuit::Witness> all_examples) {
   std::vector<Uint256> values(examples.size());
   for (std::size_t wire = 0; wire < wire_count; ++wire) {
     std::ranges::transform(examples, values.begin(), [wire](Values of) { return of[wire]; });
-    std::ranges::sort(values);
+    base::heap_sort(values);
     summary.reference[wire] = most_frequent(values, repeats);
     summary.is_long[wire] = std::ranges::any_of(
         values, [](const Uint256& value) { return curve::signed_of(value).bits > 64; });

@@ -5,6 +5,8 @@
 #include <numeric>
 #include <optional>
 
+#include "base/heap_sort.h"
+
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
@@ -37,7 +39,7 @@ base::Status for_each_row(const ProvingKeyView& key, const Use& use) {
       if (term.wire != 0) factor.wires.push_back(term.wire);
       ++next;
     } while (next < key.terms.size() && key.terms[next].row == row);
-    for (Factor& factor : factors) std::ranges::sort(factor.wires);
+    for (Factor& factor : factors) base::heap_sort(factor.wires);
     use(row, factors[0], factors[1]);
   }
   return {};
