@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "base/heap_sort.h"
 #include "prover/field/field.h"
 #include "prover/witness/circom/name_hash.h"
 #include "prover/witness/machine/machine.h"
@@ -25,7 +26,7 @@ base::Status check_inputs(const Inputs& inputs) {
       ZKP_ASSERT(field::less_than(value, Fr::kModulus));
     }
   }
-  std::ranges::sort(names);
+  base::heap_sort(names);
   if (const auto twice = std::ranges::adjacent_find(names); twice != names.end()) {
     return Error{ErrorCode::invalid_argument, fmt::format("input {} is given twice", *twice)};
   }

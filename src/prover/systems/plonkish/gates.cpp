@@ -6,6 +6,8 @@
 #include <span>
 #include <utility>
 
+#include "base/heap_sort.h"
+
 namespace zkp::prover::plonkish::inline ZKP_CURVE {
 namespace {
 
@@ -43,7 +45,7 @@ class GateWriter {
   };
 
   [[nodiscard]] Sum collected(Sum terms) const {
-    std::ranges::sort(terms, {}, &Term::wire);
+    base::heap_sort(terms, {}, &Term::wire);
     Sum sum;
     for (const Term& term : terms) {
       if (sum.empty() || sum.back().wire != term.wire) sum.push_back({term.wire, {}});

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "base/heap_sort.h"
 #include "prover/witness/circom/name_hash.h"
 
 namespace zkp::prover::witness::inline ZKP_CURVE {
@@ -31,7 +32,7 @@ std::optional<std::size_t> slot_bytes(std::size_t table_bytes) {
 
 // Sorts the inputs so that a bus comes before its fields.
 void sort_by_position(std::vector<DeclaredInput>& inputs) {
-  std::ranges::sort(inputs, {}, [](const DeclaredInput& input) {
+  base::heap_sort(inputs, {}, [](const DeclaredInput& input) {
     return std::pair(input.position, -std::int64_t{input.size});
   });
 }
@@ -53,7 +54,7 @@ DeclaredInputs::DeclaredInputs(std::vector<DeclaredInput> inputs, std::uint32_t 
     if (std::uint64_t{input.position} + input.size > end) return;
   }
   if (end != value_count) return;
-  std::ranges::sort(inputs, {}, &DeclaredInput::name_hash);
+  base::heap_sort(inputs, {}, &DeclaredInput::name_hash);
   inputs_ = std::move(inputs);
   are_known_ = true;
 }
@@ -72,7 +73,7 @@ DeclaredInputs DeclaredInputs::from_hash_table(base::ByteView table, std::uint32
                       .number = signal});
   }
   // The input signals have consecutive numbers. This gives the sizes that old programs lack.
-  std::ranges::sort(inputs, {}, &DeclaredInput::signal);
+  base::heap_sort(inputs, {}, &DeclaredInput::signal);
   std::uint32_t next = value_count;
   for (auto input = inputs.rbegin(); input != inputs.rend(); ++input) {
     input->position = input->signal - inputs.front().signal;

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "base/heap_sort.h"
 #include "prover/witness/circom/wasm_reader.h"
 
 namespace zkp::prover::witness {
@@ -44,7 +45,7 @@ AssertionLocations::AssertionLocations(base::ByteView wasm) {
     locations_.emplace_back(location.substr(0, static_cast<std::size_t>(end)));
     if (locations_.size() == kMaxLocations) break;
   }
-  std::ranges::sort(locations_);
+  base::heap_sort(locations_);
 }
 
 bool AssertionLocations::contains(std::string_view message) const {

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "base/heap_sort.h"
 #include "prover/field/prime_name.h"
 #include "prover/witness/circom/wasm_reader.h"
 #include "prover/witness/machine/element.h"
@@ -246,7 +247,7 @@ void order_by_wires(const Module& module, const Header& header,
   const base::Bytes wires =
       initial_bytes(module.data, header.signals_of_wires,
                     std::min(4 * (1 + header.output_count + header.input_count), kMaxTableBytes));
-  std::ranges::sort(inputs, {}, &DeclaredInput::signal);
+  base::heap_sort(inputs, {}, &DeclaredInput::signal);
   // Going backwards, `run` counts the wires that have consecutive signals.
   std::uint32_t run = 0, next = 0;
   for (auto wire = static_cast<std::uint32_t>(wires.size() / 4); wire-- > 0;) {
@@ -258,8 +259,7 @@ void order_by_wires(const Module& module, const Header& header,
       if (run >= input.size) input.number = wire;
     }
   }
-  std::ranges::sort(inputs, {},
-                    [](const DeclaredInput& i) { return std::pair(i.number, i.signal); });
+  base::heap_sort(inputs, {}, [](const DeclaredInput& i) { return std::pair(i.number, i.signal); });
   std::uint32_t position = 0;
   for (DeclaredInput& input : inputs) {
     input.position = position;
