@@ -1796,7 +1796,7 @@ components:
           type: boolean
           description: Only for registered circuits. Gateways of release 3 omit it, even if the circuit has references
         warnings:
-          description: Only in the answer to a registration. The first 20 values of references that may not be what was meant
+          description: Only in the answer to a registration. The first 20 values of references that may be mistakes
           type: array
           items: {$ref: "#/components/schemas/Detail"}
         references_digest:
