@@ -52,8 +52,11 @@ base::Result<prover::LoadedFileRef> CircuitCache::get(prover::FileKind kind,
                                                       const KeyPreparer::Sources& sources) {
   ZKP_CHECK(base::parse_digest_name(digest));
   ZKP_CHECK(files_->check_storage(digest));
-  ZKP_TRY(auto file, kind == prover::FileKind::key ? get_key(digest, sources, std::move(stop))
-                                                   : programs_.get(digest, std::move(stop)));
+  const auto find = [&]() -> base::Result<prover::LoadedFileRef> {
+    if (kind == prover::FileKind::key) return get_key(digest, sources, std::move(stop));
+    return programs_.get(digest, std::move(stop));
+  };
+  ZKP_TRY(auto file, find());
   files_->mark_used(digest);
   return file;
 }
