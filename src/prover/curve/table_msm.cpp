@@ -52,7 +52,7 @@ RowWindows cheapest_windows(std::size_t row_bits, const Halves& halves) {
 template <class Params>
 void scale_odd_by_lambda(std::span<AffinePoint<Params>> points, const backend::Kernels& kernels) {
   using Coordinate = typename Params::Coordinate;
-  using Elements = std::array<Fq, sizeof(Coordinate) / sizeof(Fq)>;
+  using Elements = std::array<Fq, sizeof(AffinePoint<Params>) / (2 * sizeof(Fq))>;
   const Fq factor =
       std::bit_cast<Elements>(times_lambda(AffinePoint<Params>{Coordinate::one(), {}}).x)[0];
   base::SecretVector<Fq> all(points.size() / 2 * Elements().size());
