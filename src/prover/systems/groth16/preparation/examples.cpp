@@ -40,8 +40,8 @@ class Repeats {
   std::vector<std::uint64_t> hashes_;
 };
 
-// Returns the most frequent value. Among equally frequent ones, padding wins.
-Uint256 most_frequent(std::span<const Uint256> sorted, const Repeats& repeats) {
+// Returns the value that occurs most often. In a tie, it prefers the one that looks like padding.
+Uint256 mode_of(std::span<const Uint256> sorted, const Repeats& repeats) {
   if (sorted.front() == sorted.back()) return sorted.front();
   const auto rank = [&](const Uint256& value) {
     return std::pair(std::ranges::equal_range(sorted, value).size(), repeats.of(value));
@@ -71,7 +71,7 @@ Examples summarize(std::span<const circuit::Witness> all_examples) {
   for (std::size_t wire = 0; wire < wire_count; ++wire) {
     std::ranges::transform(examples, values.begin(), [wire](Values of) { return of[wire]; });
     base::heap_sort(values);
-    summary.reference[wire] = most_frequent(values, repeats);
+    summary.reference[wire] = mode_of(values, repeats);
     summary.is_long[wire] = std::ranges::any_of(
         values, [](const Uint256& value) { return curve::signed_of(value).bits > 64; });
     const bool differs = examples.size() == 1 ? repeats.of(values[0]) <= kMaxRepeatsOfData
