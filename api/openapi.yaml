@@ -122,7 +122,7 @@ info:
     - Characters of a circuit's name: 48. Beyond it: 400. A name has letters, digits, `_`, `-` and `.`, and begins with
     a letter.
 
-    - Files of a registration, also unpacked: 16 GiB (`ZKP_MAX_CIRCUIT_MIB`). Beyond it: 413.
+    - Files and references of a registration, also unpacked: 16 GiB (`ZKP_MAX_CIRCUIT_MIB`). Beyond it: 413.
 
     - Files of a project's circuits: 256 GiB (`ZKP_MAX_PROJECT_MIB`). Beyond it: 429 until a circuit is deleted.
 
@@ -135,6 +135,10 @@ info:
     - Registrations at a gateway at a time: 8. Beyond it: 429.
 
     - Registrations of a project at a gateway at a time: 2. Beyond it: 429. Their keys are checked one after the other.
+
+    - References of a version: 32. Beyond it: 422. They count as files of the project.
+
+    - One reference, also unpacked: as the body of a task. Beyond it: 413.
 
     - Public signals: 8,192. Beyond it: 422.
 

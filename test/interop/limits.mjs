@@ -91,7 +91,7 @@ const probes = {
   Priority: (n) => withOptions({ priority: n }),
   Deadline: (n) => withOptions({ deadline_s: n }),
   "Failed attempts": (n) => withOptions({ max_attempts: n }),
-  "Files of a registration, also unpacked": (n) => upload({ kind: "zkey", size_bytes: n }),
+  "Files and references of a registration, also unpacked": (n) => upload({ kind: "zkey", size_bytes: n }),
   "Leaves of `merkle_tree` and `merkle_proof`, values of `test`": (n) =>
     post("proof", { ...task, inputs: { x: list(n, 1) } }),
   "Values of `poseidon_preimage`": (n) =>
