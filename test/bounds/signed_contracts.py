@@ -117,11 +117,11 @@ def signed_chord(proof: SignedProof, opposite: int, run_bound: int, rise_bound: 
     proof.require_element(rise, rise_bound, value(y_b) * (-1) ** opposite - value(y_a))
 
 
-def signed_tangent(proof: SignedProof, run_bound: int, rise_bound: int) -> None:
+def signed_tangent(proof: SignedProof, run_bound: int, x_bound: int) -> None:
     x, y = proof.element("digits"), proof.element("digits")
-    run, rise = proof.results(x, y)
+    run, tangent_x = proof.results(x, y)
     proof.require_element(run, run_bound, value(y) * 4)
-    proof.require_element(rise, rise_bound, value(x))
+    proof.require_element(tangent_x, x_bound, value(x))
 
 
 def signed_x(proof: SignedProof, square_bound: int, to_sum_bound: int) -> None:

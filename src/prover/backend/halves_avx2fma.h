@@ -11,7 +11,7 @@ namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 // Sets the rounding mode of this thread for the lifetime of the object. The multiplications here
-// need the default. Setting and restoring the mode take 10 ns together. The assembly statements
+// round toward zero. Setting and restoring the mode take 10 ns together. The assembly statements
 // only keep the compiler from moving memory accesses out of that lifetime, so a function must load
 // its inputs and store its results while the object exists.
 class ArithmeticMode {

@@ -133,7 +133,8 @@ ZKP_LANES Value product(Value value, const Twiddle& factor) {
   return upper_limbs(t, step);
 }
 
-constexpr unsigned kShortBits = 28;  // An NTT has at most 2^28 values.
+constexpr unsigned kShortBits = 28;  // The index of each value of an NTT is a short factor.
+static_assert(curve_constants::FrParams::kTwoAdicity <= kShortBits);
 
 // Returns value * factor / 2^52, with one Montgomery step. REQUIRES: factor < 2^kShortBits.
 ZKP_LANES Value short_product(Value value, FactorLimb factor) {

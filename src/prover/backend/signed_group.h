@@ -55,6 +55,7 @@ struct alignas(64) SignedGroup {
   }
 
   // These functions return the lanes in which one word suggests an infinite point or equal x.
+  // Any word can show that a lane is ordinary, so in G2 only those of the last coefficient count.
   ZKP_LANES Mask load_chords(const Additions<Point>& at) {
     const Mask minus_a = bits_of(at.negate, kNegateA), minus_b = bits_of(at.negate, kNegateB);
     sign = selected(minus_a, all(-1), all(1));

@@ -7,7 +7,7 @@
 //
 // Bounds are in units of U = 2^50. A double holds every integer up to 8 U, and each operation is
 // exact unless a comment says that it rounds. test/bounds proves this for reduced coordinates.
-// Others give wrong results, but no address and no loop depends on a double.
+// Others give wrong results, but no address depends on a double, and the inversion always ends.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 

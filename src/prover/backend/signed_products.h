@@ -45,6 +45,14 @@ ZKP_LANES Product<A, A, true> squared(const Balanced<A>& a) {
   return {a, a};
 }
 
+template <class Change>
+ZKP_LANES void for_columns(SignedColumns& t, std::size_t first, std::size_t last, Change change) {
+  ZKP_UNROLL
+  for (std::size_t k = 0; k < 2 * kLimbs - 1; ++k) {
+    if (k >= first && k <= last) change(t[k]);
+  }
+}
+
 // The columns have room for two products only if all factors are small.
 template <bool IsSquare>
 using SmallProduct = Product<kSmall, kSmall, IsSquare>;
@@ -55,10 +63,7 @@ struct Twice {
 
   ZKP_LANES void add_to(SignedColumns& t, std::size_t first, std::size_t last) const {
     product.add_to(t, first, last);
-    ZKP_UNROLL
-    for (std::size_t k = 0; k < 2 * kLimbs - 1; ++k) {
-      if (k >= first && k <= last) t[k].twice();
-    }
+    for_columns(t, first, last, [](auto& column) ZKP_INLINED { column.twice(); });
   }
 };
 
@@ -71,10 +76,7 @@ struct Sum {
 
   ZKP_LANES void add_to(SignedColumns& t, std::size_t first, std::size_t last) const {
     left.add_to(t, first, last);
-    ZKP_UNROLL
-    for (std::size_t k = 0; k < 2 * kLimbs - 1; ++k) {
-      if (k >= first && k <= last) t[k].bank();
-    }
+    for_columns(t, first, last, [](auto& column) ZKP_INLINED { column.bank(); });
     right.add_to(t, first, last, sign);
   }
 };

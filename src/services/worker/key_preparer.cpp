@@ -108,7 +108,12 @@ base::Status KeyPreparer::use_stored(const Key& key, Basis basis) const {
 void KeyPreparer::drop(const std::string& id) {
   const std::lock_guard lock(mutex_);
   const auto dropped = keys_.extract(id);
-  if (dropped && running_ && running_->key == dropped.mapped().get()) running_->stop.request_stop();
+  if (dropped) stop_preparing(*dropped.mapped());
+}
+
+// REQUIRES: the caller holds mutex_.
+void KeyPreparer::stop_preparing(const Key& key) {
+  if (running_ && running_->key == &key) running_->stop.request_stop();
 }
 
 void KeyPreparer::remove_cache(const std::string& id) const {
@@ -145,6 +150,7 @@ void KeyPreparer::discard_refuted(Key& key) {
       key.digest,
       key.was_refuted ? "the key stays unprepared"
                       : "will be made again without the .r1cs and references");
+  stop_preparing(key);  // A better cache would be made from the same constraints.
   deps_.files.remove_derived(name_of(key, key.in_use));
   key.in_use = key.postponed = Basis::none;
   key.best = key.was_refuted ? Basis::none : Basis::key;
@@ -162,7 +168,10 @@ void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
   {
     const std::lock_guard lock(mutex_);
     const auto found = keys_.find(key.id);
-    if (found == keys_.end() || found->second.get() != &key) return;
+    if (found == keys_.end() || found->second.get() != &key || basis > key.best) {
+      key.is_preparing = false;
+      return;
+    }
     running_ = running;
     stop_if_memory_is_short();
   }

@@ -104,6 +104,7 @@ class KeyPreparer {
                              const std::stop_token& stop);
   // Waits until a core is free. Returns false if `stop` is requested.
   bool wait_for_idle_time(const std::stop_token& stop);
+  void stop_preparing(const Key& key);
   void stop_if_memory_is_short();
 
   const Options options_;

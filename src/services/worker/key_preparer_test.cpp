@@ -393,6 +393,21 @@ TEST_F(KeyPreparerTest, ReplacesARefutedCacheOnceAndWithoutTheConstraints) {
   EXPECT_EQ(counts().discarded, 2U);
 }
 
+TEST_F(KeyPreparerTest, ARefutedCacheStopsThePreparationWithReferences) {
+  options.max_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  prove_slowly(kProofs, r1cs);
+  prover.keeps_running = true;
+  prove("a", kProofs, with(kOne));
+  ASSERT_TRUE(base::eventually([&] { return prover.begun == 2; }));
+  load("a", with(kOne)).is_refuted = true;
+  prove("a", 1, with(kOne));
+  prover.keeps_running = false;
+  finish();
+  prove_slowly(kProofs, with(kOne));
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
+}
+
 TEST_F(KeyPreparerTest, PausesWhileNoCoreIsFree) {
   const KeyPreparer::Computation first(cache->preparer(), 0);
   begin_endless_preparation();

@@ -26,7 +26,7 @@ inline constexpr bool kUsesShortcuts = true;
 // Marks each instruction with the longest shortcut that begins there.
 void mark_shortcuts(Code& code);
 
-// Runs shortcuts from `next` on, and subtracts the number of their instructions from `budget`.
+// Runs shortcuts from `next` on, and lowers `budget` by about one for each instruction.
 // Returns the first instruction that has not run, because it has no shortcut, it could fail, or the
 // budget is negative. REQUIRES: `registers` are those of the function that contains `next`.
 const Instruction* run_shortcuts(const Code& code, const Instruction* next,

@@ -152,6 +152,7 @@ std::pair<std::string, base::Bytes> outcome_of(const Image& image) {
 
 TEST(Shortcuts, HaveTheEffectsAndErrorsOfTheirInstructions) {
   RandomPrograms programs;
+  std::size_t rows_with_errors = 0;
   for (std::size_t row = 1; row < shortcut::kSequences.size(); ++row) {
     std::set<bool> successes;  // Whether the runs that used the row's shortcut ended well.
     for (int attempt = 0; attempt < 100; ++attempt) {
@@ -164,7 +165,9 @@ TEST(Shortcuts, HaveTheEffectsAndErrorsOfTheirInstructions) {
       }
     }
     EXPECT_TRUE(successes.contains(true)) << "row " << row;
+    rows_with_errors += successes.count(false);
   }
+  EXPECT_GT(rows_with_errors, shortcut::kSequences.size() / 2);
 }
 
 TEST(Shortcuts, CountEveryCopyOfALongArray) {

@@ -26,7 +26,7 @@ class Repeats {
     for (const Values example : examples) {
       std::ranges::transform(example, std::back_inserter(hashes_), hash_of);
     }
-    base::heap_sort(hashes_);
+    std::ranges::sort(hashes_);
   }
   [[nodiscard]] std::size_t of(const Uint256& value) const {
     return std::ranges::equal_range(hashes_, hash_of(value)).size();

@@ -212,21 +212,21 @@ class Preparer {
 };
 
 // The analysis holds the matrix C, the elimination's multiples, and arrays of wires and rows.
-std::uint64_t analysis_bytes_of(const ProvingKeyView& key, const PrepareOptions& options) {
+std::uint64_t analysis_bytes_of(const ProvingKeyView& key, const circuit::SparseMatrix* c,
+                                std::size_t example_count) {
   constexpr std::uint64_t kTermBytes = sizeof(circuit::Term) + sizeof(curve::Multiple);
   constexpr std::uint64_t kWireBytes = 64;
   // The reference is held three times at the end, and each example has a hash of each value.
-  const std::uint64_t example_bytes =
-      options.examples.empty() ? 0 : 3 * sizeof(Fr) + 8 * options.examples.size();
-  return (options.c != nullptr ? options.c->terms.size() * kTermBytes : 0) +
+  const std::uint64_t example_bytes = example_count == 0 ? 0 : 3 * sizeof(Fr) + 8 * example_count;
+  return (c != nullptr ? c->terms.size() * kTermBytes : 0) +
          key.wire_count * (kWireBytes + example_bytes) + key.domain_size() * sizeof(Structure::Row);
 }
 
 base::Result<double> cost_without_examples(const ProvingKeyView& key,
-                                           const circuit::SparseMatrix* c,
-                                           std::uint64_t memory_bytes) {
-  ZKP_TRY(const Structure structure, structure_of(key, c));
-  const Preparer preparer(key, c, structure);
+                                           const PrepareOptions& options) {
+  const std::uint64_t memory_bytes = options.memory_bytes - analysis_bytes_of(key, options.c, 0);
+  ZKP_TRY(const Structure structure, structure_of(key, options.c));
+  const Preparer preparer(key, options.c, structure);
   return cost_of_proof(choose_plan(preparer.census(), memory_bytes), preparer.census());
 }
 
@@ -234,7 +234,7 @@ base::Result<double> cost_without_examples(const ProvingKeyView& key,
 
 base::Result<Prepared> prepare(const ProvingKeyView& key, const PrepareOptions& options,
                                const Job& job) {
-  const std::uint64_t analysis_bytes = analysis_bytes_of(key, options);
+  const std::uint64_t analysis_bytes = analysis_bytes_of(key, options.c, options.examples.size());
   if (analysis_bytes > options.memory_bytes) {
     if (options.examples.empty()) return Prepared{};
     return base::Error{
@@ -246,7 +246,7 @@ base::Result<Prepared> prepare(const ProvingKeyView& key, const PrepareOptions& 
   const std::uint64_t memory_bytes = options.memory_bytes - analysis_bytes;
   std::optional<double> cost_without;
   if (!options.examples.empty()) {
-    ZKP_TRY(cost_without, cost_without_examples(key, options.c, memory_bytes));
+    ZKP_TRY(cost_without, cost_without_examples(key, options));
   }
   if (job.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
   ZKP_TRY(const Structure structure, structure_of(key, options.c, options.examples));
