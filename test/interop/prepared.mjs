@@ -173,8 +173,25 @@ async function checkReferences({ otherWitness }) {
   await check("prepare says if references save nothing, and is silent without any", () => {
     const other = batch("other.json", ...full(40));
     assert.match(prepare("--wasm", wasm, ...named(unlike)).stdout, /shows little padding/);
-    assert.match(prepare("--wasm", wasm, ...named(unlike, other)).stdout, /too little in common/);
+    assert.match(prepare("--wasm", wasm, ...named(unlike, other)).stdout, /too little padding in common/);
     assert.doesNotMatch(prepare("--wasm", wasm).stdout, /reference/);
+  });
+
+  await check("prepare checks references with the .r1cs", () => {
+    const source = readFileSync(circuitPath("padded"), "utf8");
+    writeFileSync(file("stale.circom"), source.replace("3 ** 100", "3 ** 101"));
+    compileCircuit(file("stale.circom"));
+    const [stale, itsWitness] = ["stale_js/stale.wasm", "stale.wtns"].map(file);
+    const command = ["zkey", "prepare", zkey, "--r1cs", r1cs, "--json"];
+    const { error } = JSON.parse(zkp(...command, "--wasm", stale, ...named(first)).stdout);
+    assert.match(error.message, /first\.json: .*constraint.*padded\.r1cs may be of different circuits/);
+    assert.deepEqual([error.reason, error.subject], ["mismatch", "wasm"]);
+
+    zkpOk("wtns", "calculate", stale, first, itsWitness);
+    const answer = JSON.parse(zkpOk(...command, ...named(itsWitness)));
+    assert.match(JSON.stringify(answer.warnings), /stale\.wtns.*may gain less than predicted/);
+    assert.equal(answer.size_bytes, readFileSync(cache).length);
+    assert.ok(answer.saving > 0.3 && answer.saving < 1);
   });
 
   await check("prepare names the reference that is wrong, and keeps the earlier cache", () => {
@@ -189,6 +206,7 @@ async function checkReferences({ otherWitness }) {
       [asSecond(file("broken.json")), /broken\.json/, "wrong_input", "inputs"],
       [asSecond(batch("refused.json", 13)), /refused\.json: /, "unsatisfied", "inputs"],
       [asSecond(file("absent.json")), /absent\.json/, "missing_file", "inputs"],
+      [asSecond(r1cs), /padded\.r1cs: .*A reference is a file of inputs or a witness/, "wrong_file"],
       [asSecond(file("cut.wtns")), /cut\.wtns/, "damaged_file", "wtns"],
       [asSecond(otherWitness), /prepared\.wtns: the witness has \d+ values/, "mismatch", "wtns"],
     ]) {
@@ -196,7 +214,8 @@ async function checkReferences({ otherWitness }) {
       const { error } = JSON.parse(stdout);
       assert.notEqual(status, 0);
       assert.match(error.message, message);
-      if (reason) assert.deepEqual([error.reason, error.subject], [reason, subject]);
+      if (reason) assert.equal(error.reason, reason);
+      if (subject) assert.equal(error.subject, subject);
       assert.ok(readFileSync(cache).equals(before));
     }
   });

@@ -9,6 +9,7 @@
 #include "apps/zkp/curve_tools.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/network_names.h"
+#include "apps/zkp/references.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/client/uploads.h"
@@ -107,11 +108,13 @@ base::Result<std::vector<UserFile>> open_references(const CircuitOptions& option
                     options.zkey, system)};
   }
   ZKP_TRY_FILE(const auto program, options.wasm, engine::read_program(uploads.at("wasm").bytes()));
+  ReferenceReader reader(program->curve(), program.get(), environment);
+  if (uploads.contains("r1cs"))
+    ZKP_CHECK(reader.check_with(uploads.at("r1cs").bytes(), options.r1cs));
   for (const std::string& path : options.references) {
-    ZKP_TRY(UserFile file, UserFile::open(path, Kind::json));
-    ZKP_TRY(const auto inputs, read_input_file(program->curve(), file, path));
-    ZKP_CHECK(
-        about_file(path, engine::calculate_witness(*program, inputs, engine_options(environment))));
+    ZKP_TRY(UserFile file, advise_on_wrong_kind(UserFile::open(path, Kind::json),
+                                                "A network takes only inputs as references"));
+    ZKP_CHECK(reader.calculate(file, path));
     references.push_back(std::move(file));
   }
   return references;

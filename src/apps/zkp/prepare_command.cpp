@@ -4,7 +4,7 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
-#include "apps/zkp/witness_files.h"
+#include "apps/zkp/references.h"
 #include "base/os/resources.h"
 #include "prover/engine/prepared.h"
 #include "statement/proof_systems.h"
@@ -36,40 +36,27 @@ base::Result<std::unique_ptr<const prover::WitnessProgram>> read_program(
   return program;
 }
 
-// A pipe can be read only once. It is taken for inputs if there is a program for them.
-bool is_witness_file(const std::string& path, bool has_program) {
-  std::error_code unknown;
-  if (path == "-" || !std::filesystem::is_regular_file(path, unknown)) return !has_program;
-  const auto kind = files::kind_of_file(path);
-  return kind.ok() && *kind == Kind::wtns;
-}
-
-// Reads a witness, or calculates it from the circuit's inputs. `program` may be null.
-base::Result<prover::circuit::Witness> read_reference(const std::string& path,
-                                                      const prover::LoadedKey& key,
-                                                      const prover::WitnessProgram* program,
-                                                      const Environment& environment) {
-  const prover::Curve& curve = prover::engine::curve_of_file(key.file());
-  if (is_witness_file(path, program != nullptr)) {
-    ZKP_TRY(auto file, UserFile::open(path, Kind::wtns));
-    ZKP_TRY(auto witness, read_witness_file(curve, std::move(file), path));
-    ZKP_CHECK(about_file(path, prover::engine::check_reference(key, witness)));
-    return witness;
+base::Result<std::vector<prover::circuit::Witness>> read_references(
+    const PrepareArguments& arguments, const prover::LoadedKey& key,
+    const prover::engine::Preparation& preparation, const Environment& environment) {
+  std::vector<prover::circuit::Witness> references;
+  if (arguments.references.empty()) return references;
+  ReferenceReader reader(prover::engine::curve_of_file(key.file()), preparation.program,
+                         environment);
+  // The constraints take about as much memory as their file.
+  if (const auto& r1cs = preparation.constraints;
+      r1cs && r1cs->size() <= preparation.memory_bytes / 2) {
+    ZKP_CHECK(reader.check_with(*r1cs, arguments.r1cs));
   }
-  ZKP_TRY(const auto file, UserFile::open_json(path, base::Subject::inputs));
-  ZKP_TRY(const auto inputs, read_input_file(curve, file, path));
-  if (program == nullptr) {
-    return base::Error{
-        base::ErrorCode::invalid_argument,
-        fmt::format("{}: add --wasm, which calculates the witness of these inputs", path)}
-        .with(base::Reason::wrong_arguments, base::Subject::wasm);
+  for (const std::string& path : arguments.references) {
+    ZKP_TRY(references.emplace_back(), reader.read(path, key));
   }
-  return about_file(
-      path, prover::engine::calculate_witness(*program, inputs, engine_options(environment)));
+  return references;
 }
 
 void say_what_references_save(const PrepareArguments& arguments, double saved, std::FILE* stream) {
   if (arguments.references.empty()) return;
+  report("saving", saved);
   constexpr double kNoticeable = 0.05;
   std::string saving = fmt::format(
       "The reference saves about {:.0f} % of the time of a proof whose witness is like it",
@@ -78,7 +65,7 @@ void say_what_references_save(const PrepareArguments& arguments, double saved, s
     saving = arguments.references.size() == 1
                  ? "The reference shows little padding, so it may save nothing. Several references "
                    "of different users give a better estimate"
-                 : "The references have too little in common to save time";
+                 : "The references have too little padding in common to save time";
   }
   say_as_zkp(stream, {saving, "The cache reveals the reference. It must not be anybody's secret"});
 }
@@ -106,17 +93,15 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
                engine::load_key(zkey.bytes(), arguments.threads, statement::kGroth16));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
   ZKP_TRY(const auto program, read_program(arguments.wasm, *key));
-  std::vector<prover::circuit::Witness> references;
-  for (const std::string& reference : arguments.references) {
-    ZKP_TRY(references.emplace_back(), read_reference(reference, *key, program.get(), environment));
-  }
-  engine::Preparation preparation{
-      .program = program.get(), .references = references, .memory_bytes = arguments.memory_bytes()};
+  engine::Preparation preparation{.program = program.get(),
+                                  .memory_bytes = arguments.memory_bytes()};
   std::optional<UserFile> r1cs;
   if (!arguments.r1cs.empty()) {
     ZKP_TRY(r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
     preparation.constraints = r1cs->bytes();
   }
+  ZKP_TRY(const auto references, read_references(arguments, *key, preparation, environment));
+  preparation.references = references;
   ProgressLine progress("prepare");
   const auto cache = engine::prepare(
       *key, preparation,
@@ -135,6 +120,7 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
   ZKP_CHECK(out.save({cache->file.bytes}));
   say_as_zkp(out.messages(),
              {fmt::format("{}: {:.1f} MiB", path, double(cache->file.bytes.size()) / (1 << 20))});
+  report("size_bytes", cache->file.bytes.size());
   say_what_references_save(arguments, cache->saved_by_references, out.messages());
   constexpr std::size_t kEmptyCacheBytes = 1024;
   if (cache->file.bytes.size() < kEmptyCacheBytes) {
@@ -147,7 +133,7 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
         fmt::format(
             "{} is not in the cache, and remains interpreted: {}", arguments.wasm,
             program->inputs_are_wires()
-                ? "it cannot be unrolled"
+                ? "it cannot be unrolled, at least within the memory limit"
                 : "not all of its inputs are in the witness, which a cache must not choose"));
   }
   return {};
