@@ -15,7 +15,7 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 // longer but does not fail.
 std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads) {
   // These sizes in bytes were measured with `zkp bench groth16`.
-  constexpr std::uint64_t kProgram = 15 << 20;
+  constexpr std::uint64_t kProgram = 18 << 20;
   // Each thread needs its stack, small allocations, and scratch memory for the backend.
   constexpr std::uint64_t kThread = 3 << 19;
   constexpr std::uint64_t kWiresPerThread = 512;  // With fewer wires, some threads are idle.
@@ -35,7 +35,9 @@ std::uint64_t predicted_memory_bytes(const KeySizes& sizes, std::size_t threads)
   std::ranges::sort(parts, std::greater{});
   const std::size_t at_once = parts_overlap(domain, threads) ? std::min(threads, parts.size()) : 1;
   const std::uint64_t busy_threads = std::min<std::uint64_t>(threads, wires / kWiresPerThread + 1);
-  return kProgram + key + witness +
+  // malloc keeps some of the memory that earlier parts and proofs have freed.
+  const std::uint64_t kept = std::min<std::uint64_t>(5 * witness, 32 << 20);
+  return kProgram + key + witness + kept +
          busy_threads * (kThread + curve::msm_buffer_bytes(base::to_size(wires))) +
          std::accumulate(parts.begin(), parts.begin() + static_cast<std::ptrdiff_t>(at_once),
                          std::uint64_t{0});
