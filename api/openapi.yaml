@@ -138,7 +138,7 @@ info:
 
     - References of a version: 32. Beyond it: 422. They count as files of the project.
 
-    - One reference, also unpacked: as the body of a task. Beyond it: 413.
+    - One reference, also unpacked: 5 MiB (`ZKP_MAX_BODY_KIB`). Beyond it: 413.
 
     - Public signals: 8,192. Beyond it: 422.
 
