@@ -12,6 +12,7 @@
 #include "apps/zkp/references.h"
 #include "apps/zkp/task_result.h"
 #include "apps/zkp/witness_files.h"
+#include "base/os/resources.h"
 #include "cli/client/uploads.h"
 #include "cli/views/views.h"
 #include "statement/references.h"
@@ -109,8 +110,10 @@ base::Result<std::vector<UserFile>> open_references(const CircuitOptions& option
   }
   ZKP_TRY_FILE(const auto program, options.wasm, engine::read_program(uploads.at("wasm").bytes()));
   ReferenceReader reader(program->curve(), program.get(), environment);
-  if (uploads.contains("r1cs"))
-    ZKP_CHECK(reader.check_with(uploads.at("r1cs").bytes(), options.r1cs));
+  if (uploads.contains("r1cs")) {
+    ZKP_CHECK(reader.check_with(uploads.at("r1cs").bytes(), options.r1cs,
+                                base::usable_resources().memory_bytes));
+  }
   for (const std::string& path : options.references) {
     ZKP_TRY(UserFile file, advise_on_wrong_kind(UserFile::open(path, Kind::json),
                                                 "A network takes only inputs as references"));

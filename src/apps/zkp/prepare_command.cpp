@@ -43,10 +43,9 @@ base::Result<std::vector<prover::circuit::Witness>> read_references(
   if (arguments.references.empty()) return references;
   ReferenceReader reader(prover::engine::curve_of_file(key.file()), preparation.program,
                          environment);
-  // The constraints take about as much memory as their file.
-  if (const auto& r1cs = preparation.constraints;
-      r1cs && r1cs->size() <= preparation.memory_bytes / 2) {
-    ZKP_CHECK(reader.check_with(*r1cs, arguments.r1cs));
+  if (preparation.constraints) {
+    ZKP_CHECK(
+        reader.check_with(*preparation.constraints, arguments.r1cs, preparation.memory_bytes));
   }
   for (const std::string& path : arguments.references) {
     ZKP_TRY(references.emplace_back(), reader.read(path, key));

@@ -10,7 +10,9 @@ namespace zkp::apps {
 
 using prover::circuit::Witness;
 
-base::Status ReferenceReader::check_with(base::ByteView r1cs, const std::string& path) {
+base::Status ReferenceReader::check_with(base::ByteView r1cs, const std::string& path,
+                                         std::uint64_t memory_bytes) {
+  if (r1cs.size() > memory_bytes / 2) return {};  // It takes about as much memory as its file.
   ZKP_TRY_FILE(constraints_, path, tools_of(curve_).witnesses().read_constraints(r1cs));
   r1cs_path_ = path;
   return {};
@@ -49,7 +51,7 @@ base::Result<Witness> ReferenceReader::calculate(const UserFile& inputs,
 base::Result<Witness> ReferenceReader::read(const std::string& path,
                                             const prover::LoadedKey& key) const {
   std::error_code unknown;
-  const bool is_pipe = path == "-" || !std::filesystem::is_regular_file(path, unknown);
+  const bool is_pipe = path == "-" || std::filesystem::is_other(path, unknown);
   // A pipe can be read only once, so its kind must be decided before it is read.
   bool is_witness = program_ == nullptr;
   if (!is_pipe) {
@@ -59,9 +61,10 @@ base::Result<Witness> ReferenceReader::read(const std::string& path,
   auto opened = is_witness ? UserFile::open(path, Kind::wtns)
                            : UserFile::open_json(path, base::Subject::inputs);
   ZKP_TRY(UserFile file,
-          advise_on_wrong_kind(std::move(opened),
-                               is_pipe ? "A pipe must have inputs with --wasm, and else a witness"
-                                       : "A reference is a file of inputs or a witness"));
+          advise_on_wrong_kind(
+              std::move(opened),
+              is_pipe ? "With --wasm, a pipe must contain inputs, and without it a witness"
+                      : "A reference is a file of inputs or a witness"));
   if (!is_witness) return calculate(file, path);
 
   ZKP_TRY(Witness witness, read_witness_file(curve_, std::move(file), path));

@@ -16,8 +16,9 @@ class ReferenceReader {
                   const Environment& environment)
       : curve_(curve), program_(program), environment_(environment) {}
 
-  // Makes the reader also check all later references with this constraint system.
-  base::Status check_with(base::ByteView r1cs, const std::string& path);
+  // Makes the reader also check all later references with this constraint system, unless that
+  // would take more than half of this memory.
+  base::Status check_with(base::ByteView r1cs, const std::string& path, std::uint64_t memory_bytes);
 
   // Calculates the witness of a file of inputs. If the program accepts them and the constraints do
   // not, the two are of different circuits, which is an error.

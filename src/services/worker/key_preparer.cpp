@@ -188,7 +188,9 @@ void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
   const std::lock_guard lock(mutex_);
   running_.reset();
   key.is_preparing = false;
-  if (status.ok()) {
+  if (status.ok() && basis > key.best) {  // A refuted cache has ruled it out at the last moment.
+    deps_.files.remove_derived(name_of(key, basis));
+  } else if (status.ok()) {
     key.in_use = basis;
   } else if (was_stopped) {
     key.proofs_left = options_.after_proofs;

@@ -78,6 +78,7 @@ class TextProver final : public prover::Prover {
     if (!base::as_text(cache.bytes).starts_with(key.text + ":")) {
       return base::Error{base::ErrorCode::data_loss, "it is of another key"};
     }
+    if (before_use) std::exchange(before_use, {})();
     key.cache_bytes = cache.bytes.size();
     key.is_refuted = false;
     return {};
@@ -87,6 +88,7 @@ class TextProver final : public prover::Prover {
   std::atomic<bool> is_slow = false;        // While it is true, references exceed their time.
   mutable std::atomic<std::uint64_t> begun = 0, steps = 0, memory_bytes = 0, threads = 0;
   mutable std::atomic<int> niceness = 0;
+  mutable std::function<void()> before_use;  // The next use_cache() calls this.
 };
 
 class KeyPreparerTest : public testing::Test {
@@ -405,6 +407,19 @@ TEST_F(KeyPreparerTest, ARefutedCacheStopsThePreparationWithReferences) {
   prover.keeps_running = false;
   finish();
   prove_slowly(kProofs, with(kOne));
+  EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
+}
+
+TEST_F(KeyPreparerTest, ARefutedCacheRulesOutOneThatIsJustFinished) {
+  options.max_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  prove_slowly(kProofs, r1cs);
+  const TextProver::Key& key = load("a", with(kOne));
+  prover.before_use = [&] {
+    key.is_refuted = true;
+    cache->preparer().count_proof(digest_of("a"), with(kOne));
+  };
+  prove_slowly(kProofs + 1, with(kOne));
   EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
 }
 
