@@ -323,7 +323,9 @@ struct Adder {
                                           std::uint8_t bit) {
     Coordinate<1> x, y;
     Group::load(points, x, y);
-    return canonical(carried(negated_where(bits_of(negate, bit), y)));
+    // One coefficient of y in G2 can be 0, whose negation is p and must be reduced.
+    const Coordinate<2> at_most_p = carried(negated_where(bits_of(negate, bit), y));
+    return canonical(at_most_p);
   }
 
   // Runs the second pass. With s = slope / 4 and all coordinates divided by 16, the sum is
