@@ -79,7 +79,8 @@ class Slots : public testing::Test {
   std::pair<std::size_t, std::size_t> work_of(const StoredKey& stored,
                                               const circuit::Witness& witness) {
     CountingRunner msms;
-    Prover prover(key_, witness, Values::witness, {kernels(), random_, {}, {}, &stored.prepared},
+    const ProvingKeyView view = key_;
+    Prover prover(view, witness, Values::witness, {kernels(), random_, {}, {}, &stored.prepared},
                   msms);
     EXPECT_TRUE(prover.add_msms().ok());
     EXPECT_TRUE(verify(key_.verifying, {}, prover.blinded_proof().value()).valid);
@@ -152,7 +153,8 @@ TEST_F(Slots, WithoutAnExampleTheRowsOfBitsThatAreZeroDropOut) {
   EXPECT_EQ(stored.prepared.reference->rows, RowReference::a);
   const circuit::Witness witness = witness_of(values);
   CountingRunner msms;
-  Prover prover(key, witness, Values::witness, {kernels(), random_, {}, {}, &stored.prepared},
+  const ProvingKeyView view = key;
+  Prover prover(view, witness, Values::witness, {kernels(), random_, {}, {}, &stored.prepared},
                 msms);
   ASSERT_TRUE(prover.add_msms().ok());
   EXPECT_TRUE(verify(key.verifying, {}, prover.blinded_proof().value()).valid);
