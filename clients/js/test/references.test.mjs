@@ -179,7 +179,6 @@ test("an option of the wrong type is named, wherever proofs are made", async () 
     [{ references: [FIRST, null] }, /^references\[1\]: expected .* inputs, or a file, got Null$/],
     [{ references: [Promise.resolve(FIRST)] }, /^references\[0\]: .* got Promise$/],
     [{ references: [{ type: "mem" }] }, /^references\[0\]: .* without its content$/],
-    [{ reference: FIRST }, /^expected an array in references, got the option reference$/],
     [{ cache: true }, /^cache: expected a path, .* got Boolean$/],
     [{ onSaving: 1 }, /^expected a function in onSaving, got Number$/],
   ]) {

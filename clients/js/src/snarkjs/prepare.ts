@@ -46,7 +46,6 @@ function checkOptions(options: PrepareOptions): void {
       throw new TypeError(`expected a function in ${name}, got ${classOf(options[name])}`);
     }
   }
-  if ("reference" in options) throw new TypeError("expected an array in references, got the option reference");
   const unusable = ONLY_FOR_NEW_CACHES.find((name) => options[name] !== undefined);
   if (options.cache !== undefined && unusable) {
     const message = `${unusable} is for making a cache, so it cannot be combined with cache`;
