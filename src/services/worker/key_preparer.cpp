@@ -188,7 +188,9 @@ void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
   const std::lock_guard lock(mutex_);
   running_.reset();
   key.is_preparing = false;
-  if (status.ok() && basis > key.best) {  // A refuted cache has ruled it out at the last moment.
+  if (status.ok() && basis > key.best) {
+    // A refuted cache has ruled this one out at the last moment. The loaded key has it until the
+    // next cache replaces it, which is safe because each proof is verified.
     deps_.files.remove_derived(name_of(key, basis));
   } else if (status.ok()) {
     key.in_use = basis;
