@@ -16,6 +16,7 @@ constexpr std::size_t kMaxWaiting = 4096;
 constexpr std::size_t kMaxInBatch = 256;
 constexpr std::size_t kMaxBytesInBatch = 8 << 20;
 constexpr int kMaxTries = 3;
+constexpr std::chrono::milliseconds kFirstRetry{50};
 constexpr std::chrono::milliseconds kFirstReconnect{50}, kLongestReconnect{1000};
 
 // Each transaction ends with kObeyReadOnly and kAwaitStandby. kObeyReadOnly makes the commit fail
@@ -30,6 +31,13 @@ constexpr Query kAwaitStandby{
     "await_standby",
     "SELECT FROM leadership WHERE pg_current_xact_id_if_assigned() IS NULL FOR KEY SHARE"};
 
+// Waits before the next try of a call that the server has rolled back. An immediate retry can lock
+// the same row again before the other transaction of a deadlock wakes up, which repeats the
+// deadlock.
+void pause_before_retry(int failed_tries) {
+  std::this_thread::sleep_for(failed_tries * failed_tries * kFirstRetry);
+}
+
 }  // namespace
 
 base::Result<Rows> run_separately(Pool& pool, const Query& query, const Params& params) {
@@ -42,6 +50,7 @@ base::Result<Rows> run_separately(Pool& pool, const Query& query, const Params& 
       Connection::Outcome outcome = connection.transact(steps, deadline);
       if (!outcome.error) return std::move(outcome.rows.front());
       if (!outcome.may_retry || tries == kMaxTries) return *std::move(outcome.error);
+      pause_before_retry(tries);
     }
   });
 }
@@ -165,7 +174,10 @@ void Writer::execute(Batch batch) {
       return;
     }
     Job& refused = batch[*outcome.failed_step];
-    if (outcome.may_retry && ++refused.tries < kMaxTries) continue;
+    if (outcome.may_retry && ++refused.tries < kMaxTries) {
+      pause_before_retry(refused.tries);
+      continue;
+    }
     refused.done.set_value(*std::move(outcome.error));
     batch.erase(batch.begin() + static_cast<std::ptrdiff_t>(*outcome.failed_step));
   }

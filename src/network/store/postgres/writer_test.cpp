@@ -11,18 +11,30 @@ using base::ErrorCode;
 using testing::HasSubstr;
 
 constexpr Query kInsert{"insert", "INSERT INTO numbers VALUES ($1) RETURNING number"};
-// Locks row 1, then row 2.
-constexpr Query kTouchBoth{
-    "touch_both",
-    "WITH one AS (SELECT FROM numbers WHERE number = 1 FOR UPDATE) UPDATE numbers SET touched = "
-    "touched + 1 WHERE number = 2 AND EXISTS (SELECT FROM one)"};
+// Counts its tries, and takes the advisory locks 2, 1 and 3 in this order.
+constexpr Query kLockThree{
+    "lock_three",
+    "DO $$ BEGIN PERFORM nextval('tries'); PERFORM pg_advisory_xact_lock(2); "
+    "PERFORM pg_advisory_xact_lock(1); PERFORM pg_advisory_xact_lock(3); END $$"};
+// Fails with the code of a deadlock until 20 ms after its first try, like a call whose rival needs
+// that long to wake up. A sequence keeps the time, because it survives a rollback.
+constexpr Query kSlowRival{
+    "slow_rival",
+    "DO $$ DECLARE now_us bigint := extract(epoch FROM clock_timestamp()) * 1000000; BEGIN "
+    "IF nextval('tries') = 1 THEN PERFORM setval('first_try_us', now_us); END IF; "
+    "IF now_us < (SELECT last_value FROM first_try_us) + 20000 THEN RAISE deadlock_detected; "
+    "END IF; END $$"};
+constexpr Query kEndlessDeadlock{
+    "endless_deadlock", "DO $$ BEGIN PERFORM nextval('tries'); RAISE deadlock_detected; END $$"};
 constexpr Query kEcho{"echo", "SELECT $1::text"};
 constexpr Query kGate{"gate", "SELECT pg_advisory_xact_lock(1)"};
 
 class WriterTest : public PostgresTest {
  protected:
   WriterTest() {
-    run(*outsider_, "CREATE TABLE numbers (number bigint UNIQUE, touched bigint DEFAULT 0)");
+    run(*outsider_,
+        "CREATE TABLE numbers (number bigint UNIQUE); CREATE SEQUENCE tries; CREATE SEQUENCE "
+        "first_try_us");
     options_.call_timeout = std::chrono::seconds(20);
     writer_ = std::make_unique<Writer>(options_);
   }
@@ -52,6 +64,7 @@ class WriterTest : public PostgresTest {
     return done;
   }
   std::int64_t count() { return number("SELECT count(*) FROM numbers"); }
+  std::int64_t tries() { return number("SELECT last_value FROM tries"); }
 
   std::unique_ptr<Writer> writer_;
 };
@@ -90,18 +103,41 @@ TEST_F(WriterTest, CallsThatRunAloneHaveTheirOwnTransaction) {
   EXPECT_EQ(number("SELECT count(DISTINCT xmin::text) FROM numbers WHERE number IN (2, 3)"), 2);
 }
 
+// The result does not depend on which process runs first. The writer closes the cycle, so its one
+// search for a deadlock finds it. The server hands an advisory lock to the first in the queue,
+// while the lock of a row goes to whoever comes first after its release.
 TEST_F(WriterTest, RetriesAfterADeadlock) {
+  const auto gate = connect();
+  run(*gate, "BEGIN; SELECT pg_advisory_xact_lock(1)");
+  run(*outsider_, "BEGIN; SET LOCAL deadlock_timeout = '1h'; SELECT pg_advisory_xact_lock(3)");
+  {
+    const std::jthread caller([&] { EXPECT_TRUE(writer_->run({&kLockThree, {}}).ok()); });
+    EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
+    const std::jthread rival([&] { run(*outsider_, "SELECT pg_advisory_xact_lock(2); COMMIT"); });
+    EXPECT_TRUE(base::eventually([&] {
+      return number(
+                 "SELECT count(*) FROM pg_locks JOIN pg_database ON database = oid WHERE datname "
+                 "= current_database() AND NOT granted") == 2;
+    }));
+    run(*gate, "COMMIT");
+  }
+  EXPECT_EQ(tries(), 2);
+}
+
+TEST_F(WriterTest, GivesTheRivalOfADeadlockTimeToGoOn) {
+  EXPECT_TRUE(writer_->run({&kSlowRival, {}}).ok());
+  EXPECT_EQ(tries(), 2);
+
+  run(*outsider_, "ALTER SEQUENCE tries RESTART");
+  Pool pool(options_);
+  EXPECT_TRUE(run_separately(pool, kSlowRival, {}).ok());
+  EXPECT_EQ(tries(), 2);
+}
+
+TEST_F(WriterTest, GivesUpAfterThreeDeadlocks) {
+  EXPECT_EQ(code_of(writer_->run({&kEndlessDeadlock, {}})), ErrorCode::unavailable);
+  EXPECT_EQ(tries(), 3);
   EXPECT_TRUE(insert(1).ok());
-  EXPECT_TRUE(insert(2).ok());
-  // PostgreSQL cancels the transaction whose deadlock_timeout ends first: the writer's.
-  run(*outsider_,
-      "BEGIN; SET LOCAL deadlock_timeout = '60s'; UPDATE numbers SET touched = 10 WHERE number = "
-      "2");
-  std::jthread batch([&] { EXPECT_TRUE(writer_->run({&kTouchBoth, {}}).ok()); });
-  EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
-  run(*outsider_, "UPDATE numbers SET touched = 10 WHERE number = 1; COMMIT");
-  batch.join();
-  EXPECT_EQ(number("SELECT sum(touched)::bigint FROM numbers"), 21);
 }
 
 TEST_F(WriterTest, Reconnects) {
