@@ -174,14 +174,15 @@ TEST_F(FaultsTest, AHangingServerIsUnavailable) {
                           "SELECT pid FROM pg_stat_activity WHERE datname = "
                           "current_database() AND application_name <> 'test'");
   for (int i = 0; i < rows.count(); ++i) backends.push_back(static_cast<pid_t>(rows.number(i, 0)));
+  // The backend that checked the schema can end at any moment.
+  std::erase_if(backends, [](pid_t backend) { return ::kill(backend, SIGSTOP) != 0; });
   EXPECT_GE(backends.size(), 2U);
-  for (const pid_t backend : backends) ASSERT_EQ(::kill(backend, SIGSTOP), 0);
   const auto start = std::chrono::steady_clock::now();
   EXPECT_EQ(code_of(store->tasks().submit(submission(), kNoLimit)), ErrorCode::unavailable);
   EXPECT_GE(std::chrono::steady_clock::now() - start, options_.call_timeout);
   EXPECT_EQ(code_of(store->tasks().counts()), ErrorCode::unavailable);
   EXPECT_TRUE(store->tasks().submit(submission(), kNoLimit).ok()) << "on a new connection";
-  for (const pid_t backend : backends) EXPECT_EQ(::kill(backend, SIGCONT), 0);
+  for (const pid_t backend : backends) ::kill(backend, SIGCONT);
 }
 
 TEST_F(FaultsTest, ASilentServerIsUnavailable) {

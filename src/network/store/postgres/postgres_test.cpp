@@ -280,7 +280,6 @@ TEST_F(PostgresTest, FailCircuitWaitsForSubmissionsAndFailsTheirTasks) {
 class LostAnswerTest : public PostgresTest {
  protected:
   LostAnswerTest() {
-    options_.call_timeout = 300ms;
     run(*outsider_, R"(
       CREATE FUNCTION forget_time() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
         PERFORM set_config('statement_timeout', '0', true), set_config('lock_timeout', '0', true);
@@ -294,12 +293,19 @@ class LostAnswerTest : public PostgresTest {
       CREATE CONSTRAINT TRIGGER wait_at_the_end AFTER INSERT OR UPDATE ON tasks
       DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION wait_at_the_end();)");
   }
-  // Makes a call whose response is lost, and lets the server commit it.
+  // Makes a call whose response is lost, and lets the server commit it. The call goes through a
+  // store with a short timeout, and is repeated if that ends it before its commit begins.
   template <class Ask>
   void lose_answer(Ask ask) {
+    PostgresOptions impatient = options_;
+    impatient.call_timeout = 300ms;
     run(*outsider_, "BEGIN; SELECT pg_advisory_xact_lock(1)");
-    EXPECT_EQ(code_of(ask()), ErrorCode::unavailable);
-    EXPECT_TRUE(somebody_waits());
+    EXPECT_TRUE(base::eventually([&] {
+      const auto store = open_postgres_store(impatient);
+      if (!store) return false;
+      EXPECT_EQ(code_of(ask(**store)), ErrorCode::unavailable);
+      return somebody_waits();
+    }));
     run(*outsider_, "COMMIT");
     EXPECT_TRUE(base::eventually([&] {
       return number(
@@ -367,7 +373,8 @@ TEST_F(LostAnswerTest, ARepeatedClaimReturnsTheInputs) {
   const Submission wanted = submission();
   ok(store->tasks().submit(wanted, kNoLimit));
   ok(store->circuits().publish_circuit(kOld, circuit()));
-  lose_answer([&] { return claim_one(*store, kOld, wanted.id, {1}, {"worker-1"}, now_); });
+  lose_answer(
+      [&](Store& other) { return claim_one(other, kOld, wanted.id, {1}, {"worker-1"}, now_); });
   EXPECT_EQ(ok(claim_one(*store, kOld, wanted.id, {1}, {"worker-2"}, now_)), std::nullopt);
   EXPECT_EQ(ok(claim_one(*store, kOld, wanted.id, {1}, {"worker-1"}, now_)), wanted.sealed_inputs);
 }
@@ -376,7 +383,7 @@ TEST_F(LostAnswerTest, ARepeatedSubmissionReturnsTheFirstTask) {
   const auto store = open();
   Submission wanted = submission();
   wanted.idempotency_key = "key";
-  lose_answer([&] { return store->tasks().submit(wanted, kNoLimit); });
+  lose_answer([&](Store& other) { return other.tasks().submit(wanted, kNoLimit); });
   Submission again = submission();
   again.idempotency_key = "key";
   const Submitted submitted = ok(store->tasks().submit(again, kNoLimit));

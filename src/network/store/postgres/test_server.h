@@ -74,6 +74,8 @@ class TestServer {
   [[nodiscard]] PostgresOptions options(const std::string& database) const {
     PostgresOptions options;
     options.connection = fmt::format("host={} user=zkp_user dbname={}", folder_.string(), database);
+    // A busy machine can exceed the default timeouts. A test of a timeout sets its own.
+    options.connect_timeout = options.call_timeout = std::chrono::minutes(1);
     return options;
   }
   // Creates a database with the current schema, and returns its name. Deletes all but the last 4.

@@ -31,11 +31,15 @@ constexpr Query kAwaitStandby{
     "await_standby",
     "SELECT FROM leadership WHERE pg_current_xact_id_if_assigned() IS NULL FOR KEY SHARE"};
 
-// Waits before the next try of a call that the server has rolled back. An immediate retry can lock
-// the same row again before the other transaction of a deadlock wakes up, which repeats the
-// deadlock.
-void pause_before_retry(int failed_tries) {
-  std::this_thread::sleep_for(failed_tries * failed_tries * kFirstRetry);
+// Waits for the next try of a call that the server has rolled back. Returns false at once if no try
+// or no time is left. An immediate retry can lock the same row again before the other transaction
+// of a deadlock wakes up, which repeats the deadlock.
+bool await_retry(int failed_tries, std::chrono::steady_clock::time_point deadline) {
+  const auto retry_at =
+      std::chrono::steady_clock::now() + failed_tries * failed_tries * kFirstRetry;
+  if (failed_tries == kMaxTries || retry_at >= deadline) return false;
+  std::this_thread::sleep_until(retry_at);
+  return true;
 }
 
 }  // namespace
@@ -49,8 +53,7 @@ base::Result<Rows> run_separately(Pool& pool, const Query& query, const Params& 
     for (int tries = 1;; ++tries) {
       Connection::Outcome outcome = connection.transact(steps, deadline);
       if (!outcome.error) return std::move(outcome.rows.front());
-      if (!outcome.may_retry || tries == kMaxTries) return *std::move(outcome.error);
-      pause_before_retry(tries);
+      if (!outcome.may_retry || !await_retry(tries, deadline)) return *std::move(outcome.error);
     }
   });
 }
@@ -174,10 +177,7 @@ void Writer::execute(Batch batch) {
       return;
     }
     Job& refused = batch[*outcome.failed_step];
-    if (outcome.may_retry && ++refused.tries < kMaxTries) {
-      pause_before_retry(refused.tries);
-      continue;
-    }
+    if (outcome.may_retry && await_retry(++refused.tries, deadline)) continue;
     refused.done.set_value(*std::move(outcome.error));
     batch.erase(batch.begin() + static_cast<std::ptrdiff_t>(*outcome.failed_step));
   }

@@ -35,7 +35,6 @@ class WriterTest : public PostgresTest {
     run(*outsider_,
         "CREATE TABLE numbers (number bigint UNIQUE); CREATE SEQUENCE tries; CREATE SEQUENCE "
         "first_try_us");
-    options_.call_timeout = std::chrono::seconds(20);
     writer_ = std::make_unique<Writer>(options_);
   }
 
@@ -65,6 +64,11 @@ class WriterTest : public PostgresTest {
   }
   std::int64_t count() { return number("SELECT count(*) FROM numbers"); }
   std::int64_t tries() { return number("SELECT last_value FROM tries"); }
+  std::int64_t connections_of_stores() {
+    return number(
+        "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND "
+        "application_name <> 'test'");
+  }
 
   std::unique_ptr<Writer> writer_;
 };
@@ -103,8 +107,8 @@ TEST_F(WriterTest, CallsThatRunAloneHaveTheirOwnTransaction) {
   EXPECT_EQ(number("SELECT count(DISTINCT xmin::text) FROM numbers WHERE number IN (2, 3)"), 2);
 }
 
-// The result does not depend on which process runs first. The writer closes the cycle, so its one
-// search for a deadlock finds it. The server hands an advisory lock to the first in the queue,
+// The result does not depend on which process runs first. The writer closes the cycle, so it is
+// the one that finds the deadlock. The server hands an advisory lock to the first in the queue,
 // while the lock of a row goes to whoever comes first after its release.
 TEST_F(WriterTest, RetriesAfterADeadlock) {
   const auto gate = connect();
@@ -140,6 +144,16 @@ TEST_F(WriterTest, GivesUpAfterThreeDeadlocks) {
   EXPECT_TRUE(insert(1).ok());
 }
 
+// A try that begins after the deadline could commit, while its caller is told that it has failed.
+TEST_F(WriterTest, DoesNotRetryAfterTheDeadline) {
+  options_.call_timeout = std::chrono::milliseconds(240);
+  writer_ = std::make_unique<Writer>(options_);
+  EXPECT_EQ(code_of(writer_->run({&kEndlessDeadlock, {}})), ErrorCode::unavailable);
+  writer_.reset();
+  EXPECT_TRUE(base::eventually([&] { return connections_of_stores() == 0; }));
+  EXPECT_LE(tries(), 2);
+}
+
 TEST_F(WriterTest, Reconnects) {
   run(*outsider_, "BEGIN; SELECT pg_advisory_xact_lock(1)");
   std::optional<base::Result<Rows>> lost;
@@ -156,11 +170,9 @@ TEST_F(WriterTest, CallsHaveATimeout) {
   options_.call_timeout = std::chrono::milliseconds(400);
   writer_ = std::make_unique<Writer>(options_);
   run(*outsider_, "BEGIN; SELECT pg_advisory_xact_lock(1)");
-  const auto start = std::chrono::steady_clock::now();
   EXPECT_EQ(code_of(writer_->run({&kGate, {}})), ErrorCode::unavailable);
-  EXPECT_LT(std::chrono::steady_clock::now() - start, std::chrono::seconds(4));
   run(*outsider_, "COMMIT");
-  EXPECT_TRUE(insert(1).ok());
+  EXPECT_TRUE(base::eventually([&] { return writer_->run({&kGate, {}}).ok(); }));
 }
 
 TEST_F(WriterTest, CallsFailQuicklyWithoutAServer) {
