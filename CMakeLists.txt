@@ -7,10 +7,7 @@ option(ZKP_TESTS "Build the tests and benchmarks" OFF)
 set(ZKP_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize takes them; empty for none")
 option(ZKP_COVERAGE "Instrument for gcovr" OFF)
 set(ZKP_FUZZ OFF CACHE STRING "ON builds the fuzz targets (Clang). GUIDED also instruments the code, so that fuzzing finds its way")
-set(ZKP_CURVES bn254)  # Each has a folder in src/prover/curves.
-if(EMSCRIPTEN)  # src/bindings/wasm casts keys and programs to the types of the first curve.
-  list(GET ZKP_CURVES 0 ZKP_CURVES)
-endif()
+set(ZKP_CURVES "bn254;bls12_381" CACHE STRING "The curves: folders in src/prover/curves. The first is the default")
 option(ZKP_EMULATE_IFMA "For tests: run the kernels for AVX-512 IFMA on any CPU, slowly" OFF)
 
 if(NOT CMAKE_SYSTEM_NAME MATCHES "^(Linux|Emscripten)$")

@@ -1490,6 +1490,9 @@ components:
     ProofSystem:
       description: That of the key (.zkey). Built-in circuits have groth16
       enum: [groth16, plonk, fflonk]
+    Curve:
+      description: That of the key, as snarkjs names it. Built-in circuits have bn128, which is BN254
+      enum: [bn128, bls12381]
     Groth16Proof:
       type: object
       required: [pi_a, pi_b, pi_c, protocol]
@@ -1719,6 +1722,7 @@ components:
         verified: {type: boolean}
         circuit: {type: string, description: "The circuit whose key was used, such as vote@1"}
         proof_system: {$ref: "#/components/schemas/ProofSystem"}
+        curve: {$ref: "#/components/schemas/Curve"}
         reason: {type: string}
         key_warnings: {$ref: "#/components/schemas/KeyWarnings"}
     KeyWarnings:
@@ -1777,8 +1781,8 @@ components:
           type: object
           description: >-
             Only for registered circuits, and not in lists of circuits. A JSON Schema of the inputs. Numbers must be
-            from 0 to r - 1, where r is the order of BN254's scalar field. snarkjs reduces other numbers, but this API
-            refuses them. Lists may also be nested in another way, as in snarkjs. The witness program contains only
+            from 0 to r - 1, where r is the order of the curve's scalar field. Other numbers are reduced, as in
+            snarkjs. Lists may also be nested in another way, as in snarkjs. The witness program contains only
             hashes of the names. The names and dimensions come from the first registration with an example or a .sym
             file, and are then final. Until then, the names come from the first task whose inputs fit; before this
             task, there is only a description. For circuits with more than 1024 inputs, the schema allows any object,
@@ -1790,6 +1794,7 @@ components:
           description: Only for registered circuits on trial. The latest failed task
           $ref: "#/components/schemas/Task"
         proof_system: {$ref: "#/components/schemas/ProofSystem"}
+        curve: {$ref: "#/components/schemas/Curve"}
         constraint_count: {type: integer}
         circuit_digest:
           description: Of the constraint system. Missing if the circuit was registered without it
@@ -1970,7 +1975,9 @@ components:
               kernels: {type: string}
               memory_bytes: {type: integer, description: For proofs and keys}
               proof_systems:
-                description: It gets tasks of these only. Empty until it has connected to the leader
+                description: >-
+                  It gets tasks of these only. A name without a curve, unlike groth16/bls12-381, stands for BN254.
+                  Empty until it has connected to the leader
                 type: array
                 items: {type: string}
               reason: {type: string, description: Why it is in quarantine}

@@ -1,4 +1,4 @@
-# zkp_module(NAME [PER_CURVE] [WASM names ...] [DEPS modules and libraries ...] [TEST_DEPS libraries ...])
+# zkp_module(NAME [PER_CURVE | FIRST_CURVE] [EACH_CURVE names ...] [WASM names ...] [DEPS modules and libraries ...] [TEST_DEPS libraries ...])
 #
 # NAME is a folder below src/, such as prover/field, and becomes the static library zkp_prover_field.
 # Files of the folder are picked up by suffix:
@@ -9,6 +9,9 @@
 #   x_fuzz.cpp   a fuzz target each, prover_field_x_fuzz; x_fuzz.seeds/ beside it is its first corpus
 # PER_CURVE: the module can use the types of a curve. Sources that mention ZKP_CURVE are compiled for each curve of ZKP_CURVES,
 # and the others only for the first one (src/prover/curves/curve_constants.h). Tests of any module get the first curve.
+# FIRST_CURVE: the module can use the types of the first curve, and is compiled only for that one.
+# EACH_CURVE: the tests and fuzz targets with these names, such as msm_test, are also built for each further curve. The names of
+# their programs begin with the curve's.
 # WASM: only the sources with these names are compiled to WebAssembly.
 # TEST_DEPS: libraries of the tests and benchmarks alone.
 # In a release build the prover is compiled with -O3, and other modules with -O1. Tests and debug builds are compiled with -O1
@@ -27,7 +30,7 @@ endif()
 function(zkp_register_tests program module)
   # The search for uses of a stack frame after its return is slowest in arithmetic. The tests of the proof systems do it there.
   set(variables "")
-  if(module MATCHES "^prover/(backend|curve|field|poly)$")
+  if(module MATCHES "^prover/(backend|curve|field|poly)( |$)")
     set(variables ASAN_OPTIONS=path_list_prepend:detect_stack_use_after_return=0)
   endif()
   foreach(part RANGE 3)
@@ -111,7 +114,7 @@ function(zkp_compile_per_curve library module)
 endfunction()
 
 function(zkp_module module)
-  cmake_parse_arguments(ARG "PER_CURVE" "" "WASM;DEPS;TEST_DEPS" ${ARGN})
+  cmake_parse_arguments(ARG "PER_CURVE;FIRST_CURVE" "" "EACH_CURVE;WASM;DEPS;TEST_DEPS" ${ARGN})
   set(folder ${PROJECT_SOURCE_DIR}/src/${module})
   zkp_targets(library ${module})
   string(REPLACE "/" "_" name ${module})
@@ -160,17 +163,10 @@ function(zkp_module module)
     target_compile_options(${library} PRIVATE ${level})
     if(ARG_PER_CURVE)
       zkp_compile_per_curve(${library} ${module})
+    elseif(ARG_FIRST_CURVE)
+      target_compile_definitions(${library} PRIVATE ${ZKP_FIRST_CURVE})
     endif()
     zkp_precompile(${library})
-  endif()
-
-  if(tests)
-    add_executable(${name}_test ${tests})
-    target_link_libraries(${name}_test PRIVATE ${library} GTest::gmock GTest::gtest_main ${ZKP_RAPIDCHECK} ${test_dependencies})
-    target_compile_definitions(${name}_test PRIVATE ${ZKP_FIRST_CURVE})
-    target_compile_options(${name}_test PRIVATE ${test_level} ${ZKP_TEST_LINES})
-    zkp_precompile(${name}_test TEST)
-    zkp_register_tests(${name}_test ${module})
   endif()
 
   foreach(source ${benchmarks})
@@ -183,19 +179,39 @@ function(zkp_module module)
     add_dependencies(benchmarks ${name}_${stem})
   endforeach()
 
-  if(ZKP_FUZZ)
+  if(NOT ZKP_FUZZ)
+    set(fuzzers)
+  endif()
+  foreach(curve ${ZKP_CURVES})
+    set(program ${name})
+    set(label ${module})
+    if(NOT curve STREQUAL first_curve)
+      set(program ${curve}_${name})
+      set(label "${module} on ${curve}")
+      list(JOIN ARG_EACH_CURVE "|" names)
+      list(FILTER tests INCLUDE REGEX "/(${names})\\.cpp$")
+      list(FILTER fuzzers INCLUDE REGEX "/(${names})\\.cpp$")
+    endif()
+    if(tests)
+      add_executable(${program}_test ${tests})
+      target_link_libraries(${program}_test PRIVATE ${library} GTest::gmock GTest::gtest_main ${ZKP_RAPIDCHECK} ${test_dependencies})
+      target_compile_definitions(${program}_test PRIVATE ZKP_CURVE=${curve})
+      target_compile_options(${program}_test PRIVATE ${test_level} ${ZKP_TEST_LINES})
+      zkp_precompile(${program}_test TEST)
+      zkp_register_tests(${program}_test ${label})
+    endif()
     foreach(source ${fuzzers})
       get_filename_component(stem ${source} NAME_WE)
-      add_executable(${name}_${stem} ${source})
-      target_link_libraries(${name}_${stem} PRIVATE ${library} ${test_dependencies})
-      target_compile_definitions(${name}_${stem} PRIVATE ${ZKP_FIRST_CURVE})
-      target_compile_options(${name}_${stem} PRIVATE ${level})
-      zkp_precompile(${name}_${stem})
-      target_link_options(${name}_${stem} PRIVATE -fsanitize=fuzzer)
-      set_target_properties(${name}_${stem} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/fuzz)
-      zkp_register_seeds(${name}_${stem} ${module} ${folder}/${stem}.seeds)
+      add_executable(${program}_${stem} ${source})
+      target_link_libraries(${program}_${stem} PRIVATE ${library} ${test_dependencies})
+      target_compile_definitions(${program}_${stem} PRIVATE ZKP_CURVE=${curve})
+      target_compile_options(${program}_${stem} PRIVATE ${level})
+      zkp_precompile(${program}_${stem})
+      target_link_options(${program}_${stem} PRIVATE -fsanitize=fuzzer)
+      set_target_properties(${program}_${stem} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/fuzz)
+      zkp_register_seeds(${program}_${stem} ${label} ${folder}/${stem}.seeds)
     endforeach()
-  endif()
+  endforeach()
 endfunction()
 
 # zkp_program(NAME DEPS modules ...): the program of src/apps/NAME. The name of its target begins with zkp.

@@ -11,12 +11,12 @@ zkp_module(statement DEPS base nlohmann_json::nlohmann_json)
 
 # The prover, which knows nothing of the network.
 zkp_module(prover DEPS base/os statement)  # the interfaces that the services use
-zkp_module(prover/curves)
+zkp_module(prover/curves DEPS base)
 list(JOIN ZKP_CURVES , curve_list)
 target_compile_definitions(zkp_prover_curves INTERFACE ZKP_CURVE_LIST=${curve_list})
 zkp_module(prover/field PER_CURVE DEPS base/os prover/curves)
 zkp_module(prover/backend/emulated)  # for tests: a header that replaces the compiler's
-zkp_module(prover/backend PER_CURVE DEPS prover/field)
+zkp_module(prover/backend PER_CURVE EACH_CURVE kernels_test kernels_fuzz DEPS prover/field)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   set_source_files_properties(prover/backend/adx.cpp PROPERTIES
     COMPILE_OPTIONS "-mbmi2;-madx" SKIP_PRECOMPILE_HEADERS ON)
@@ -47,8 +47,11 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   endif()
 endif()
 zkp_module(prover/parallel DEPS base/os TBB::tbb)
-zkp_module(prover/curve PER_CURVE DEPS prover/backend prover/parallel)
-zkp_module(prover/poly PER_CURVE DEPS prover/curve)
+zkp_module(prover/curve PER_CURVE
+  EACH_CURVE batch_adder_test batch_adder_fuzz msm_fuzz pairing_test pairing_fuzz pairing_kernels_test point_test
+             scale_test short_scalar_test subgroup_batch_test table_msm_test
+  DEPS prover/backend prover/parallel)
+zkp_module(prover/poly PER_CURVE EACH_CURVE domain_test domain_fuzz DEPS prover/curve)
 zkp_module(prover/msm PER_CURVE DEPS prover/curve)
 zkp_module(prover/job DEPS prover/backend)
 zkp_module(prover/values DEPS prover/field)
@@ -61,7 +64,7 @@ zkp_module(prover/witness/machine PER_CURVE DEPS prover/witness/wasm)
 zkp_module(prover/witness/unrolled PER_CURVE DEPS prover/witness/machine)
 zkp_module(prover/witness PER_CURVE DEPS prover/witness/unrolled
   TEST_DEPS prover/formats prover/circuit/catalogue prover/witness/saved)
-zkp_module(prover/solidity DEPS base/json)
+zkp_module(prover/solidity DEPS base/json prover/field)
 file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.ejs)
 zkp_texts(prover/solidity templates.h templates ${templates})
 zkp_module(prover/digest DEPS prover/parallel)
@@ -69,12 +72,12 @@ target_include_directories(zkp_prover_digest SYSTEM PRIVATE ${ZKP_XXHASH})
 zkp_module(prover/safety DEPS base TEST_DEPS prover/engine prover/ceremony/powers prover/systems/groth16/ceremony)
 zkp_module(prover/safety/rules PER_CURVE DEPS prover/safety prover/formats prover/poly)
 zkp_module(prover/systems DEPS prover prover/digest prover/job prover/msm prover/safety prover/values)
-zkp_module(prover/systems/groth16 PER_CURVE DEPS prover/formats prover/job prover/poly prover/msm)
+zkp_module(prover/systems/groth16 PER_CURVE EACH_CURVE verify_test DEPS prover/formats prover/job prover/poly prover/msm)
 zkp_module(prover/systems/groth16/formats PER_CURVE DEPS prover/systems/groth16
   TEST_DEPS prover/systems/groth16/ceremony prover/solidity)
 zkp_module(prover/systems/groth16/private_proving PER_CURVE DEPS prover/systems prover/systems/groth16
   TEST_DEPS prover/systems/groth16/formats prover/circuit/catalogue)
-zkp_module(prover/systems/groth16/preparation PER_CURVE DEPS prover/systems/groth16)
+zkp_module(prover/systems/groth16/preparation PER_CURVE EACH_CURVE reference_test DEPS prover/systems/groth16)
 zkp_module(prover/systems/groth16/system PER_CURVE
   DEPS prover/safety/rules prover/systems/groth16/formats prover/systems/groth16/preparation
        prover/systems/groth16/private_proving
@@ -86,15 +89,14 @@ zkp_module(prover/systems/plonk PER_CURVE DEPS prover/systems/plonkish)
 zkp_module(prover/systems/fflonk PER_CURVE DEPS prover/systems/plonkish)
 zkp_module(prover/per_curve PER_CURVE DEPS prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk prover/witness)
 zkp_module(prover/engine DEPS prover/per_curve)
+set_source_files_properties(prover/engine/curves.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # The prover for other programs. cmake/libraries.cmake makes libraries of these, and of bindings/node.
 zkp_module(bindings DEPS files prover/engine)
 zkp_module(bindings/c DEPS bindings)
 target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 zkp_module(cli/output_files DEPS files)
-if(EMSCRIPTEN)
-  zkp_module(bindings/wasm PER_CURVE DEPS bindings/c prover/msm)
-else()
+if(NOT EMSCRIPTEN)
   zkp_module(bindings/rapidsnark DEPS bindings TEST_DEPS bindings/c)
   zkp_program(prover DEPS bindings/rapidsnark cli/output_files)
 endif()
@@ -145,7 +147,7 @@ endif()
 zkp_module(base/reloaded DEPS base/log base/os)
 
 # The rest of the prover: the circuits that come with the network, and what the services use.
-zkp_module(prover/circuit/catalogue PER_CURVE DEPS prover/circuit base/crypto base/json statement)
+zkp_module(prover/circuit/catalogue FIRST_CURVE DEPS prover/circuit base/crypto base/json statement)
 # Each family of circuits gives the same names to its parts.
 file(GLOB families CONFIGURE_DEPENDS prover/circuit/catalogue/*_family.cpp)
 set_source_files_properties(${families} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -26,7 +26,7 @@ const keyLinks = ({ verification_key: key, verifier }) =>
 
 const keyFacts = (circuit) =>
   facts([
-    ["Proof system", proofSystem(circuit.proof_system)],
+    ["Proof system", proofSystem(circuit.proof_system, circuit.curve)],
     ["Constraints", circuit.constraint_count && count(circuit.constraint_count)],
     ["Key", circuit.setup && h("span", {}, badge(circuit.setup), " ", setups[circuit.setup])],
     ["Warning", circuit.key_warnings?.map((warning) => `${warning}.`).join(" ")],

@@ -15,13 +15,13 @@ const tile = (name, content) =>
     content,
   );
 
-const registeredTile = ({ circuit_type: name, circuit, status, setup, proof_system: system, constraint_count: constraints }) =>
+const registeredTile = ({ circuit_type: name, circuit, status, setup, proof_system: system, curve, constraint_count: constraints }) =>
   tile(name, [
     h("p", { class: "row" }, badge(status), setup && badge(setup, `${setup} key`)),
     h(
       "p",
       { class: "quiet" },
-      [circuit, proofSystem(system), constraints && `${count(constraints)} constraints`].filter(Boolean).join(" · "),
+      [circuit, proofSystem(system, curve), constraints && `${count(constraints)} constraints`].filter(Boolean).join(" · "),
     ),
   ]);
 

@@ -37,4 +37,10 @@ export function time(text) {
 }
 
 const proofSystems = { groth16: "Groth16", plonk: "PLONK", fflonk: "FFLONK" };
-export const proofSystem = (name) => proofSystems[name] ?? name;
+// Workers name the curve after a slash, and circuits and proofs in a member of its own. BN254 is not shown.
+export function proofSystem(name, curve = "") {
+  if (!name) return name;
+  const [protocol, suffix = curve] = name.split("/");
+  const title = proofSystems[protocol] ?? protocol;
+  return /^bls12-?381$/.test(suffix) ? `${title} over BLS12-381` : title;
+}

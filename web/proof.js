@@ -40,7 +40,7 @@ export function proofView({ task, calldata, state, redraw }) {
     ]);
   }
   const key = task.verification_key;
-  return card(["Proof ", h("small", {}, proofSystem(proof.protocol))], { id: "proof" }, [
+  return card(["Proof ", h("small", {}, proofSystem(proof.protocol, proof.curve))], { id: "proof" }, [
     verification({ task, state, redraw }),
     part("proof.json", true, copyable("proof.json", JSON.stringify(proof, null, 1))),
     part("public.json", true, copyable("public.json", JSON.stringify(signals, null, 1))),

@@ -2,7 +2,7 @@
 // of what that contains, and the files of snarkjs that scripts name by their paths.
 //
 //   node clients/js/assemble.mjs FOLDER
-import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -18,12 +18,19 @@ mkdirSync(join(folder, "build"), { recursive: true });
 for (const name of readdirSync(dist).filter((name) => /^(snarkjs\.min|ejs|zkp-wasm.*|zkp-worker)\.js$/.test(name))) {
   cpSync(join(dist, name), join(folder, "build", name));
 }
+/** Tools know one template for each proof system, so it has the contracts of both curves. @param {string} system */
+function templateOf(system) {
+  const [forBn254, forBls] = ["", "_bls12381"].map((curve) => join(templates, `verifier_${system}${curve}.sol.ejs`));
+  const usual = readFileSync(forBn254, "utf8");
+  if (!existsSync(forBls)) return usual;
+  return `<% if (locals.curve == "bls12381") { -%>\n${readFileSync(forBls, "utf8")}<% } else { -%>\n${usual}<% } -%>\n`;
+}
 // Tools look for them in the package's folder, or beside the folder of require.resolve("snarkjs").
 for (const place of ["templates", "dist/templates"]) {
-  cpSync(templates, join(folder, place), {
-    recursive: true,
-    filter: (path) => path === templates || path.endsWith(".ejs"),
-  });
+  mkdirSync(join(folder, place), { recursive: true });
+  for (const system of ["groth16", "plonk", "fflonk"]) {
+    writeFileSync(join(folder, place, `verifier_${system}.sol.ejs`), templateOf(system));
+  }
 }
 writeFileSync(join(folder, "cli.js"), '#!/usr/bin/env node\nimport("./dist/cjs/cli.cjs");\n', { mode: 0o755 });
 writeFileSync(join(folder, "build/cli.cjs"), '#!/usr/bin/env node\nrequire("../dist/cjs/cli.cjs");\n', { mode: 0o755 });

@@ -15,7 +15,12 @@ import zopfli from "@gfx/zopfli";
 import { build } from "esbuild";
 
 const wasmFolder = process.env.ZKP_WASM_DIR || "../../build/wasm";
-const MODULES = { "zkp-wasm.js": "zkp.wasm", "zkp-wasm-relaxed.js": "zkp-relaxed.wasm" };
+const MODULES = {
+  "zkp-wasm.js": "zkp.wasm",
+  "zkp-wasm-relaxed.js": "zkp-relaxed.wasm",
+  "zkp-wasm-bls12381.js": "zkp-bls12_381.wasm",
+  "zkp-wasm-bls12381-relaxed.js": "zkp-bls12_381-relaxed.wasm",
+};
 const COMMANDS = ["zkp-commands.cjs", "zkp-commands.wasm"];
 const isAbsent = (name) => !existsSync(join(wasmFolder, name));
 const absent = [...Object.values(MODULES), ...COMMANDS].find(isAbsent);
@@ -111,8 +116,8 @@ const ejs = {
 };
 const browser = { ...forPages, entryPoints: ["src/browser/index.ts"], plugins: [ejs, modules] };
 await build({ ...browser, format: "esm", outfile: "dist/browser.js" });
-// Sites copy this file alone. So it contains the module that runs everywhere.
-const plugins = [ejs, leftBeside(/^#dist\/zkp-wasm-relaxed/)];
+// Sites copy this file alone. So it contains the module of BN254 that runs everywhere.
+const plugins = [ejs, leftBeside(/^#dist\/zkp-wasm-/)];
 const asScript = { plugins, format: "iife", globalName: "snarkjs", define: { "import.meta.url": "undefined" } };
 await build({ ...browser, ...asScript, outfile: "dist/snarkjs.min.js" });
 // In a plain script from another origin, import() knows no relative paths.

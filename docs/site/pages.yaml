@@ -5,6 +5,7 @@ navigation:
     quick-start: docs/guides/quick-start.md
     install: docs/guides/install.md
     circom: docs/guides/circom.md
+    curves: docs/guides/curves.md
     large-circuits: docs/guides/large-circuits.md
     ceremony: docs/guides/ceremony.md
     plonk: docs/PLONK.md

@@ -47,6 +47,7 @@ struct RegisteredKey {
   std::span<const statement::InputSignal> inputs = {};
   // The number of values that a witness must have. If it is 0, a witness's size is not checked.
   std::uint64_t wire_count = 0;
+  std::string_view proof_system = statement::kGroth16;
 };
 
 // What check_key() found out.
@@ -121,9 +122,10 @@ class Checker {
   // Returns a witness program's inputs, without names. Other files fail with invalid_argument.
   virtual base::Result<statement::InputSignals> inputs_of(base::ByteView program) const = 0;
   // Checks inputs for a registered circuit, as far as possible without running its program.
-  // `signals` is CheckedKey::inputs. Fails with invalid_argument and JSON pointers into the inputs.
-  virtual base::Result<CheckedInputs> check_inputs(
-      base::ByteView inputs, const statement::InputSignals& signals) const = 0;
+  // `signals` and `proof_system` are those of its CheckedKey. Fails with invalid_argument and JSON pointers into the inputs.
+  virtual base::Result<CheckedInputs> check_inputs(base::ByteView inputs,
+                                                   const statement::InputSignals& signals,
+                                                   std::string_view proof_system) const = 0;
   // Finds out which public signals a proof for these inputs has. For a registered circuit and
   // inputs of kind `signals`, only the public inputs are known, because its program does not run.
   // Takes as long as the calculation of the witness. Fails with invalid_argument for an unreadable
@@ -140,7 +142,10 @@ class Checker {
       const RegisteredKey& key) const = 0;
 
   // Returns the proof system that the header of a .zkey names. It does not check the key.
-  [[nodiscard]] virtual std::string_view proof_system_of(base::ByteView zkey) const = 0;
+  [[nodiscard]] virtual std::string proof_system_of(base::ByteView zkey) const = 0;
+  // Does the same for a verification key.
+  [[nodiscard]] virtual std::string proof_system_of(
+      std::string_view verification_key_json) const = 0;
   // Checks that the files are complete and belong together. The network uses only keys that pass.
   // Without the .r1cs, nobody can tell whether the key belongs to the circuit's source, so its
   // setup_kind is never `verified`. This may block for minutes, and can be cancelled. It fails with

@@ -7,7 +7,7 @@ import pytest
 from contracts import PROOFS, prove
 from integers import NotProved
 from signed_contracts import SIGNED_PROOFS, SignedProof
-from tracing import BACKENDS, SIGNED, Trace, trace
+from tracing import BACKENDS, CURVES, SIGNED, Trace, trace
 
 # `lowered` is for the pairing, which only AVX-512 IFMA has.
 CASES = [
@@ -18,9 +18,9 @@ CASES = [
 ]
 
 
-@pytest.fixture(scope="module")
-def traces(tmp_path_factory):
-    return {backend: trace(backend, tmp_path_factory.mktemp(backend)) for backend in BACKENDS}
+@pytest.fixture(scope="module", params=CURVES)
+def traces(request, tmp_path_factory):
+    return {backend: trace(request.param, backend, tmp_path_factory.mktemp(backend)) for backend in BACKENDS}
 
 
 def of_proof(traces, proof):
@@ -57,12 +57,12 @@ def test_gappa_fails_for_limbs_of_53_bits(rounding, minuend):
 )
 def test_fails_for_a_fault_in_the_source(tmp_path, fault, proof):
     with pytest.raises(NotProved):
-        prove(of_proof(trace("avx2fma", tmp_path, fault), proof)[-1])
+        prove(of_proof(trace("bn254", "avx2fma", tmp_path, fault), proof)[-1])
 
 
-@pytest.fixture(scope="module")
-def signed_traces(tmp_path_factory: pytest.TempPathFactory) -> list[Trace]:
-    return trace(SIGNED, tmp_path_factory.mktemp(SIGNED))
+@pytest.fixture(scope="module", params=CURVES)
+def signed_traces(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> list[Trace]:
+    return trace(request.param, SIGNED, tmp_path_factory.mktemp(SIGNED))
 
 
 @pytest.mark.parametrize("proof", SIGNED_PROOFS)
@@ -76,10 +76,10 @@ def test_signed_limbs_are_exact_up_to_their_bounds(signed_traces: list[Trace], p
 @pytest.mark.parametrize(
     ("fault", "proof"),
     [
-        (("signed_columns.h", "size + more > 8", "size + more > 9"), "signed_product"),
-        (("signed_slopes.h", "{{kRadix, kRadix - 1, kRadix - 1, kRadix - 1, -1}}", "{}"), "signed_x"),
+        (("signed_columns.h", "size + more > kRoom", "size + more > kRoom + 1"), "signed_product"),
+        (("signed_slopes.h", "all(zero(i))", "all(0 * zero(i))"), "signed_x"),
     ],
 )
 def test_signed_limbs_fail_for_a_fault_in_the_source(tmp_path: Path, fault: tuple[str, str, str], proof: str) -> None:
     with pytest.raises(NotProved):
-        prove(of_proof(trace(SIGNED, tmp_path, fault), proof)[-1], False, SIGNED_PROOFS, SignedProof)
+        prove(of_proof(trace("bn254", SIGNED, tmp_path, fault), proof)[-1], False, SIGNED_PROOFS, SignedProof)

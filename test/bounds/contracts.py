@@ -2,10 +2,11 @@
 
 Besides the goals here, each proof shows that no word overflows where that would matter (instructions.py).
 
-The types bound only values. Limbs other than the top one are of three kinds:
+The types bound only values. Limbs other than the top one are of four kinds:
   carried   below 2^52
   short     results of products and of negated_where(), and sums of a few carried limbs. Only these may be subtracted.
-  long      results of difference(). All functions that propagate carries accept them.
+  medium    results of difference(). shifted() accepts them.
+  long      results of shifted(). All functions that propagate carries accept them.
 """
 
 from instructions import Double, Machine
@@ -33,6 +34,7 @@ class Proof(Integers):
             self.short, self.long, self.column = (-(2**58), 2**58), (-(2**62), 2**62), (-(2**57), 2**57)
         else:
             self.short, self.long, self.column = (0, 2 * trace.loan), (0, 3 * 2**62), (0, 3 * 2**57)
+        self.medium = self.long[0] // 4, self.long[1] // 4
 
     def value(self, limbs):
         return sum(limb * (1 << self.bits * i) for i, limb in enumerate(limbs))
@@ -113,12 +115,18 @@ def carried(proof, bound, result_bound):
     proof.require_equal(proof.value(result), proof.value(a))
 
 
-def difference(proof, shift, a_bound, b_bound, result_bound):
-    kind = proof.carried if shift > 2 else proof.short
-    a, b = proof.number(kind, a_bound * proof.p), proof.number(kind, b_bound * proof.p)
+def difference(proof, a_bound, b_bound, result_bound):
+    a, b = proof.number(proof.short, a_bound * proof.p), proof.number(proof.short, b_bound * proof.p)
     result = proof.run(a, b)
-    proof.require_number(result, proof.long, result_bound)
-    proof.require_multiple("the result is congruent", proof.value(result) - (proof.value(a) - proof.value(b)) * 2**shift, proof.p)
+    proof.require_number(result, proof.medium, result_bound)
+    proof.require_multiple("the result is congruent", proof.value(result) - proof.value(a) + proof.value(b), proof.p)
+
+
+def shifted(proof: Proof, shift: int, bound: int) -> None:
+    a = proof.number(proof.medium, bound * proof.p)
+    result = proof.run(a)
+    proof.require_number(result, proof.long, bound << shift)
+    proof.require_equal(proof.value(result), proof.value(a) * 2**shift)
 
 
 def negated_where(proof, result_bound):
@@ -246,7 +254,7 @@ PROOFS = {
     function.__name__: (function, larger)
     for larger, functions in {
         "values": [carried, difference, negated_where, canonical, canonical_of_carried, reduced, product, fq2_product, lowered]
-        + [ntt_product, ntt_lane_product],
+        + [shifted, ntt_product, ntt_lane_product],
         "limbs": [wide_product, wide_square, ntt_short_product, ntt_reduced, ntt_cross],
     }.items()
     for function in functions

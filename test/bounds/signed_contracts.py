@@ -1,22 +1,25 @@
 """What the functions of signed_limbs.h, signed_products.h and signed_slopes.h need and promise. Bounds are in percent of p.
 
 Each result has the form that the next step takes as its input:
-  digits    limbs from 0 to 2^51 - 1 of a reduced coordinate
-  balanced  limbs within ±(2^50 + 16), and a top limb within the bound
-  lowered   limbs from 0 to 2^51 - 1 of a value below 2 p
+  digits    limbs from 0 to 2^d - 1 of a reduced coordinate, where d is 51 for five limbs and 48 for eight
+  balanced  limbs within ±(2^(d - 1) + 16), and a top limb within the bound
+  lowered   limbs from 0 to 2^d - 1 of a value below 2 p
 """
 
 from contracts import Proof
 from doubles import DoublesMachine, Real
 from integers import NotProved, Polynomial, polynomial
+from tracing import Trace
 
-BITS, COUNT = 51, 5
-MAX_DIGIT, MAX_BALANCED = 2**BITS - 1, 2**50 + 16
 Limbs = list[Real]
 
 
+def digit_bits(count: int) -> int:
+    return {5: 51, 8: 48}[count]
+
+
 def value(limbs: Limbs) -> Polynomial:
-    return polynomial(sum(limb.integer() * (1 << BITS * i) for i, limb in enumerate(limbs)))
+    return polynomial(sum(limb.integer() * (1 << digit_bits(len(limbs)) * i) for i, limb in enumerate(limbs)))
 
 
 def slices(bits: list[Polynomial], size: int) -> list[Polynomial]:
@@ -24,17 +27,20 @@ def slices(bits: list[Polynomial], size: int) -> list[Polynomial]:
 
 
 class SignedProof(Proof):
-    CONTROL_EXCESS = 16
-
-    @property
-    def top(self) -> int:
-        return self.p >> BITS * (COUNT - 1)
+    def __init__(self, trace: Trace, larger: str | None = None) -> None:
+        super().__init__(trace, larger)
+        self.digit_bits, self.word_bits = digit_bits(self.count), -(-self.p.bit_length() // 64) * 64
+        self.value_excess = 1 << 55 - self.digit_bits if larger else 1  # A double has room for 2^53.
+        self.top = self.p >> self.digit_bits * (self.count - 1)
+        self.divisor = 1 << self.digit_bits * self.count  # Products divide by this number.
+        self.excess = (1 << self.word_bits) // self.divisor
 
     def ranges(self, form: str | int) -> list[tuple[int, int]]:
         """`form` is "digits", "lowered", or the bound of balanced limbs."""
         if isinstance(form, str):
-            return [(0, MAX_DIGIT)] * (COUNT - 1) + [(0, self.top if form == "digits" else 2 * self.top - 1)]
-        return [(-MAX_BALANCED, MAX_BALANCED)] * (COUNT - 1) + [(-(self.top * form // 100), self.top * form // 100)]
+            return [(0, 2**self.digit_bits - 1)] * (self.count - 1) + [(0, self.top if form == "digits" else 2 * self.top - 1)]
+        lower, top = 2 ** (self.digit_bits - 1) + 16, self.top * form // 100
+        return [(-lower, lower)] * (self.count - 1) + [(-top, top)]
 
     def element(self, form: str | int) -> Limbs:
         *lower, (low, high) = self.ranges(form)
@@ -45,7 +51,7 @@ class SignedProof(Proof):
 
     def results(self, *inputs: list) -> list[Limbs]:
         outputs = self.run(*inputs)
-        return [outputs[at : at + COUNT] for at in range(0, len(outputs), COUNT)]
+        return [outputs[at : at + self.count] for at in range(0, len(outputs), self.count)]
 
     def require_element(self, limbs: Limbs, form: str | int, expected: Polynomial, factor: int = 1) -> None:
         """The limbs have this form, and their value times `factor` is congruent to `expected`."""
@@ -57,8 +63,8 @@ class SignedProof(Proof):
 
 
 def signed_from_words(proof: SignedProof) -> None:
-    bits = [proof.variable(0, 1) for _ in range(256)]
-    (number,) = slices(bits, 256)
+    bits = [proof.variable(0, 1) for _ in range(proof.word_bits)]
+    (number,) = slices(bits, proof.word_bits)
     proof.assume(proof.less(number, proof.p * proof.value_excess))
     (digits,) = proof.results(slices(bits, 64))
     proof.require_equal(value(digits), number)
@@ -67,37 +73,37 @@ def signed_from_words(proof: SignedProof) -> None:
 
 
 def signed_to_words(proof: SignedProof) -> None:
-    """For any digits, the words are right, and they are less than p unless the branch to canonical() is taken."""
-    bits = [proof.variable(0, 1) for _ in range(BITS * COUNT)]
-    words = proof.run([Real.of(digit * proof.value_excess) for digit in slices(bits, BITS)])
+    """For any digits of a value below 2 p, the words are right, and they are less than p unless the branch to canonical() is taken."""
+    bits = [proof.variable(0, 1) for _ in range(proof.p.bit_length() + 1)]
+    words = proof.run([Real.of(digit * proof.value_excess) for digit in slices(bits, proof.digit_bits)])
     for word, expected in zip(words, slices(bits, 64), strict=True):
-        proof.require_multiple("a word has its bits", word - expected, 2**256)
-    proof.require_within("the result is below p", slices(bits, 256)[0], 0, proof.p)
+        proof.require_multiple("a word has its bits", word - expected, 2**proof.word_bits)
+    proof.require_within("the result is below p", slices(bits, proof.word_bits)[0], 0, proof.p)
 
 
 def signed_rare_words(proof: SignedProof) -> None:
     """That branch converts the words to limbs of 52 bits and back. contracts.py proves canonical() between the two."""
-    bits = [proof.variable(0, 1) for _ in range(256)]
+    bits = [proof.variable(0, 1) for _ in range(proof.word_bits)]
     results = proof.run([word * proof.value_excess for word in slices(bits, 64)])
     for result, expected in zip(results, slices(bits, proof.bits) + slices(bits, 64), strict=True):
-        proof.require_multiple("a limb or word has its bits", result - expected, 2**256)
+        proof.require_multiple("a limb or word has its bits", result - expected, 2**proof.word_bits)
 
 
 def signed_product(proof: SignedProof, a_bound: int, b_bound: int, result_bound: int) -> None:
     a, b = proof.element(a_bound), proof.element(b_bound)
-    proof.require_element(proof.run(a, b), result_bound, value(a) * value(b), 2**255)
+    proof.require_element(proof.run(a, b), result_bound, value(a) * value(b), proof.divisor)
 
 
 def signed_square(proof: SignedProof, bound: int, result_bound: int) -> None:
     a = proof.element(bound)
-    proof.require_element(proof.run(a), result_bound, value(a) * value(a), 2**255)
+    proof.require_element(proof.run(a), result_bound, value(a) * value(a), proof.divisor)
 
 
 def signed_sum(proof: SignedProof, bound: int, result_bound: int, *factors: int) -> None:
     inputs = [proof.element(bound) for _ in range(4)]
     a, b, c, d = map(value, inputs)
     terms = (term * ((factor + 2**63) % 2**64 - 2**63) for term, factor in zip((a * b, c * d, a * a, c * c), factors, strict=True))
-    proof.require_element(proof.run(*inputs), result_bound, polynomial(sum(terms)), 2**255)
+    proof.require_element(proof.run(*inputs), result_bound, polynomial(sum(terms)), proof.divisor)
 
 
 def signed_multiple(proof: SignedProof, times: int, bound: int, result_bound: int) -> None:
@@ -120,14 +126,14 @@ def signed_chord(proof: SignedProof, opposite: int, run_bound: int, rise_bound: 
 def signed_tangent(proof: SignedProof, run_bound: int, x_bound: int) -> None:
     x, y = proof.element("digits"), proof.element("digits")
     run, tangent_x = proof.results(x, y)
-    proof.require_element(run, run_bound, value(y) * 4)
+    proof.require_element(run, run_bound, value(y) * 2 * proof.excess)
     proof.require_element(tangent_x, x_bound, value(x))
 
 
 def signed_x(proof: SignedProof, square_bound: int, to_sum_bound: int) -> None:
     x_a, x_b, square = proof.element("digits"), proof.element("digits"), proof.element(square_bound)
     x, to_sum = proof.results(x_a, x_b, square)
-    proof.require_element(x, "lowered", value(square) * 2 - value(x_a) - value(x_b))
+    proof.require_element(x, "lowered", value(square) * proof.excess - value(x_a) - value(x_b))
     proof.require_element(to_sum, to_sum_bound, value(x_a) - value(x))
 
 

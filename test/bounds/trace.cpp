@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -52,21 +53,24 @@ void trace(const char* proof, const Body& body) {
   std::printf(R"({"proof":"%s","modulus":%s,"limb_mask":%s,"loan":%s,"signed_carries":%d,)"
               R"("arguments":%s,"calls":[%s]})"
               "\n",
-              proof, json(Modulus::kValue.limb, kLimbs).c_str(), json(kLimbMask).c_str(),
-              json(kLoan.limb[1]).c_str(), kSignedCarries,
+              proof, json(Modulus::kValue.limb, Modulus::kLimbs).c_str(), json(kLimbMask).c_str(),
+              json(kLoan<Modulus::kLimbs>.limb[1]).c_str(), kSignedCarries,
               json(arguments.data(), arguments.size()).c_str(), traced::calls.c_str() + 1);
 }
 using Arguments = std::vector<std::uint64_t>;
 
-// Calls visit<N>() for each N up to Limit that is the largest with its kReduced<N>.
-template <unsigned Limit, unsigned N = 1, class Visit>
-void for_largest_products(const Visit& visit) {
-  if constexpr (N == Limit) {
-    visit.template operator()<N>();
-  } else {
-    if constexpr (kReduced<N> != kReduced<N + 1>) visit.template operator()<N>();
-    for_largest_products<Limit, N + 1>(visit);
+// Returns each number up to `limit` that is the largest with its bound_of_reduction().
+template <class M>
+Arguments largest_products(std::uint64_t limit) {
+  Arguments largest;
+  for (std::uint64_t first = 1; first <= limit; first = largest.back() + 1) {
+    const auto has_same_bound = [first](std::uint64_t times) {
+      return bound_of_reduction<M>(times) == bound_of_reduction<M>(first);
+    };
+    largest.push_back(
+        *std::ranges::partition_point(std::views::iota(first, limit + 1), has_same_bound) - 1);
   }
+  return largest;
 }
 
 template <class M, unsigned Bound>
@@ -84,27 +88,34 @@ void trace_canonical() {
   }
 }
 
-template <class M, unsigned Shift, unsigned A, unsigned B>
+template <class M, unsigned A, unsigned B>
 void trace_difference() {
   trace<M>("difference", [] {
     const auto a = input<Uncarried<M, A>>();
     const auto b = input<Uncarried<M, B>>();
-    return Arguments{Shift, A, B, output(difference<Shift>(a, b))};
+    return Arguments{A, B, output(difference(a, b))};
   });
 }
 
+// Most functions have the same instructions for all bounds. These get arguments with the bound 1,
+// and their proofs get the largest bound.
 template <class M>
 void trace_sums() {
-  trace<M>("carried",
-           [] { return Arguments{kMaxBound, output(carried(input<Uncarried<M, kMaxBound>>()))}; });
+  trace<M>("carried", [] {
+    output(carried(input<Uncarried<M, 1>>()));
+    return Arguments{M::kMaxBound, M::kMaxBound};
+  });
   trace<M>("negated_where", [] {
     const Mask mask = is_negative(broadcast(input_word()));
     return Arguments{output(negated_where(mask, input<Lanes<M, 1>>()))};
   });
-  trace_difference<M, 0, 1, kMaxBound - 1>();
-  trace_difference<M, 0, 4, 2>();
-  trace_difference<M, 2, 1, 1>();
-  trace_difference<M, 4, 1, 1>();
+  trace_difference<M, 1, std::min<std::uint64_t>(M::kMaxBound, UINT32_MAX) - 1>();
+  trace_difference<M, 4, 2>();
+  trace<M>("shifted", [] {
+    constexpr unsigned kShift = M::kSlack / 2;
+    output(shifted<kShift>(input<Uncarried<M, 1>>()));
+    return Arguments{kShift, M::kMaxBound >> kShift};
+  });
   []<unsigned... N>(std::integer_sequence<unsigned, N...>) {
     (trace_canonical<M, N + 1>(), ...);
   }(std::make_integer_sequence<unsigned, kMaxCanonicalBound>());
@@ -113,38 +124,42 @@ void trace_sums() {
 template <class M>
 void trace_products() {
   trace<M>("wide_product", [] {
-    const auto a = input<Uncarried<M, kMaxBound>>();
-    const auto b = input<Lanes<M, kMaxBound>>();
+    const auto a = input<Uncarried<M, 1>>();
+    const auto b = input<Lanes<M, 1>>();
     output(wide_product(factor_of(a), b).column);
-    return Arguments{kMaxBound};
+    return Arguments{M::kMaxBound};
   });
   trace<M>("wide_square", [] {
-    output(wide_square(input<Lanes<M, kMaxBound>>()).column);
-    return Arguments{kMaxBound};
+    output(wide_square(input<Lanes<M, 1>>()).column);
+    return Arguments{M::kMaxBound};
   });
-  for_largest_products<kMaxBound>([]<unsigned N> {
-    trace<M>("product", [] {
-      const auto a = input<Lanes<M, N>>();
+  for (const std::uint64_t times : largest_products<M>(M::kMaxBound)) {
+    trace<M>("product", [times] {
+      const auto a = input<Lanes<M, 1>>();
       const auto b = input<Lanes<M, 1>>();
-      return Arguments{N, output(product(a, b))};
+      output(product(a, b));
+      return Arguments{times, bound_of_reduction<M>(times)};
     });
-    trace<M>("reduced", [] {
-      Columns t;
+    trace<M>("reduced", [times] {
+      Columns<M::kLimbs> t;
       for (Vector& column : t.column) column = broadcast(input_word());
-      return Arguments{N, output(reduced<M, kReduced<N>>(t))};
+      output(reduced<M, 1>(t));
+      return Arguments{times, bound_of_reduction<M>(times)};
     });
-  });
+  }
 }
 
 void trace_fq2() {
-  for_largest_products<kMaxBound / 2>([]<unsigned N> {
-    trace<Modulus<curve_constants::FqParams>>("fq2_product", [] {
-      const Fq2Lanes<N> a{input<FqLanes<N>>(), input<FqLanes<N>>()};
+  for (const std::uint64_t times : largest_products<Fq>(Fq::kMaxBound / 2)) {
+    trace<Fq>("fq2_product", [times] {
+      const Fq2Lanes<1> a{input<FqLanes<1>>(), input<FqLanes<1>>()};
       const Fq2Lanes<1> b{input<FqLanes<1>>(), input<FqLanes<1>>()};
       const auto result = product(a, b);
-      return Arguments{N, kMaxBound / 2, output(result.c0), output(result.c1)};
+      const unsigned growth = bound_of_reduction<Fq>(times) - bound_of_reduction<Fq>(1);
+      return Arguments{times, Fq::kMaxBound / 2, output(result.c0) + growth,
+                       output(result.c1) + growth};
     });
-  });
+  }
 #if defined(__AVX512IFMA__)
   trace<Fq>("lowered", [] {
     return Arguments{kMaxLoweredBound, output(lowered(input<FqUncarried<kMaxLoweredBound>>()))};
@@ -191,8 +206,6 @@ void trace_ntt() {
 #endif
 
 #if defined(TRACE_SIGNED)
-static_assert(kFitsSignedLimbs);
-
 void input(Limbs& value) {
   for (Doubles& limb : value.limb) limb = {broadcast(input_word()).lanes};
 }

@@ -9,6 +9,7 @@ from pathlib import Path
 HERE = Path(__file__).parent
 SOURCE = HERE.parents[1] / "src"
 
+CURVES = ["bn254", "bls12_381"]
 # The macros by which lanes.h chooses a backend. simd128 has no NTT of its own.
 BACKENDS = {
     "avx2fma": ["TRACE_NTT"],
@@ -48,7 +49,7 @@ class Trace:
     calls: list[list]  # the name of an intrinsic, and its arguments
 
 
-def trace(backend: str, folder: Path, fault: tuple[str, str, str] | None = None) -> list[Trace]:
+def trace(curve: str, backend: str, folder: Path, fault: tuple[str, str, str] | None = None) -> list[Trace]:
     """`folder` gets the changed headers and the program. `fault` is a file, a text in it, and its replacement."""
     copies = folder / "prover/backend"
     copies.mkdir(parents=True)
@@ -62,7 +63,7 @@ def trace(backend: str, folder: Path, fault: tuple[str, str, str] | None = None)
             text = re.sub(pattern, replacement, text)
         (copies / file.name).write_text(text)
     program = folder / "trace"
-    options = [f"-D{macro}" for macro in ("ZKP_CURVE=bn254", *MACROS[backend])] + [f"-I{path}" for path in (folder, HERE, SOURCE)]
+    options = [f"-D{macro}" for macro in (f"ZKP_CURVE={curve}", *MACROS[backend])] + [f"-I{path}" for path in (folder, HERE, SOURCE)]
     subprocess.run(["clang++-19", "-std=c++20", *options, HERE / "trace.cpp", "-o", program], check=True)
     lines = subprocess.run([program], check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines()
     return [Trace(**json.loads(line)) for line in lines]

@@ -34,13 +34,13 @@ async function compare(url, { runs, firstBytes = [] }) {
 }
 
 export async function testKernels(test, browser) {
-  for (const backend of ["simd128", "relaxed"]) {
-    await test(`the kernels ${backend} agree with portable, with limbs at their bounds`, async (t) => {
+  for (const [curve, backend] of ["bn254", "bls12_381"].flatMap((name) => [[name, "simd128"], [name, "relaxed"]])) {
+    await test(`the kernels ${backend} for ${curve} agree with portable, with limbs at their bounds`, async (t) => {
       const site = await Site.start({ "/": folder });
       t.after(() => site.close());
       await browser.open(site.put("/page.html", `<!doctype html>${browser.tag}`));
       for (const [name, inputs] of Object.entries(TARGETS)) {
-        const tested = await browser.run(compare, `/${name}_fuzz-${backend}.wasm`, inputs);
+        const tested = await browser.run(compare, `/${name}_fuzz-${curve}-${backend}.wasm`, inputs);
         if (backend === "relaxed" && tested === "portable") return t.skip("this CPU has no FMA");
         assert.equal(tested, backend);
       }

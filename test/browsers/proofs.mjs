@@ -70,6 +70,18 @@ async function testLoading(test, browser) {
     }
   });
 
+  for (const [system, zkey, key] of [["groth16", "product", ""], ["plonk", "product_plonk", "plonk_"]]) {
+    await test(`a page that uses ${system} over BLS12-381 downloads only that curve's module, and its key once`, async (t) => {
+      const site = await startSite(t);
+      await openPage(browser, site);
+      const files = { wasm: "/data/bls12381/product.wasm", zkey: `/data/bls12381/${zkey}.zkey` };
+      await assertProves(browser, { ...PRODUCT, ...files, system, key: join(testdata, `bls12381/${key}verification_key.json`) });
+      assert.match(site.requests.filter(isModule).map(({ path }) => path).join(), /^\/zkp\/zkp-wasm-bls12381(-relaxed)?\.js$/);
+      assert.equal(downloadsOf(site, files.zkey), 1);
+      await assertProves(browser, PRODUCT);
+    });
+  }
+
   await test("an engine without relaxed SIMD gets the other module", async (t) => {
     const site = await startSite(t);
     await openPage(browser, site, () => {

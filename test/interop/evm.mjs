@@ -1,8 +1,8 @@
 // Compiles Solidity verifiers with solc, and runs them in an EVM. SOLC=FOLDER takes another version of the package solc.
 import { strict as assert } from "node:assert";
 import { createRequire } from "node:module";
-import { Chain, Common, Hardfork } from "@ethereumjs/common";
-import { EVM } from "@ethereumjs/evm";
+import { Common, Hardfork, Mainnet } from "@ethereumjs/common";
+import { createEVM } from "@ethereumjs/evm";
 
 const solc = createRequire(import.meta.url)(process.env.SOLC ?? "solc");
 const gasLimit = 30_000_000n;
@@ -44,12 +44,12 @@ export const absent = () => ({ returnValue: new Uint8Array(), executionGasUsed: 
 // `precompiles` replaces precompiled contracts by their numbers. Returns call(words, functionName), which gives the
 // function's boolean result and the gas of its execution. A call that reverts is an error.
 export async function deploy({ code, selectors }, { precompiles = {}, anySize = false } = {}) {
-  const evm = await EVM.create({
-    common: new Common({ chain: Chain.Mainnet, hardfork: Hardfork.Cancun }),
+  const evm = await createEVM({
+    common: new Common({ chain: Mainnet, hardfork: Hardfork.Prague }),
     allowUnlimitedContractSize: anySize,
     allowUnlimitedInitCodeSize: anySize,
   });
-  for (const [number, run] of Object.entries(precompiles)) evm.precompiles.set(number.padStart(40, "0"), run);
+  for (const [number, run] of Object.entries(precompiles)) evm.precompiles.set(Number(number).toString(16).padStart(40, "0"), run);
   // As each transaction does. Otherwise the first call of each would cost 2,500 gas more.
   for (const address of evm.precompiles.keys()) evm.journal.addAlwaysWarmAddress(address);
   const run = async (message) => {

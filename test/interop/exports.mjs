@@ -136,7 +136,8 @@ async function checkBellman() {
       [/another circuit/, "zkvi", file("open.zkey"), file("final.ptau"), file("circuit.zkey")],
       [/another ceremony/, "zkib", file("open.zkey"), file("2.mpcparams"), file("no.zkey")],
       [/want parameters .* got a proving key/, "zkbc", "bn128", file("circuit.zkey"), file("no")],
-      [/only the curve BN254/, "zkbc", "bls12381", file("0.mpcparams"), file("no")],
+      [/only the curves BN254/, "zkbc", "bls12377", file("0.mpcparams"), file("no")],
+      [/BN254/, "zkbc", "bls12381", file("0.mpcparams"), file("no")],
     ]) {
       assert.match(zkp(...args).stderr, cause);
     }

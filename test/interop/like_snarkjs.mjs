@@ -26,7 +26,7 @@ export async function checkLikeSnarkjs() {
     const { nowhere, ...verifiers } = alone;
     await checkVerdicts(verifiers, nowhere);
     await checkSystems(provers, alone, await checkFunctions(alone.program));
-    await checkOtherCurve(alone, withSnarkjs);
+    await checkOtherCurve(provers, withSnarkjs.program);
     await checkCurve(alone, withSnarkjs);
   } finally {
     process.env = environment;

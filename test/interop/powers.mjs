@@ -138,8 +138,8 @@ async function checkTurns() {
 async function checkRefusals() {
   await check("powersoftau names what is wrong, and writes nothing", () => {
     const out = at("refused.ptau");
-    assertRefuses(/use snarkjs for it/, "new", "bls12-381", "4", out);
-    assertRefuses(/use snarkjs for it/, "challenge", "contribute", "bls12381", at("second"), out);
+    assertRefuses(/only the curves BN254/, "new", "bls12-377", "4", out);
+    assertRefuses(/BLS12-381/, "challenge", "contribute", "bls12381", at("second"), out);
     assertRefuses(/1 to 28|1 - 28/, "new", "bn128", "29", out);
     assertRefuses(/was truncated/, "contribute", at("final_01.ptau"), out);
     assertRefuses(/has no points/, "prepare", "phase2", at("bare.ptau"), out);

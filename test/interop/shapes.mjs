@@ -6,7 +6,7 @@ import { circuitPath, compileCircuit, file, readJson, zkpOk } from "./tools.mjs"
 // Different numbers, from 0 to the largest.
 const numbers = (count) => Array.from({ length: count }, (_, i) => String((R - BigInt(i) ** 31n) % R));
 
-// A circuit is { name, source, inputs }.
+// A circuit is { name, source, inputs }, and may have the `prime` of another curve.
 export const fromFile = (name, inputs) => ({ name, source: readFileSync(circuitPath(name), "utf8"), inputs });
 const shape = (name, main, inputs) => ({ name, source: `${fromFile("shapes").source}component main ${main};\n`, inputs });
 
@@ -16,10 +16,10 @@ export const sums = (length) => shape(`sums_${length}`, `= Sums(${length})`, { u
 export const rounds = (count) => shape(`rounds_${count}`, `= Rounds(${count})`, { x: [1, 2] });
 
 // The path of prepared powers of tau. They are made once.
-export function powersOfTau(power) {
-  const [fresh, contributed, prepared] = ["fresh", "contributed", "prepared"].map((step) => file(`${step}_${power}.ptau`));
+export function powersOfTau(power, curve = "bn128") {
+  const [fresh, contributed, prepared] = ["fresh", "contributed", "prepared"].map((step) => file(`${step}_${curve}_${power}.ptau`));
   if (!existsSync(prepared)) {
-    zkpOk("powersoftau", "new", "bn128", String(power), fresh);
+    zkpOk("powersoftau", "new", curve, String(power), fresh);
     zkpOk("powersoftau", "contribute", fresh, contributed, "-e=some text");
     zkpOk("powersoftau", "prepare", "phase2", contributed, prepared);
   }
@@ -27,15 +27,15 @@ export function powersOfTau(power) {
 }
 
 // The paths of the circuit's constraints and witness. They are made once.
-function compiled({ name, source, inputs }) {
+function compiled({ name, source, inputs, prime = "bn128" }) {
   const path = (suffix) => file(`shape_${name}${suffix}`);
   if (!existsSync(path(".wtns"))) {
     writeFileSync(path(".circom"), source);
     writeFileSync(path(".json"), JSON.stringify(inputs));
-    compileCircuit(path(".circom"));
+    compileCircuit(path(".circom"), "--prime", prime);
     zkpOk("wtns", "calculate", path(`_js/shape_${name}.wasm`), path(".json"), path(".wtns"));
   }
-  return { r1cs: path(".r1cs"), wtns: path(".wtns") };
+  return { r1cs: path(".r1cs"), wtns: path(".wtns"), wasm: path(`_js/shape_${name}.wasm`), inputs: path(".json") };
 }
 
 // Lets zkp make a key and a proof. `paths` has the files, and the other members their contents.

@@ -78,7 +78,7 @@ export async function inScratchFolder(name, body) {
     await body();
   } finally {
     // snarkjs keeps worker threads in a global curve, which would keep the process alive.
-    if (globalThis.curve_bn128) await globalThis.curve_bn128.terminate();
+    for (const curve of [globalThis.curve_bn128, globalThis.curve_bls12381]) await curve?.terminate();
     rmSync(folder, { recursive: true, force: true });
   }
 }

@@ -1,8 +1,9 @@
 // The 38 command lines of snarkjs' tutorial: with zkp in its place, and with both programs taking turns.
 //
-//   ZKP=build/release/bin/zkp node test/interop/tutorial.mjs [--full]
+//   ZKP=build/release/bin/zkp node test/interop/tutorial.mjs [--full] [--bls12381]
 //
 // --full has the tutorial's sizes, 2^14 powers and 1,000 constraints. snarkjs then needs many minutes.
+// --bls12381 takes the other curve, which has no FFLONK, and for which snarkjs has no usable call data.
 import { strict as assert } from "node:assert";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -11,17 +12,18 @@ import { check, circuitPath, compileCircuit, file, here, runChecks, zkpProgram }
 
 const SMALL = { power: 6, constraints: 2 };
 const FULL = { power: 14, constraints: 1000 };
+const CURVE = process.argv.includes("--bls12381") ? "bls12381" : "bn128";
 const BEACON = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f 10";
 
 /** @typedef {[line: string, sameInBoth?: string]} Step the second is the output that involves no randomness */
 
 /** @param {number} power @returns {Step[]} */
 const phase1 = (power) => [
-  [`powersoftau new bn128 ${power} pot_0000.ptau -v`, "pot_0000.ptau"],
+  [`powersoftau new ${CURVE} ${power} pot_0000.ptau -v`, "pot_0000.ptau"],
   ['powersoftau contribute pot_0000.ptau pot_0001.ptau --name="The first" -v'],
   ['powersoftau contribute pot_0001.ptau pot_0002.ptau --name="The second" -v -e="a few words"'],
   ["powersoftau export challenge pot_0002.ptau challenge_0003", "challenge_0003"],
-  ['powersoftau challenge contribute bn128 challenge_0003 response_0003 -e="a few words"'],
+  [`powersoftau challenge contribute ${CURVE} challenge_0003 response_0003 -e="a few words"`],
   ['powersoftau import response pot_0002.ptau response_0003 pot_0003.ptau -n="The third"', "pot_0003.ptau"],
   ["powersoftau verify pot_0003.ptau"],
   [`powersoftau beacon pot_0003.ptau pot_beacon.ptau ${BEACON} -n="The beacon"`, "pot_beacon.ptau"],
@@ -44,7 +46,7 @@ const PHASE2 = [
   ['zkey contribute circuit_0000.zkey circuit_0001.zkey --name="The first" -v'],
   ['zkey contribute circuit_0001.zkey circuit_0002.zkey --name="The second" -v -e="other words"'],
   ["zkey export bellman circuit_0002.zkey challenge_phase2_0003", "challenge_phase2_0003"],
-  ['zkey bellman contribute bn128 challenge_phase2_0003 response_phase2_0003 -e="a few words"'],
+  [`zkey bellman contribute ${CURVE} challenge_phase2_0003 response_phase2_0003 -e="a few words"`],
   ['zkey import bellman circuit_0002.zkey response_phase2_0003 circuit_0003.zkey -n="The third"', "circuit_0003.zkey"],
   ["zkey verify circuit.r1cs pot_final.ptau circuit_0003.zkey"],
   [`zkey beacon circuit_0003.zkey circuit_final.zkey ${BEACON} -n="The beacon"`, "circuit_final.zkey"],
@@ -66,7 +68,7 @@ const proving = (system) => [
 const tutorial = (power) => [
   ...phase1(power),
   ...CIRCUIT,
-  ...["plonk", "fflonk"].flatMap((system) => [
+  ...(CURVE === "bn128" ? ["plonk", "fflonk"] : ["plonk"]).flatMap((system) => [
     /** @type {Step} */ ([`${system} setup circuit.r1cs pot_final.ptau circuit_final.zkey`, "circuit_final.zkey"]),
     ...proving(system),
   ]),
@@ -96,7 +98,7 @@ function withCircuit(constraints) {
   mkdirSync(file("tutorial"));
   writeFileSync(file("tutorial/circuit.circom"), source);
   writeFileSync(file("tutorial/input.json"), '{"a": "3", "b": "11"}');
-  compileCircuit(file("tutorial/circuit.circom"));
+  compileCircuit(file("tutorial/circuit.circom"), "--prime", CURVE);
   return (name) => {
     const folder = file(`tutorial-${name}`);
     cpSync(file("tutorial"), folder, { recursive: true });
@@ -111,13 +113,14 @@ async function checkTutorial({ power, constraints }) {
   const newFolder = withCircuit(constraints);
 
   await check("tutorial: these are the commands of snarkjs' README", () => {
-    const commandOf = (/** @type {string} */ line) => line.replace(/ (bn128|\S*[._]).*/, "");
+    const commandOf = (/** @type {string} */ line) => line.replace(/ (bn128|bls12381|\S*[._]).*/, "");
     const readme = readFileSync(join(here, "node_modules/snarkjs/README.md"), "utf8");
     const theirs = Array.from(readme.matchAll(/^snarkjs (?!is )(\w+ \w+ .*)/gm), ([, line]) => line).filter(
       (line) => !line.includes("--help"),
     );
     assert.equal(theirs.length, 38);
-    assert.deepEqual([...new Set(steps.map(([line]) => line))].map(commandOf).sort(), theirs.map(commandOf).sort());
+    const usable = theirs.filter((line) => CURVE === "bn128" || !line.startsWith("fflonk"));
+    assert.deepEqual([...new Set(steps.map(([line]) => line))].map(commandOf).sort(), usable.map(commandOf).sort());
   });
   await check("tutorial: with zkp alone", () => {
     const folder = newFolder("alone");
@@ -130,12 +133,12 @@ async function checkTutorial({ power, constraints }) {
     await check(`tutorial: in turns, ${first} first, with the same bytes and lines`, async () => {
       const folder = newFolder(first);
       for (const [index, step] of steps.entries()) {
-        if (index % 2 !== parity) runZkp(step[0], folder);
+        if (index % 2 !== parity || (CURVE !== "bn128" && step[0].includes("calldata"))) runZkp(step[0], folder);
         else await compare(step, folder);
       }
     });
   }
-  await checkOtherOutput(file("tutorial-alone"));
+  if (CURVE === "bn128") await checkOtherOutput(file("tutorial-alone"));
 }
 
 await runChecks("tutorial", () => checkTutorial(process.argv.includes("--full") ? FULL : SMALL));

@@ -1,5 +1,9 @@
-# Our side of the comparisons with @noble/curves.
-add_executable(zkp-calculator calculator.cpp)
-target_link_libraries(zkp-calculator PRIVATE zkp_prover_curve)
-target_compile_definitions(zkp-calculator PRIVATE ${ZKP_FIRST_CURVE})
-target_compile_options(zkp-calculator PRIVATE -O1)
+# Our side of the comparisons with @noble/curves: a program for each curve.
+add_custom_target(calculators)
+foreach(curve ${ZKP_CURVES})
+  add_executable(zkp-calculator-${curve} calculator.cpp)
+  target_link_libraries(zkp-calculator-${curve} PRIVATE zkp_prover_curve)
+  target_compile_definitions(zkp-calculator-${curve} PRIVATE ZKP_CURVE=${curve})
+  target_compile_options(zkp-calculator-${curve} PRIVATE -O1)
+  add_dependencies(calculators zkp-calculator-${curve})
+endforeach()

@@ -13,6 +13,7 @@
 #include "prover/curve/miller_loop.h"
 #include "prover/curve/msm.h"
 #include "prover/curve/scale.h"
+#include "prover/curve/subgroup.h"
 #include "prover/field/square_root.h"
 
 namespace zkp::prover::curve {
@@ -154,6 +155,10 @@ class Calculator {
     add(name + ".times", [](P a, Fr k) { return (J::from_affine(a) * k).to_affine(); });
     add(name + ".is_on_curve", [](P a) { return a.is_on_curve(); });
     add(name + ".is_in_subgroup", [](P a) { return is_in_subgroup(a); });
+    add(name + ".all_in_subgroup", [](List<P> points) {
+      base::SeededRandom random(1);
+      return all_in_subgroup<Params>(points, random, kernels());
+    });
     add(name + ".add_all", [](List<P> a, List<P> b) {
       AffineAdder<Params> adder(kernels());
       for (std::size_t i = 0; i < a.size(); ++i) adder.add(&a[i], a[i], b[i]);
@@ -185,10 +190,6 @@ class Calculator {
     });
     add("pairs_in_subgroup",
         [](List<PointPair> pairs) { return miller_loop_of_many(pairs, kernels()).g2_in_subgroup; });
-    add("G2.all_in_subgroup", [](List<G2Affine> points) {
-      base::SeededRandom random(1);
-      return all_in_subgroup(points, random, kernels()).value();
-    });
   }
 
   std::map<std::string, std::function<void()>> operations_;

@@ -1,15 +1,15 @@
 // Compares our fields, curves and pairing with those of @noble/curves, on each backend that this CPU runs.
-// ZKP_SEED repeats the inputs of an earlier run.
+// ZKP_CURVE is bn254 or bls12_381. ZKP_SEED repeats the inputs of an earlier run.
 import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 
-import { bn254, Fq, Fq2, Fq6, Fq12, Fr, isSquare, seed, times, Values } from "./values.mjs";
+import { curve, curveName, Fq, Fq2, Fq6, Fq12, Fr, isSquare, seed, times, Values } from "./values.mjs";
 
-const calculator = process.env.ZKP_CALCULATOR ?? "build/release/bin/zkp-calculator";
+const calculator = process.env.ZKP_CALCULATOR ?? `build/release/bin/zkp-calculator-${curveName}`;
 const lines = (args, options) => execFileSync(calculator, args, { encoding: "utf8", maxBuffer: 2 ** 28, ...options }).trim().split("\n");
 const backends = lines(["backends"]).map((line) => line.split(" "));
-const [G1, G2] = [bn254.G1.Point, bn254.G2.Point];
+const [G1, G2] = [curve.G1.Point, curve.G2.Point];
 
 console.log(`ZKP_SEED=${seed}`);
 for (const [name, runs] of backends) {
@@ -78,7 +78,9 @@ compare("Fq6 and Fq12", (values, expect) => {
 });
 
 // By the definition, and not with an endomorphism, which both libraries use otherwise.
-const isInSubgroup = (point) => point.multiplyUnsafe(Fr.ORDER - 1n).add(point).is0();
+const multiple = (point, factor) =>
+  [...factor.toString(2)].reduce((sum, bit) => (bit === "1" ? sum.double().add(point) : sum.double()), point.constructor.ZERO);
+const isInSubgroup = (point) => multiple(point, Fr.ORDER).is0();
 
 for (const [name, Point] of Object.entries({ G1, G2 })) {
   compare(`additions in ${name}`, (values, expect) => {
@@ -125,22 +127,27 @@ for (const [name, Point] of Object.entries({ G1, G2 })) {
   });
 }
 
-compare("points of the twist with a part of small order", (values, expect) => {
-  const SMALLEST_ORDER = 10069n;
-  const point = values.curvePoint(G2);
-  const small = point.multiplyUnsafe(Fr.ORDER - 1n).add(point).multiplyUnsafe(G2.CURVE().h / SMALLEST_ORDER);
-  const valid = times(9, () => values.groupPoint(G2));
-  for (const last of [valid[0], small, small.add(valid[0]), point]) {
-    const [all, verdict] = [[...valid, last], isInSubgroup(last)];
-    expect("G2.is_in_subgroup", [last], verdict);
-    expect("G2.all_in_subgroup", [all], verdict);
-    expect("pairs_in_subgroup", [all.map((g2) => ({ g1: G1.BASE, g2 }))], verdict);
-  }
-});
+// A power of the least prime that divides the cofactor.
+const SMALL_ORDERS = { bn254: { G2: 10069n }, bls12_381: { G1: 3n, G2: 13n ** 2n } }[curveName];
+
+for (const [name, order] of Object.entries(SMALL_ORDERS)) {
+  compare(`points outside ${name} with a part of small order`, (values, expect) => {
+    const Point = curve[name].Point;
+    const point = values.curvePoint(Point);
+    const small = multiple(point, (Fr.ORDER * Point.CURVE().h) / order);
+    const valid = times(9, () => values.groupPoint(Point));
+    for (const last of [valid[0], small, small.add(valid[0]), point]) {
+      const [all, verdict] = [[...valid, last], isInSubgroup(last)];
+      expect(`${name}.is_in_subgroup`, [last], verdict);
+      expect(`${name}.all_in_subgroup`, [all], verdict);
+      if (name === "G2") expect("pairs_in_subgroup", [all.map((g2) => ({ g1: G1.BASE, g2 }))], verdict);
+    }
+  });
+}
 
 compare("pairings", (values, expect) => {
   const pairs = times(9, () => ({ g1: values.groupPoint(G1), g2: values.groupPoint(G2) }));
-  const results = pairs.map(({ g1, g2 }) => bn254.pairing(g1, g2));
+  const results = pairs.map(({ g1, g2 }) => curve.pairing(g1, g2));
   for (const [i, pair] of pairs.entries()) {
     expect("pairing", [[pair]], results[i]);
     expect("pairing_prepared", [pair.g1, pair.g2], results[i]);

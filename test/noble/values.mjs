@@ -1,10 +1,12 @@
 // Seeded inputs for noble.test.mjs: random ones, and ones that reach rare carries.
 import { createHash, randomInt } from "node:crypto";
 
+import { bls12_381 } from "../../clients/js/node_modules/@noble/curves/bls12-381.js";
 import { bn254 } from "../../clients/js/node_modules/@noble/curves/bn254.js";
 
-export { bn254 };
-export const { Fr, Fp: Fq, Fp2: Fq2, Fp6: Fq6, Fp12: Fq12 } = bn254.fields;
+export const curveName = process.env.ZKP_CURVE ?? "bn254";
+export const curve = { bn254, bls12_381 }[curveName];
+export const { Fr, Fp: Fq, Fp2: Fq2, Fp6: Fq6, Fp12: Fq12 } = curve.fields;
 export const seed = process.env.ZKP_SEED || String(randomInt(2 ** 32));
 
 export const times = (count, make) => Array.from({ length: count }, (_, i) => make(i));
@@ -28,25 +30,26 @@ export class Values {
 
   // An integer below `order` at which a carry or a comparison is about to change.
   edge(order) {
+    const bits = order.toString(2).length;
     const near = this.below(5) - 2n;
     const candidate = this.oneOf([
       () => near,
       () => order / 2n + near,
-      () => (1n << this.below(254)) + near,
-      () => order - (1n << this.below(254)),
-      () => this.#extremeLimbs(),
-      () => this.#extremeLimbs(),
+      () => (1n << this.below(bits)) + near,
+      () => order - (1n << this.below(bits)),
+      () => this.#extremeLimbs(bits),
+      () => this.#extremeLimbs(bits),
     ])();
     return ((candidate % order) + order) % order;
   }
 
   // Backends have limbs of these widths, and shift elements by up to four bits when they load them.
-  #extremeLimbs() {
-    const width = this.oneOf([26n, 29n, 32n, 52n, 64n]);
+  #extremeLimbs(bits) {
+    const width = this.oneOf([26n, 29n, 32n, 48n, 51n, 52n, 64n]);
     const ones = (1n << width) - 1n;
     let value = 0n;
-    for (let at = 0n; at < 260n; at += width) value |= this.oneOf([0n, 1n, ones, ones, ones - 1n, this.below(ones)]) << at;
-    return BigInt.asUintN(253, value >> this.oneOf([0n, 2n, 4n]));
+    for (let at = 0n; at < bits + 6; at += width) value |= this.oneOf([0n, 1n, ones, ones, ones - 1n, this.below(ones)]) << at;
+    return BigInt.asUintN(bits - 1, value >> this.oneOf([0n, 2n, 4n]));
   }
 
   // Most are edges in Montgomery form, which is what the limbs hold.
@@ -70,7 +73,7 @@ export class Values {
     return this.oneOf([() => this.below(Fr.ORDER), () => this.edge(Fr.ORDER)])();
   }
 
-  // A point of the curve whose x is often an edge. On the twist, it is almost never in G2.
+  // A point of the curve whose x is often an edge. If the group has a cofactor, it is almost never in the group.
   curvePoint(Point) {
     const field = Point.Fp;
     for (;;) {
@@ -81,11 +84,11 @@ export class Values {
   }
 
   groupPoint(Point) {
-    return Point === bn254.G1.Point ? this.curvePoint(Point) : Point.BASE.multiplyUnsafe(1n + this.below(Fr.ORDER - 1n));
+    return Point.CURVE().h === 1n ? this.curvePoint(Point) : Point.BASE.multiplyUnsafe(1n + this.below(Fr.ORDER - 1n));
   }
 }
 
-const MONTGOMERY_INVERSES = new Map([Fr, Fq].map((field) => [field, field.inv(field.create(1n << 256n))]));
+const MONTGOMERY_INVERSES = new Map([Fr, Fq].map((field) => [field, field.inv(field.create(1n << BigInt(8 * field.BYTES)))]));
 
 // Euler's criterion. An element of Fq2 is a square if its norm is one.
 export function isSquare(field, value) {

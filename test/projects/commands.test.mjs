@@ -32,14 +32,10 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
   await project.run(`${snarkjs} zkey verify product.r1cs product.ptau product_0000.zkey`);
   assert.match((await project.run(`${snarkjs} groth16 prove product.zkey absent.wtns`, 1)).stdout, /absent\.wtns/);
 
-  await project.run(`node ${join(realSnarkjs, "../circom2/cli.js")} product.circom --r1cs --wasm --prime bls12381`);
-  const key = JSON.parse(project.read("verification_key.json"));
-  project.write({ "bls.json": { ...key, curve: "bls12381" } });
+  await project.run(`node ${join(realSnarkjs, "../circom2/cli.js")} product.circom --r1cs --wasm --prime goldilocks`);
   const lacking = {
-    "powersoftau new bls12381 2 new.ptau": /"bls12381"/,
-    "r1cs info product.r1cs": /BLS12-381/,
-    "wtns calculate product_js/product.wasm input.json": /BLS12-381/,
-    "groth16 verify bls.json": /BLS12-381/,
+    "powersoftau new bls12377 2 new.ptau": /"bls12377"/,
+    "wtns calculate product_js/product.wasm input.json": /Goldilocks/,
   };
   for (const [words, reason] of Object.entries(lacking)) {
     const { stdout, stderr } = await project.run(`${snarkjs} ${words}`, 1);
@@ -48,9 +44,8 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
   }
 
   symlinkSync(realSnarkjs, project.path("node_modules/snarkjs-original"));
-  const { stdout, stderr } = await project.run(`${snarkjs} r1cs info product.r1cs`);
-  assert.match(stdout, /snarkJS.*bls12-381/);
-  assert.equal(stderr, "");
+  const { stdout, stderr } = await project.run(`${snarkjs} wtns calculate product_js/product.wasm input.json other.wtns`);
+  assert.deepEqual([stdout, stderr, project.read("other.wtns").slice(0, 4)], ["", "", "wtns"]);
   project.write({ "public.json": ["1"] });
   const refused = await project.run(`${snarkjs} groth16 verify`, 1);
   assert.equal(refused.stdout.match(/Invalid proof/g).length, 1, "a wrong proof is not tried again");

@@ -40,7 +40,7 @@ async function withLibraries() {
 const APPLICATION = `
   async function use(name) {
     const snarkjs = require(name);
-    const other = await snarkjs.curves.getCurveFromName("bls12381").catch((error) => error.message);
+    const other = await snarkjs.curves.getCurveFromName("bls12381").then((curve) => curve.G1 ?? curve).catch((error) => error.message);
     if (!snarkjs.zkpNetwork) return { other };
     const result = await snarkjs.groth16.fullProve({ x: 3, y: 5 }, "product.wasm", "product.zkey");
     return { ...result, where: await snarkjs.where(), other };
@@ -106,10 +106,10 @@ async function withWorkspaces(t, manager) {
   for (const command of commands) await assertReplaced(project, command, /needs snarkjs/);
   await project.run(`${exec} snarkjs groth16 prove product.zkey product.wtns`);
   await assertSnarkjsAccepts(project.readProof());
-  assert.match((await project.run(`${exec} snarkjs ptn bls12381 2`, 1)).stderr, /snarkjs-original@npm:snarkjs/);
+  assert.match((await project.run(`${exec} snarkjs ptn bls12377 2`, 1)).stderr, /snarkjs-original@npm:snarkjs/);
 
   await project.installOriginal();
-  assert.match((await project.run(`${exec} snarkjs ptn bls12381 2`)).stdout, /snarkjs 0\.7\.6/);
+  assert.match((await project.run(`${exec} snarkjs ptn bls12377 2`)).stdout, /snarkjs 0\.7\.6/);
   await project.reinstallElsewhere();
   for (const command of commands) await assertReplaced(project, command, /^snarkjs 0\.7\.6$/);
   const after = await project.check(0);

@@ -224,13 +224,12 @@ BEGIN
   RETURN true;
 END $$;
 
-CREATE FUNCTION begin_term(new_term bigint) RETURNS void LANGUAGE plpgsql SET lock_timeout=300ms AS $$
+CREATE FUNCTION begin_term(new_term bigint) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
-  PERFORM pg_advisory_xact_lock(7201, 1);
-  UPDATE leadership SET term = new_term WHERE term <= new_term;
-  IF NOT FOUND THEN
-    PERFORM fence(new_term);
-  END IF;
+  PERFORM start_term(new_term);
+  PERFORM release_task(new_term, t.id, t.attempt, now(), 0, 0, 'released', now())
+  FROM tasks t JOIN circuits c ON c.id = t.circuit_id
+  WHERE t.status IN ('assigned', 'running') AND c.proof_system LIKE '%/%';
 END $$;
 
 CREATE FUNCTION begin_upload(begun new_upload, max_open bigint, max_of_visitor bigint, max_bytes bigint, OUT outcome text,
@@ -796,6 +795,7 @@ END $$;
 CREATE FUNCTION queue_heads(most bigint, now timestamptz) RETURNS TABLE(task tasks, has_key boolean, key_digest text,
   memory_bytes bigint, weight bigint, most_slots bigint) LANGUAGE sql STABLE AS $$
   SELECT h.task, h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots FROM runnable_heads(most, now, NULL, NULL) h
+  WHERE h.proof_system NOT LIKE '%/%'
 $$;
 
 CREATE FUNCTION rate_circuit() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -1089,6 +1089,15 @@ CREATE FUNCTION start_task(acting_term bigint, started_id uuid, started_attempt 
   now timestamptz) RETURNS boolean LANGUAGE sql AS $$
   SELECT EXISTS (SELECT FROM start_all(acting_term, ARRAY[started_id], ARRAY[started_attempt], now))
 $$;
+
+CREATE FUNCTION start_term(new_term bigint) RETURNS void LANGUAGE plpgsql SET lock_timeout=300ms AS $$
+BEGIN
+  PERFORM pg_advisory_xact_lock(7201, 1);
+  UPDATE leadership SET term = new_term WHERE term <= new_term;
+  IF NOT FOUND THEN
+    PERFORM fence(new_term);
+  END IF;
+END $$;
 
 CREATE FUNCTION submit_batch(of_project text, batch new_task[], most_pending bigint, most_of_project bigint, most_new bigint,
   by_visitor boolean, max_bytes bigint) RETURNS TABLE(outcome text, earlier tasks, pending bigint, newly_wanted boolean,

@@ -1,4 +1,5 @@
 import { verifierOf } from "./provers/verify.js";
+import { offerSecondCurve } from "./snarkjs/curve/second_curve.js";
 import { explain } from "./snarkjs/explain.js";
 import * as ceremony from "./snarkjs/key_ceremony.js";
 import { lenient } from "./snarkjs/lenient.js";
@@ -34,17 +35,17 @@ export type { Amounts, Usage, UsageOptions, UsageRow } from "./network/usage.js"
 // These are plain objects, as in snarkjs, because automatic mocks and spies leave out getters.
 export const groth16 = lenient({
   ...proversOf("groth16"),
-  ...orSnarkjs("groth16", { verify: verifierOf("groth16") }),
+  ...orSnarkjs("groth16", { verify: verifierOf("groth16", offerSecondCurve) }),
   exportSolidityCallData: groth16CallData,
 });
 export const plonk = lenient({
   ...proversOf("plonk"),
-  ...orSnarkjs("plonk", { setup: setupOf("plonk"), verify: verifierOf("plonk") }),
+  ...orSnarkjs("plonk", { setup: setupOf("plonk"), verify: verifierOf("plonk", offerSecondCurve) }),
   exportSolidityCallData: plonkCallData,
 });
 export const fflonk = lenient({
   ...proversOf("fflonk"),
-  ...orSnarkjs("fflonk", { setup: fflonkSetup, verify: verifierOf("fflonk"), exportSolidityVerifier: renderVerifier }),
+  ...orSnarkjs("fflonk", { setup: fflonkSetup, verify: verifierOf("fflonk", offerSecondCurve), exportSolidityVerifier: renderVerifier }),
   exportSolidityCallData: fflonkCallData,
 });
 export const powersOfTau = lenient(orSnarkjs("powersOfTau", { ...powers }));

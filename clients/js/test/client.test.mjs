@@ -25,7 +25,7 @@ const requests = async (count) => {
 };
 const remembered = () => readdirSync(state, { recursive: true }).filter((name) => /[0-9a-f]{64}/.test(name)).length;
 
-test("submits inputs as decimals modulo the prime, and waits for the proof", async () => {
+test("submits inputs as decimals, which it does not reduce, and waits for the proof", async () => {
   const client = await start(({ method }) =>
     method === "POST" ? { status: 202, body: task("pending") } : { body: completed },
   );
@@ -34,7 +34,7 @@ test("submits inputs as decimals modulo the prime, and waits for the proof", asy
   const [post, get] = server.requests;
   assert.deepEqual(JSON.parse(post.body), {
     circuit_type: "vote",
-    inputs: { a: "21888242871839275222246405745257275088548364400416034343698204186575808495616", b: [["16", "3"]] },
+    inputs: { a: "-1", b: [["16", "3"]] },
     options: { priority: 7 },
   });
   assert.equal(post.headers.authorization, "Bearer zkp_1_2");
@@ -137,7 +137,7 @@ test("errors do not contain inputs", async () => {
 });
 
 test("takes big numbers of libraries for values, and other objects for buses", async () => {
-  const client = await start(() => ({ body: completed }));
+  const client = await start(() => ({ body: { ...completed, warnings: [{ pointer: "/inputs/bus/x", detail: "it was reduced" }] } }));
   const digits = "9007199254740993";
   const inputs = {
     withoutValueOf: { toString: () => digits },
@@ -148,13 +148,13 @@ test("takes big numbers of libraries for values, and other objects for buses", a
   };
   const warnings = [];
   await client.prove("vote", inputs, { onWarning: (warning) => warnings.push(warning) });
-  const x = "6350874878119819312338956282401532410528162663560392320966563075034087161851";
+  const x = String(2n ** 256n);
   assert.deepEqual(JSON.parse(server.requests[0].body).inputs, {
     withoutValueOf: digits,
     rounding: digits,
     bus: { x },
   });
-  assert.deepEqual(warnings, ["the input 'bus.x' has a value outside the field, which was reduced modulo its prime"]);
+  assert.deepEqual(warnings, ["/inputs/bus/x: it was reduced"]);
   await assert.rejects(client.prove("vote", { a: new Array(2) }), /undefined/);
   await assert.rejects(client.prove("vote", { a: new Uint8Array(2) }), /typed array/);
 });

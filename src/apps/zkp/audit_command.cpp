@@ -8,11 +8,13 @@
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
 #include "cli/output/table.h"
+#include "prover/solidity/key_in_contract.h"
 
 namespace zkp::apps {
 namespace {
 
 namespace audit = prover::audit;
+namespace solidity = prover::solidity;
 using audit::Severity;
 
 constexpr int kExitFoundFaults = 1, kExitCannotAudit = 2;
@@ -97,6 +99,12 @@ const prover::Curve& curve_to_audit(const audit::Files& files) {
   if (!files.zkeys.empty()) return engine::curve_of_file(files.zkeys.front().bytes);
   if (!files.verification_keys.empty()) {
     return engine::curve_of_json(base::as_text(files.verification_keys.front().bytes));
+  }
+  if (!files.contracts.empty() &&
+      files.contracts.front().bytes.size() <= solidity::kMaxContractBytes) {
+    const auto key =
+        key_in_contract(solidity::Tokens(base::as_text(files.contracts.front().bytes)));
+    if (key.ok()) return engine::curve_of_json(*key);
   }
   const std::optional<audit::File>& other = files.r1cs ? files.r1cs : files.ptau;
   return other ? engine::curve_of_file(other->bytes) : engine::default_curve();

@@ -18,7 +18,11 @@
 namespace zkp::apps {
 namespace {
 
-const prover::Benchmarks& benchmarks() { return *prover::implementations<prover::Benchmarks>()[0]; }
+const prover::Benchmarks& benchmarks_of(const prover::Curve& curve) {
+  const auto curves = prover::engine::curves();
+  const auto index = static_cast<std::size_t>(std::ranges::find(curves, &curve) - curves.begin());
+  return *prover::implementations<prover::Benchmarks>()[index];
+}
 
 struct BenchOptions : prover::Benchmarks::Options {
   BenchOptions() { threads = static_cast<int>(core_count()); }
@@ -26,6 +30,7 @@ struct BenchOptions : prover::Benchmarks::Options {
   std::size_t constraints = 65'520;
   std::string zkey, witness, request, wasm, input, save, cache;
   AnswerFormat format;
+  const prover::Curve* curve = &prover::engine::default_curve();
 };
 
 std::string cpu_name() {
@@ -64,22 +69,23 @@ auto printing(const char* what, Measure measure) {
   };
 }
 
-base::Result<Json> bench_field(const BenchOptions& /*options*/, const prover::Job& job) {
-  return benchmarks().field(job);
+base::Result<Json> bench_field(const BenchOptions& options, const prover::Job& job) {
+  return benchmarks_of(*options.curve).field(job);
 }
 base::Result<Json> bench_ntt(const BenchOptions& options, const prover::Job& job) {
-  return benchmarks().ntt(options, job);
+  return benchmarks_of(*options.curve).ntt(options, job);
 }
 base::Result<Json> bench_msm(const BenchOptions& options, const prover::Job& job) {
-  return benchmarks().msm(options, job);
+  return benchmarks_of(*options.curve).msm(options, job);
 }
 
 base::Result<Json> bench_witness(const BenchOptions& options, const prover::Job& job) {
   ZKP_TRY(const auto source, UserFile::open(options.input, Kind::json));
-  ZKP_TRY_FILE(const auto inputs, options.input,
-               prover::engine::default_curve().read_inputs(source.text(), nullptr));
   ZKP_TRY(const auto wasm, UserFile::open(options.wasm, Kind::wasm));
-  return about_file(options.wasm, benchmarks().witness(wasm.bytes(), inputs, options, job));
+  ZKP_TRY_FILE(const auto program, options.wasm, prover::engine::read_program(wasm.bytes()));
+  const prover::Curve& curve = program->curve();
+  ZKP_TRY_FILE(const auto inputs, options.input, curve.read_inputs(source.text(), nullptr));
+  return about_file(options.wasm, benchmarks_of(curve).witness(wasm.bytes(), inputs, options, job));
 }
 
 // Makes a key and a witness, and saves both if the options ask for that. Returns the key as a
@@ -98,15 +104,15 @@ base::Result<base::MappedFile> make_example(const BenchOptions& options, prover:
   }
   ProgressLine progress("setup");
   job.progress = progress.listener();
-  auto example = benchmarks().make_example(request ? std::optional(request->text()) : std::nullopt,
-                                           options.constraints, job);
+  auto example = request ? prover::example_of_request(request->text(), job)
+                         : benchmarks_of(*options.curve).make_example(options.constraints, job);
   if (!example.ok()) {
     const bool is_about_request = request && example.error().code != base::ErrorCode::cancelled;
     return is_about_request ? about_file(options.request, example.error()) : example.error();
   }
   witness = std::move(example->witness);
   if (!options.save.empty()) {
-    const base::SecretBytes wtns = prover::engine::default_curve().write_witness(witness);
+    const base::SecretBytes wtns = options.curve->write_witness(witness);
     ZKP_CHECK(out.save({example->zkey, wtns.reveal()}));
     return base::MappedFile::open(options.save + ".zkey");
   }
@@ -123,7 +129,7 @@ base::Result<Json> bench_groth16(const BenchOptions& options, const prover::Job&
                            std::optional<base::ArrayReader> cache) {
     prover::parallel::limit_total_threads(
         std::max(static_cast<unsigned>(options.threads), core_count()));
-    return benchmarks().groth16(zkey, witness, cache, options, job);
+    return benchmarks_of(engine::curve_of_file(zkey)).groth16(zkey, witness, cache, options, job);
   };
   prover::circuit::Witness witness;
   if (options.zkey.empty()) {
@@ -134,7 +140,7 @@ base::Result<Json> bench_groth16(const BenchOptions& options, const prover::Job&
   if (!options.witness.empty()) {
     ZKP_TRY(const auto wtns, UserFile::open(options.witness, Kind::wtns));
     ZKP_TRY_FILE(witness, options.witness,
-                 engine::default_curve().read_witness(wtns.bytes(), nullptr));
+                 engine::curve_of_file(zkey.bytes()).read_witness(wtns.bytes(), nullptr));
   }
   std::optional<engine::Cache> cache;
   std::optional<base::ArrayReader> part;
@@ -155,16 +161,33 @@ void declare_runs(CLI::App& command, BenchOptions& options) {
   add_answer_format(command, options.format);
 }
 
+CLI::Option* declare_curve(CLI::App& command, BenchOptions& options) {
+  const auto check = [](const std::string& name) {
+    return prover::engine::curve_named(name) != nullptr ? "" : "want bn128 or bls12381";
+  };
+  const auto choose = [&options](const std::string& name) {
+    options.curve = prover::engine::curve_named(name);
+  };
+  return command.add_option_function<std::string>("--curve", choose, "bn128 (default) or bls12381")
+      ->check(check);
+}
+
 }  // namespace
 
 void add_bench_commands(CLI::App& app, Chosen& chosen) {
   CLI::App* group = add_command_group(app, "bench", "Measure the prover on this machine");
-  add_command<BenchOptions>(*group, chosen, "field", "Field multiplications on one thread",
-                            declare_runs, printing("field", bench_field));
+  add_command<BenchOptions>(
+      *group, chosen, "field", "Field multiplications on one thread",
+      [](CLI::App& command, BenchOptions& options) {
+        declare_runs(command, options);
+        declare_curve(command, options);
+      },
+      printing("field", bench_field));
   add_command<BenchOptions>(
       *group, chosen, "ntt", "A forward NTT over Fr",
       [](CLI::App& command, BenchOptions& options) {
         declare_runs(command, options);
+        declare_curve(command, options);
         command.add_option("--log", options.log_size, "log2 of the size (default 16)")
             ->check(CLI::Range(1, 26));
       },
@@ -173,6 +196,7 @@ void add_bench_commands(CLI::App& app, Chosen& chosen) {
       *group, chosen, "msm", "A multi-scalar multiplication with random scalars",
       [](CLI::App& command, BenchOptions& options) {
         declare_runs(command, options);
+        declare_curve(command, options);
         command.add_option("--log", options.log_size, "log2 of the number of points (default 16)")
             ->check(CLI::Range(1, 24));
         command.add_option("--group", options.group, "g1 or g2")
@@ -195,7 +219,8 @@ void add_bench_commands(CLI::App& app, Chosen& chosen) {
                         "Prove the body of a POST /api/v1/proof (JSON) for a built-in circuit, "
                         "with a new key")
             ->check(CLI::ExistingFile)
-            ->excludes(zkey);
+            ->excludes(zkey)
+            ->excludes(declare_curve(command, options)->excludes(zkey));
         command
             .add_option("--constraints", options.constraints,
                         "Size of the synthetic circuit (default 65520)")

@@ -4,15 +4,13 @@
 
 #include "cli/output/table.h"
 #include "prover/curves/all_curves.h"
+#include "prover/field/prime_name.h"
 #include "statement/proof_systems.h"
 
 namespace zkp::apps {
 
 const prover::CurveTools& tools_of(const prover::Curve& curve) {
-  for (const prover::CurveTools* tools : prover::implementations<prover::CurveTools>()) {
-    if (&tools->curve() == &curve) return *tools;
-  }
-  ZKP_ASSERT(false);
+  return prover::implementation_for<prover::CurveTools>(curve);
 }
 
 const prover::CurveTools& tools_of_file(base::ByteView file) {
@@ -21,11 +19,9 @@ const prover::CurveTools& tools_of_file(base::ByteView file) {
 
 base::Result<const prover::CurveTools*> tools_of_curve_named(const std::string& name) {
   if (const prover::Curve* curve = prover::engine::curve_named(name)) return &tools_of(*curve);
-  const prover::Curve& supported = prover::engine::default_curve();
   return base::Error{
       base::ErrorCode::invalid_argument,
-      fmt::format("only the curve {} ({}) is supported, not \"{}\": use snarkjs for it",
-                  supported.title(), supported.name(), printable(name))}
+      fmt::format("{}, not \"{}\"", prover::field::kSupportedCurves, printable(name))}
       .with(base::Reason::unsupported_curve);
 }
 

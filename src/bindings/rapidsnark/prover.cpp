@@ -24,6 +24,8 @@ constexpr Size kProofBytes = 810, kSignalBytes = 82, kListBytes = 4;
 // The longest proof has eight numbers of 77 digits, the rest of the JSON, and a terminating zero.
 constexpr Size kLongestProofBytes = 8 * 77 + 112;
 static_assert(kLongestProofBytes <= kProofBytes);
+// rapidsnark does not have BLS12-381, whose numbers have 115 digits and whose name is longer.
+constexpr Size kLongestBlsProofBytes = 8 * 115 + 115;
 
 void copy_text(std::string_view text, char* buffer, Size size) {
   if (buffer == nullptr || size == 0) return;
@@ -101,12 +103,14 @@ Status prove_into(const HeldKey& held, const Request& request, int& code) {
              public_length = proof->public_signals_json.size();
   if (*proof_size <= proof_length || *public_size <= public_length) {
     // The next proof has other numbers, and may be longer than this one.
+    const Size longest =
+        proof_length < kLongestProofBytes ? kLongestProofBytes : kLongestBlsProofBytes;
     Error error{
         ErrorCode::too_large,
         fmt::format(
             "want buffers of {} bytes for the proof and {} for the public signals, got {} and {}",
-            kLongestProofBytes, public_length + 1, *proof_size, *public_size)};
-    *proof_size = kLongestProofBytes;
+            longest, public_length + 1, *proof_size, *public_size)};
+    *proof_size = longest;
     *public_size = public_length + 1;
     code = PROVER_ERROR_SHORT_BUFFER;
     return error;

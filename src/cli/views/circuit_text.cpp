@@ -77,6 +77,7 @@ std::string describe_circuit(const Json& circuit, std::size_t width) {
   }
   table.add_value("Versions", joined(list_at(circuit, "versions")));
   table.add_value("Proof system", text_at(circuit, "proof_system"));
+  table.add_value("Curve", text_at(circuit, "curve"));
   table.add_value("Key", meaning_of(text_at(circuit, "setup")));
   for (const Json& warning : list_at(circuit, "key_warnings")) {
     if (warning.is_string()) table.add_value("Warning", warning.get<std::string>());
@@ -103,9 +104,12 @@ std::string describe_circuits(const Json& list, std::size_t width) {
       table.add({text_at(circuit, "circuit_type"), "built-in", "groth16", "development",
                  count_at(example, "constraint_count"), text_at(circuit, "statement")});
     } else {
-      table.add({text_at(circuit, "circuit"), text_at(circuit, "status"),
-                 text_at(circuit, "proof_system"), text_at(circuit, "setup"),
-                 count_at(circuit, "constraint_count"), text_at(circuit, "failure")});
+      std::string system = text_at(circuit, "proof_system");
+      const std::string curve = text_at(circuit, "curve");
+      if (!curve.empty() && curve != "bn128") system += "/" + curve;
+      table.add({text_at(circuit, "circuit"), text_at(circuit, "status"), system,
+                 text_at(circuit, "setup"), count_at(circuit, "constraint_count"),
+                 text_at(circuit, "failure")});
     }
   }
   return table.text(width);

@@ -16,7 +16,10 @@ double seconds_per_task(const UnfinishedTasks& tasks) {
   }
   // Until the first proof, rough figures for two cores (docs/PERFORMANCE.md) give an estimate.
   constexpr double kMinSeconds = 0.1;
-  const double seconds_per_constraint = tasks.proof_system == statement::kGroth16 ? 1e-5 : 1e-4;
+  const std::string_view protocol = statement::protocol_of(tasks.proof_system);
+  const double factor_of_curve = protocol == tasks.proof_system ? 1 : 2;
+  const double seconds_per_constraint =
+      factor_of_curve * (protocol == statement::kGroth16 ? 1e-5 : 1e-4);
   return kMinSeconds + seconds_per_constraint * static_cast<double>(tasks.constraint_count);
 }
 

@@ -20,7 +20,7 @@ constexpr const char* kExportAgain = "Export it again with `zkp zkey export soli
 // Returns whether the code visibly fails to check that public signals are below the modulus r.
 bool omits_range_check(const Key& key, const Tokens& code) {
   // zkp has used this loop since release 3.
-  if (code.has("mstore(add(input, 64), signal)")) {
+  if (code.has("mstore(add(input, #), signal)")) {
     return !code.has("lt(signal, r)") && !code.has("lt(signal, R)");
   }
   // Releases 1 and 2 used this loop.

@@ -1,5 +1,4 @@
-// This file compiles the batched affine additions for AVX2 and FMA. They use signed limbs if Fq
-// allows that.
+// This file compiles the batched affine additions for AVX2 and FMA.
 
 #if defined(__x86_64__)
 
@@ -7,10 +6,8 @@
 
 namespace zkp::prover::backend::inline ZKP_CURVE {
 
-const AdditionKernel<kFqWords> kAvx2FmaG1Addition =
-    kFitsSignedLimbs ? kSignedAdditionKernel<1> : kAdditionKernel<G1Group>;
-const AdditionKernel<kFq2Words> kAvx2FmaG2Addition =
-    kFitsSignedLimbs ? kSignedAdditionKernel<2> : kAdditionKernel<G2Group>;
+const AdditionKernel<kFqWords> kAvx2FmaG1Addition = kSignedAdditionKernel<1>;
+const AdditionKernel<kFq2Words> kAvx2FmaG2Addition = kSignedAdditionKernel<2>;
 
 }  // namespace zkp::prover::backend::inline ZKP_CURVE
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "prover/backend/addition_kernels.h"
+#include "prover/backend/addition_groups.h"
 #include "prover/backend/fq2_lanes.h"
 
 // This header implements AdditionKernel with one addition in each lane. Like lanes.h, it may only
@@ -8,19 +8,25 @@
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
-ZKP_LANES FqLanes<1> half_of(const Vector (&word)[8], std::size_t half) {
-  const Vector part[kWords] = {word[4 * half], word[4 * half + 1], word[4 * half + 2],
-                               word[4 * half + 3]};
+// Two elements of Fq are transposed at once.
+using WordsOfTwo = Vector[2 * kFqWords];
+
+ZKP_LANES FqLanes<1> half_of(const WordsOfTwo& word, std::size_t half) {
+  Vector part[kFqWords];
+  for (std::size_t k = 0; k < kFqWords; ++k) part[k] = word[kFqWords * half + k];
   return from_words<Fq>(part);
 }
-ZKP_LANES void set_half(const FqLanes<1>& value, std::size_t half, Vector (&word)[8]) {
-  Vector part[kWords];
+ZKP_LANES void set_half(const FqLanes<1>& value, std::size_t half, WordsOfTwo& word) {
+  Vector part[kFqWords];
   to_words(value, part);
-  for (std::size_t k = 0; k < kWords; ++k) word[4 * half + k] = part[k];
+  for (std::size_t k = 0; k < kFqWords; ++k) word[kFqWords * half + k] = part[k];
 }
 
+// The lanes represent the coordinates divided by d^2, where d = 2^kHalfSlack (see lanes.h).
+constexpr unsigned kHalfSlack = Fq::kSlack / 2;
+
 // Upper bounds in multiples of p: for a product of two values below 3 p, and for a slope.
-constexpr unsigned kProduct = kReduced<9>;
+constexpr unsigned kProduct = kReduced<Fq, 9>;
 constexpr unsigned kSlope = kProduct + 1;
 
 // Multiplies out of line. For rare uses, a call costs less than compiling another inlined copy
@@ -49,14 +55,14 @@ struct G1Group {
   }
 
   ZKP_LANES static void load(const Point* const* points, Coordinate<1>& x, Coordinate<1>& y) {
-    Vector word[8];
+    WordsOfTwo word;
     gather(points, 0, word);
     x = half_of(word, 0);
     y = half_of(word, 1);
   }
   ZKP_LANES static void store(const Coordinate<1>& x, const Coordinate<1>& y,
                               Point* const* points) {
-    Vector word[8];
+    WordsOfTwo word;
     set_half(x, 0, word);
     set_half(y, 1, word);
     scatter(word, 0, points);
@@ -94,21 +100,21 @@ struct G2Group {
   }
 
   ZKP_LANES static void load(const Point* const* points, Coordinate<1>& x, Coordinate<1>& y) {
-    Vector word[8];
+    WordsOfTwo word;
     gather(points, 0, word);
     x = {half_of(word, 0), half_of(word, 1)};
-    gather(points, 8, word);
+    gather(points, kFq2Words, word);
     y = {half_of(word, 0), half_of(word, 1)};
   }
   ZKP_LANES static void store(const Coordinate<1>& x, const Coordinate<1>& y,
                               Point* const* points) {
-    Vector word[8];
+    WordsOfTwo word;
     set_half(x.c0, 0, word);
     set_half(x.c1, 1, word);
     scatter(word, 0, points);
     set_half(y.c0, 0, word);
     set_half(y.c1, 1, word);
-    scatter(word, 8, points);
+    scatter(word, kFq2Words, points);
   }
   ZKP_LANES static Mask equal(const Coordinate<1>& a, const Coordinate<1>& b) {
     return backend::equal(a.c0, b.c0) & backend::equal(a.c1, b.c1);
@@ -136,8 +142,8 @@ struct G2Group {
   }
 };
 
-// Holds one addition per lane between the two passes over the batch. The lanes represent 1/16 of
-// the coordinates (see lanes.h), a factor that cancels in the slope rise / run.
+// Holds one addition per lane between the two passes over the batch. The factor
+// 1 / d^2 of the coordinates cancels in the slope rise / run.
 template <class Group>
 struct alignas(64) Work {
   template <unsigned Bound>
@@ -147,68 +153,15 @@ struct alignas(64) Work {
 
   typename Group::template Factor<2> run;
   [[no_unique_address]] typename Group::Divisor divisor;
-  // The product of the earlier divisors. The second pass replaces it by 1 / (4 * this divisor).
+  // The product of the earlier divisors. The second pass replaces it by 1 / (d * this divisor).
   FqFactor<kProduct> product_before;
-  typename Group::Slope rise;  // The second pass replaces this by 1/4 of the slope.
+  typename Group::Slope rise;  // The second pass replaces this by slope / d.
   Uncarried<2> x_sum;
   Coordinate<1> x_a;
   Uncarried<1> y_a;
   // These masks mark the lanes whose sum is infinity, a or b. to_infinity takes priority.
   Mask to_infinity, to_a, to_b;
 };
-
-// Pads the last, incomplete group of a batch with additions of infinity to infinity.
-template <class Point>
-struct Padded {
-  const Point* a[kLanes];
-  const Point* b[kLanes];
-  Point* out[kLanes];
-  std::uint8_t negate[kLanes];
-  Point nowhere;
-
-  Padded(const Additions<Point>& rest) {
-    static constexpr Point kInfinity{};
-    for (std::size_t i = 0; i < kLanes; ++i) {
-      const bool there = i < rest.count;
-      a[i] = there ? rest.a[i] : &kInfinity;
-      b[i] = there ? rest.b[i] : &kInfinity;
-      out[i] = there ? rest.out[i] : &nowhere;
-      negate[i] = there ? rest.negate[i] : 0;
-    }
-  }
-  Additions<Point> additions() { return {a, b, out, negate, kLanes}; }
-};
-
-// Returns the additions that share a vector with addition number index * kLanes.
-template <class Point>
-ZKP_LANES Additions<Point> group_of(const Additions<Point>& batch, std::size_t index) {
-  const std::size_t first = index * kLanes;
-  return {batch.a + first, batch.b + first, batch.out + first, batch.negate + first,
-          batch.count - first < kLanes ? batch.count - first : kLanes};
-}
-
-// Points are prefetched this many groups before they are needed.
-constexpr std::size_t kAhead = 4;
-
-template <class Point>
-ZKP_LANES void prefetch(const Additions<Point>& batch, std::size_t first) {
-  const std::size_t end = first + kLanes < batch.count ? first + kLanes : batch.count;
-  for (std::size_t i = first; i < end; ++i) {
-    for (std::size_t line = 0; line < sizeof(Point); line += 64) {
-      __builtin_prefetch(reinterpret_cast<const char*>(batch.a[i]) + line);
-      __builtin_prefetch(reinterpret_cast<const char*>(batch.b[i]) + line);
-    }
-  }
-}
-
-// Returns whether all lanes add a point to itself, as most steps of a scalar multiplication do.
-template <class Point>
-ZKP_LANES bool are_doublings(const Additions<Point>& at) {
-  for (std::size_t i = 0; i < kLanes; ++i) {
-    if (at.a[i] != at.b[i] || at.negate[i] != 0) return false;
-  }
-  return true;
-}
 
 template <class Group>
 struct Adder {
@@ -235,7 +188,7 @@ struct Adder {
       prepare(group_of(batch, i), works[i], product);
     }
     if (full * kLanes < batch.count) prepare(rest.additions(), works[full], product);
-    FqFactor<kProduct> inverse = quarter_of_inverse(product, invert);
+    FqFactor<kProduct> inverse = inverse_over_d(product, invert);
     if (full * kLanes < batch.count) finish(rest.additions(), 1, &works[full], inverse);
     for (std::size_t left = full; left > 0;) {
       const std::size_t count = left < kBlock ? left : kBlock;
@@ -246,7 +199,7 @@ struct Adder {
 
  private:
   // The second pass takes this many groups of kLanes additions at once, which fit the L1 cache.
-  static constexpr std::size_t kBlock = kLanes == 8 ? 4 : 16;
+  static constexpr std::size_t kBlock = kLanes == 8 ? 4 : 64 / kFqWords;
 
   [[gnu::noinline]] static void prepare(const Additions<Point>& at, Work<Group>& work,
                                         FqFactor<kProduct>& product_before) {
@@ -304,12 +257,11 @@ struct Adder {
     work.run = selected(finite & ~work.to_infinity, work.run, one);
   }
 
-  // Returns the numerator of the slope 3 x^2 / (2 y). Since the lanes represent x / 16 and y / 16,
-  // the numerator is 3 * (4 * x / 16)^2.
+  // Returns the numerator of the slope 3 x^2 / (2 y). Since the lanes represent x / d^2 and y / d^2,
+  // the numerator is 3 * (d * x / d^2)^2.
   ZKP_LANES static typename Group::Slope tangent_rise(const Coordinate<1>& x) {
-    const Coordinate<2> two_x = carried(sum(x, x));
-    const auto squared = carried(square(carried(sum(two_x, two_x))));
-    return Coordinate<kSlope>(canonical(sum(carried(sum(squared, squared)), squared)));
+    const Coordinate<1> squared = canonical(square(carried(shifted<kHalfSlack>(x))));
+    return Coordinate<kSlope>(carried(sum(sum(squared, squared), squared)));
   }
 
   [[gnu::noinline]] static void set_tangents(const Additions<Point>& at, Mask doubled,
@@ -328,8 +280,8 @@ struct Adder {
     return canonical(at_most_p);
   }
 
-  // Runs the second pass. With s = slope / 4 and all coordinates divided by 16, the sum is
-  //   x = s^2 - x_a - x_b, y = 4 s (x_a - x) - y_a
+  // Runs the second pass. With s = slope / d and all coordinates divided by d^2, the sum is
+  //   x = s^2 - x_a - x_b, y = d s (x_a - x) - y_a
   // Each step has its own loop, whose independent multiplications hide each other's latency.
   [[gnu::noinline]] static void finish(const Additions<Point>& at, std::size_t count,
                                        Work<Group>* works, FqFactor<kProduct>& inverse) {
@@ -348,7 +300,7 @@ struct Adder {
     for (std::size_t i = 0; i < count; ++i) {
       const Work<Group>& work = works[i];
       Coordinate<1> x = sum_x[i];
-      const auto to_sum = Group::operand_of(difference<2>(work.x_a, x));
+      const auto to_sum = Group::operand_of(shifted<kHalfSlack>(difference(work.x_a, x)));
       Coordinate<1> y = canonical(difference(product(work.rise, to_sum), work.y_a));
       if ((work.to_infinity | work.to_a | work.to_b).any()) [[unlikely]] {
         take_special(at, i * kLanes, work, x, y);
@@ -370,9 +322,9 @@ struct Adder {
     y = selected(work.to_infinity, Group::zero(), y);
   }
 
-  // Returns 1/4 of the inverse of each lane, using a single scalar inversion. If P is the product
+  // Returns the inverse of each lane divided by d, using a single scalar inversion. If P is the product
   // of all lanes, the inverse of a lane is 1 / P times the product of the other lanes.
-  [[gnu::noinline]] static FqFactor<kProduct> quarter_of_inverse(
+  [[gnu::noinline]] static FqFactor<kProduct> inverse_over_d(
       const FqFactor<kProduct>& lanes, void (*invert)(std::uint64_t*) noexcept) {
     FqFactor<kProduct> all = lanes;
     FqFactor<kProduct> partners = one();
@@ -380,11 +332,11 @@ struct Adder {
     if constexpr (kLanes > 2) combine<2>(all, partners);
     const FqFactor<kProduct> rotated = backend::rotated<1>(all);
     partners = rare_product(partners, rotated);
-    std::uint64_t element[kWords];
+    std::uint64_t element[kFqWords];
     first_lane(canonical(product(all, rotated)), element);
-    invert(element);  // The input 2^260 P = 2^256 (16 P) becomes 2^256 / (16 P) = 2^252 / P.
-    const FqFactor<kProduct> inverse =
-        rare_product(broadcast_words<Fq>(element), power_of_two<266>());  // The value is 2^258 / P.
+    invert(element);  // The input R P becomes R / (d^4 P), which the next product makes R / (d P).
+    const FqFactor<kProduct> inverse = rare_product(
+        broadcast_words<Fq>(element), power_of_two<Fq, Fq::kRadixBits + 3 * kHalfSlack>());
     return rare_product(inverse, partners);
   }
   template <int Places>

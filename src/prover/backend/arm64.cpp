@@ -14,8 +14,8 @@ namespace {
 // compiler, so that it cannot rebuild them in each iteration of a loop.
 template <class Modulus>
 struct Loaded {
-  Word p0 = Modulus::kLimb[0], p1 = Modulus::kLimb[1], p2 = Modulus::kLimb[2],
-       p3 = Modulus::kLimb[3], inverse = Modulus::kInverse;
+  Word p0 = Modulus::kValue.limb[0], p1 = Modulus::kValue.limb[1], p2 = Modulus::kValue.limb[2],
+       p3 = Modulus::kValue.limb[3], inverse = Modulus::kInverse;
 
   [[gnu::always_inline]] Loaded() {
     __asm__("" : "+r"(p0), "+r"(p1), "+r"(p2), "+r"(p3), "+r"(inverse));
@@ -37,7 +37,7 @@ struct Loaded {
   "csel %[l3], %[t3], %[l3], cc\n\t"
 
 template <class Modulus>
-[[gnu::always_inline]] inline Value sum(const Value& a, const Value& b) {
+[[gnu::always_inline]] inline Value<4> sum(const Value<4>& a, const Value<4>& b) {
   const Loaded<Modulus> modulus;
   Word t0, t1, t2, t3, l0, l1, l2, l3;
   __asm__(
@@ -56,7 +56,7 @@ template <class Modulus>
 }
 
 template <class Modulus>
-[[gnu::always_inline]] inline Value difference(const Value& a, const Value& b) {
+[[gnu::always_inline]] inline Value<4> difference(const Value<4>& a, const Value<4>& b) {
   const Loaded<Modulus> modulus;
   Word t0, t1, t2, t3, l0, l1, l2, l3;
   __asm__(
@@ -133,7 +133,7 @@ template <class Modulus>
 
 // Computes *out = *a * *b / 2^256 mod p by the CIOS method, like PrimeField::montgomery_multiply().
 template <class Modulus>
-[[gnu::always_inline]] inline void product(Value* out, const Value* a, const Value* b) {
+[[gnu::always_inline]] inline void product(Value<4>* out, const Value<4>* a, const Value<4>* b) {
   const Loaded<Modulus> modulus;
   Word t0, t1, t2, t3, top, l0, l1, l2, l3, m;
   __asm__(
@@ -169,9 +169,9 @@ template <class Modulus>
 }
 
 // Computes the full square first, multiplying each pair of different limbs only once. The lower
-// half reduces to at most p, and the upper half is less than p / 5.
+// half reduces to at most p, and the upper half is less than p / 2.
 template <class Modulus>
-[[gnu::always_inline]] inline void square(Value* out, const Value* a) {
+[[gnu::always_inline]] inline void squared(Value<4>* out, const Value<4>* a) {
   const Loaded<Modulus> modulus;
   Word t0, t1, t2, t3, t4, t5, t6, t7, l0, l1, l2, l3, m;
   __asm__(
@@ -243,6 +243,109 @@ template <class Modulus>
 #undef ZKP_REDUCE_ONCE
 #undef ZKP_ADD_PRODUCT
 #undef ZKP_REDUCE
+
+// With six limbs, one assembly statement would have too many operands. So each of these functions
+// is one chain of carries, and the compiler schedules the multiplications between them.
+// clang-format off
+#define ZKP_CHAIN(first, next)            \
+  first " %[t0], %[t0], %[b0]\n\t"        \
+  next " %[t1], %[t1], %[b1]\n\t"         \
+  next " %[t2], %[t2], %[b2]\n\t"         \
+  next " %[t3], %[t3], %[b3]\n\t"         \
+  next " %[t4], %[t4], %[b4]\n\t"         \
+  next " %[t5], %[t5], %[b5]\n\t"
+#define ZKP_OUTPUTS(t)                                                       \
+  [t0] "+&r"((t).limb[0]), [t1] "+&r"((t).limb[1]), [t2] "+&r"((t).limb[2]), \
+  [t3] "+&r"((t).limb[3]), [t4] "+&r"((t).limb[4]), [t5] "+&r"((t).limb[5])
+#define ZKP_INPUTS(b)                                                  \
+  [b0] "r"((b).limb[0]), [b1] "r"((b).limb[1]), [b2] "r"((b).limb[2]), \
+  [b3] "r"((b).limb[3]), [b4] "r"((b).limb[4]), [b5] "r"((b).limb[5])
+// clang-format on
+
+// Returns a + b, and adds the carry to `top`.
+[[gnu::always_inline, maybe_unused]] inline Value<6> plus(Value<6> a, const Value<6>& b,
+                                                          Word& top) {
+  __asm__(ZKP_CHAIN("adds", "adcs") "adc %[top], %[top], xzr"
+          : ZKP_OUTPUTS(a), [top] "+&r"(top)
+          : ZKP_INPUTS(b)
+          : "cc");
+  return a;
+}
+[[gnu::always_inline, maybe_unused]] inline Value<6> plus(Value<6> a, const Value<6>& b) {
+  __asm__(ZKP_CHAIN("adds", "adcs") : ZKP_OUTPUTS(a) : ZKP_INPUTS(b) : "cc");
+  return a;
+}
+
+// Returns a - b, plus p if that is negative.
+[[gnu::always_inline, maybe_unused]] inline Value<6> minus(Value<6> a, const Value<6>& b,
+                                                           Value<6> p) {
+  Word is_negative;
+  __asm__(ZKP_CHAIN("subs", "sbcs") "csetm %[mask], cc"
+          : ZKP_OUTPUTS(a), [mask] "=r"(is_negative)
+          : ZKP_INPUTS(b)
+          : "cc");
+  for (Word& limb : p.limb) limb &= is_negative;
+  return plus(a, p);
+}
+
+#undef ZKP_CHAIN
+#undef ZKP_OUTPUTS
+#undef ZKP_INPUTS
+
+// Returns the modulus in registers, like Loaded.
+template <class Modulus>
+[[gnu::always_inline]] inline Value<6> loaded() {
+  const Value<6>* modulus = &Modulus::kValue;
+  __asm__("" : "+r"(modulus));
+  return *modulus;
+}
+
+template <class Modulus>
+[[gnu::always_inline]] inline Value<6> sum(const Value<6>& a, const Value<6>& b) {
+  const Value<6> p = loaded<Modulus>();
+  return minus(plus(a, b), p, p);
+}
+
+template <class Modulus>
+[[gnu::always_inline]] inline Value<6> difference(const Value<6>& a, const Value<6>& b) {
+  return minus(a, b, loaded<Modulus>());
+}
+
+// The lower and the upper halves of the products of six limbs with one factor.
+struct Row {
+  Value<6> low, high;
+
+  [[gnu::always_inline, maybe_unused]] Row(const Value<6>& a, Word factor) {
+    for (std::size_t i = 0; i < 6; ++i) {
+      low.limb[i] = a.limb[i] * factor;
+      high.limb[i] = static_cast<Word>(static_cast<unsigned __int128>(a.limb[i]) * factor >> 64);
+    }
+  }
+};
+
+// Each round of the CIOS method adds a times a limb of b, and the multiple of p that makes the
+// lowest limb zero. The upper halves are added after that limb has been dropped.
+template <class Modulus>
+[[gnu::noinline]] void product(Value<6>* out, const Value<6>* a, const Value<6>* b) {
+  const Value<6> p = loaded<Modulus>(), x = *a;
+  Value<6> t{};
+#pragma GCC unroll 6
+  for (std::size_t i = 0; i < 6; ++i) {
+    Word top = 0;
+    const Row row(x, b->limb[i]);
+    t = i == 0 ? row.low : plus(t, row.low, top);
+    const Row multiple(p, t.limb[0] * Modulus::kInverse);
+    t = plus(t, multiple.low, top);
+    t = plus({{t.limb[1], t.limb[2], t.limb[3], t.limb[4], t.limb[5], top}}, row.high);
+    t = plus(t, multiple.high);
+  }
+  *out = minus(t, p, p);
+}
+
+template <class Modulus>
+[[gnu::always_inline]] inline void squared(Value<6>* out, const Value<6>* a) {
+  product<Modulus>(out, a, a);
+}
 
 }  // namespace
 

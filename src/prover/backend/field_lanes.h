@@ -7,18 +7,22 @@
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
-// A block of consecutive elements in memory, one for each lane.
-struct Block {
-  std::uint64_t word[kLanes * kWords];
-};
-
 template <class Field, class Prime>
 struct Operations {
   using Mod = Modulus<Prime>;
   using Element = Lanes<Mod, 1>;
 
-  // Loads the elements times 2^Shift. A multiplication loads one factor with Shift = 4, because the
-  // Montgomery factor is 2^256 in memory, whereas lanes.h divides by 2^260.
+  static constexpr std::size_t kWords = Mod::kWords;
+  // A multiplication shifts each factor by this many bits, because lanes.h divides by a larger
+  // power of two than the Montgomery factor in memory.
+  static constexpr unsigned kShift = Mod::kSlack / 2;
+
+  // A block of consecutive elements in memory, one for each lane.
+  struct Block {
+    std::uint64_t word[kLanes * kWords];
+  };
+
+  // Loads the elements times 2^Shift.
   template <unsigned Shift = 0>
   ZKP_LANES static Lanes<Mod, 1 << Shift> load(const Block* block) {
     Vector word[kWords];
@@ -75,15 +79,14 @@ struct Operations {
   static void multiply(Field* out, const Field* a, const Field* b, std::size_t count) {
     const ArithmeticMode mode;
     for_blocks<1, 2>({out}, {a, b}, count, [](Block* const* to, const Block* const* from) {
-      store(product(load<4>(from[0]), load(from[1])), to[0]);
+      store(product(load<kShift>(from[0]), load<kShift>(from[1])), to[0]);
     });
   }
 
-  // Loads 4 a, so that the square has the factor 16 that a multiplication needs.
   static void square(Field* out, const Field* a, std::size_t count) {
     const ArithmeticMode mode;
     for_blocks<1, 1>({out}, {a}, count, [](Block* const* to, const Block* const* from) {
-      store(backend::square(load<2>(from[0])), to[0]);
+      store(backend::square(load<kShift>(from[0])), to[0]);
     });
   }
 
@@ -91,16 +94,28 @@ struct Operations {
     const ArithmeticMode mode;
     std::uint64_t words[kWords];
     __builtin_memcpy(words, factor, sizeof words);
-    const Element by = broadcast_words<Mod>(words);
+    const auto by = factor_of(shifted<kShift>(broadcast_words<Mod>(words)));
     for_blocks<1, 1>({out}, {a}, count, [&by](Block* const* to, const Block* const* from) {
-      store(product(load<4>(from[0]), by), to[0]);
+      store(product(load<kShift>(from[0]), by), to[0]);
     });
   }
 
   static void multiply_repeatedly(Field* out, const Field* a, const Field* b, std::size_t times,
                                   std::size_t count) {
+#if defined(__wasm__)
+    // Only a benchmark needs speed here, and no page should download code for it.
+    __builtin_memmove(out, a, count * sizeof(Field));
+    for (std::size_t i = 0; i < times; ++i) multiply(out, out, b, count);
+#else
+    multiply_in_registers(out, a, b, times, count);
+#endif
+  }
+
+  static void multiply_in_registers(Field* out, const Field* a, const Field* b, std::size_t times,
+                                    std::size_t count) {
     const ArithmeticMode mode;
-    constexpr std::size_t kBlocks = 4;  // Interleaved blocks hide the latency of a multiplication.
+    // Interleaved blocks hide the latency of a short multiplication.
+    constexpr std::size_t kBlocks = kWords == 4 ? 4 : 2;
     auto* to = reinterpret_cast<Block*>(out);
     const auto* from = reinterpret_cast<const Block*>(a);
     const auto* factors = reinterpret_cast<const Block*>(b);
@@ -125,35 +140,38 @@ struct Operations {
                        const Element l = load(from[0]);
                        const Element h = load(from[1]);
                        store(sum(l, h), to[0]);
-                       store(product(factor_of(difference<4>(l, h)), load(from[2])), to[1]);
+                       const auto factor = factor_of(shifted<kShift>(difference(l, h)));
+                       store(product(factor, load<kShift>(from[2])), to[1]);
                      });
   }
 
   static void butterfly_dit(Field* low, Field* high, const Field* twiddles, std::size_t count) {
     const ArithmeticMode mode;
-    for_blocks<2, 3>({low, high}, {low, high, twiddles}, count,
-                     [](Block* const* to, const Block* const* from) {
-                       const Element l = load(from[0]);
-                       const auto shifted = carried(product(load<4>(from[1]), load(from[2])));
-                       store(sum(l, shifted), to[0]);
-                       store(difference(l, shifted), to[1]);
-                     });
+    for_blocks<2, 3>(
+        {low, high}, {low, high, twiddles}, count, [](Block* const* to, const Block* const* from) {
+          const Element l = load(from[0]);
+          const auto twisted = carried(product(load<kShift>(from[1]), load<kShift>(from[2])));
+          store(sum(l, twisted), to[0]);
+          store(difference(l, twisted), to[1]);
+        });
   }
 
   template <std::size_t Blocks>
   ZKP_LANES static void multiply_blocks(Block* out, const Block* a, const Block* b,
                                         std::size_t times) {
-    constexpr unsigned kBound = kReduced<64>;
-    Factor<Mod, 16> factor[Blocks];
+    constexpr unsigned kBound = kReduced<Mod, Mod::kMaxBound>;
+    Factor<Mod, kReduced<Mod, 1>> factor[Blocks];
     Lanes<Mod, kBound> result[Blocks];
+#pragma GCC unroll 1
     for (std::size_t k = 0; k < Blocks; ++k) {
-      factor[k] = load<4>(b + k);
+      factor[k] =
+          factor_of(product(load(b + k), power_of_two<Mod, Mod::kRadixBits + Mod::kSlack>()));
       result[k] = load(a + k);
     }
     for (std::size_t i = 0; i < times; ++i) {
       for (std::size_t k = 0; k < Blocks; ++k) result[k] = carried(product(result[k], factor[k]));
     }
-    for (std::size_t k = 0; k < Blocks; ++k) store(result[k], out + k);
+    for (std::size_t k = 0; k < Blocks; ++k) store(shifted<0>(result[k]), out + k);
   }
 
   static constexpr FieldKernels<Field> kTable = {

@@ -6,25 +6,32 @@
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
-// The reduction "folds" the four lowest limbs into the others at once, by multiplying limb i by
-// 2^(52 (i - 4)) mod p. These factors, kFold0 to kFold3, add up to less than 1.584 p. One
-// Montgomery step follows.
+// The reduction "folds" all limbs of the lower half but one into the others at once, by multiplying
+// limb i by kFactor<i> = 2^(52 (i - kCount)) mod p. One Montgomery step follows.
 template <class Modulus>
 struct Folding {
-  static constexpr std::size_t kCount = kLimbs - 1;
-  static constexpr Constant kFold3 = Modulus::kFold;
-  static constexpr Constant kFold2 = Modulus::divided_by_limb(kFold3);
-  static constexpr Constant kFold1 = Modulus::divided_by_limb(kFold2);
-  static constexpr Constant kFold0 = Modulus::divided_by_limb(kFold1);
-  static constexpr Constant kSum =
-      limbwise_sum(limbwise_sum(kFold0, kFold1), limbwise_sum(kFold2, kFold3));
-  static_assert(less(times(kSum, 24), times(Modulus::kValue, 38)));  // 38 / 24 < 1.584
+  static constexpr std::size_t kCount = Modulus::kLimbs - 1;
+
+  static constexpr typename Modulus::Number factor(std::size_t i) {
+    return i + 1 == kCount ? Modulus::kFold : Modulus::divided_by_limb(factor(i + 1));
+  }
+  template <std::size_t I>
+  static constexpr typename Modulus::Number kFactor = factor(I);
+
+  // A reduction adds less than this many p: the sum of the factors, and p in the last step.
+  static constexpr double kGrowth = [] {
+    double sum = 0;
+    for (std::size_t i = 0; i < kCount; ++i) sum += fraction_of(factor(i));
+    return sum / fraction_of(Modulus::kValue) + 1.001;
+  }();
 };
 
-// Reducing a value below Times * p^2 gives less than this many p, because 2^260 > 84.64 p.
-template <unsigned Times>
-  requires(Times <= kMaxBound)
-constexpr unsigned kReduced = static_cast<unsigned>(2.584 + Times / 84.64) + 1;
+// Reducing a value below times * p^2 gives less than this many p.
+template <class Modulus>
+constexpr unsigned bound_of_reduction(std::uint64_t times) {
+  const double quotient = static_cast<double>(times) * fraction_of(Modulus::kValue);
+  return static_cast<unsigned>(Folding<Modulus>::kGrowth + quotient) + 1;
+}
 
 }  // namespace
 }  // namespace zkp::prover::backend::inline ZKP_CURVE

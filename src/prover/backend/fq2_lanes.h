@@ -41,30 +41,33 @@ template <unsigned Bound>
 ZKP_LANES Fq2Factor<Bound> factor_of(const Fq2Uncarried<Bound>& a) {
   return {factor_of(a.c0), factor_of(a.c1)};
 }
-template <unsigned A, unsigned B>
-ZKP_LANES Fq2Uncarried<A + B> sum(const Fq2Lanes<A>& a, const Fq2Lanes<B>& b) {
+template <unsigned A, unsigned B, template <unsigned> class FormA, template <unsigned> class FormB>
+ZKP_LANES Fq2Uncarried<A + B> sum(const Fq2Form<FormA, A>& a, const Fq2Form<FormB, B>& b) {
   return {sum(a.c0, b.c0), sum(a.c1, b.c1)};
 }
-template <unsigned Shift = 0, unsigned A, unsigned B, template <unsigned> class FormA,
-          template <unsigned> class FormB>
-ZKP_LANES Fq2Uncarried<(A + B) << Shift> difference(const Fq2Form<FormA, A>& a,
-                                                    const Fq2Form<FormB, B>& b) {
-  return {difference<Shift>(a.c0, b.c0), difference<Shift>(a.c1, b.c1)};
+template <unsigned A, unsigned B, template <unsigned> class FormA, template <unsigned> class FormB>
+ZKP_LANES Fq2Uncarried<A + B> difference(const Fq2Form<FormA, A>& a, const Fq2Form<FormB, B>& b) {
+  return {difference(a.c0, b.c0), difference(a.c1, b.c1)};
+}
+template <unsigned Shift, template <unsigned> class Form, unsigned Bound>
+ZKP_LANES Fq2Uncarried<Bound << Shift> shifted(const Fq2Form<Form, Bound>& a) {
+  return {shifted<Shift>(a.c0), shifted<Shift>(a.c1)};
 }
 
 // Uses Karatsuba's method with one reduction per coefficient (Aranha et al. 2011, section 3.1).
 template <unsigned A, unsigned B>
-ZKP_LANES Fq2Uncarried<kReduced<A * B> + 1> product(const Fq2Lanes<A>& a, const Fq2Lanes<B>& b) {
-  static_assert(4 * A * B <= 2 * kMaxBound);
-  constexpr unsigned kBound = kReduced<A * B> + 1;  // The bound is at least kReduced<2 * A * B>.
-  const Columns low = wide_product(a.c0, b.c0);
-  const Columns high = wide_product(a.c1, b.c1);
-  const Columns all = wide_product(factor_of(sum(a.c0, a.c1)), factor_of(sum(b.c0, b.c1)));
+ZKP_LANES Fq2Uncarried<kProductOf<Fq, A, B> + 1> product(const Fq2Lanes<A>& a,
+                                                         const Fq2Lanes<B>& b) {
+  constexpr unsigned kBound = kProductOf<Fq, A, B> + 1;
+  static_assert(kProductOf<Fq, 2 * A, B> <= kBound);
+  const auto low = wide_product(a.c0, b.c0);
+  const auto high = wide_product(a.c1, b.c1);
+  const auto all = wide_product(factor_of(sum(a.c0, a.c1)), factor_of(sum(b.c0, b.c1)));
   return {reduced<Fq, kBound, 1>(subtract(low, high)),
           reduced<Fq, kBound>(subtract(all, add(low, high)))};
 }
 template <unsigned A>
-ZKP_LANES Fq2Uncarried<kReduced<4 * A * A>> square(const Fq2Lanes<A>& a) {
+ZKP_LANES Fq2Uncarried<kProductOf<Fq, 2 * A, 2 * A>> square(const Fq2Lanes<A>& a) {
   return {product(factor_of(sum(a.c0, a.c1)), factor_of(difference(a.c0, a.c1))),
           product(factor_of(sum(a.c0, a.c0)), a.c1)};
 }
@@ -81,13 +84,8 @@ ZKP_LANES Fq2Form<Form, Bound> selected(Mask mask, const Fq2Form<Form, Bound>& w
   return {selected(mask, where_set.c0, elsewhere.c0), selected(mask, where_set.c1, elsewhere.c1)};
 }
 
-template <std::size_t Exponent>
-ZKP_LANES FqLanes<1> power_of_two() {
-  constexpr Constant kPower = Fq::power_of_two(Exponent);
-  return broadcast<Fq, 1>(kPower);
-}
-ZKP_LANES FqLanes<2> one() { return power_of_two<260>(); }
-ZKP_LANES FqLanes<1> nothing() { return broadcast<Fq, 1>(Constant{}); }  // Returns 0.
+ZKP_LANES FqLanes<2> one() { return power_of_two<Fq, Fq::kRadixBits>(); }
+ZKP_LANES FqLanes<1> nothing() { return broadcast<Fq, 1>(Fq::Number{}); }  // Returns 0.
 
 }  // namespace
 }  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -21,19 +21,21 @@ class FuzzInput {
   template <class Field>
   Field element() {
     const unsigned choice = byte();
-    if (choice < 96) return with_extreme_limbs<Field>(choice % 32, choice / 32 * 2);
-    const Field small{{choice % 16, 0, 0, 0}};
+    if (choice < 96) {
+      const unsigned upper_limbs = Field::kWords > 4 ? byte() : 0;
+      return with_extreme_limbs<Field>(choice % 32 + 32 * upper_limbs, choice / 32 * 2);
+    }
+    const Field small{{choice % 16}};
     if (choice < 112) return small;
     if (choice < 128) return -small;
     Field element;
     if (choice < 160) {
-      const std::size_t bit = (choice - 128) * 8 + byte() % 8;
+      const std::size_t bit = (choice - 128) * 2 * Field::kWords + byte() % (2 * Field::kWords);
       element.limb[bit / 64] = std::uint64_t{1} << (bit % 64);
     } else {
       for (std::uint64_t& limb : element.limb) limb = number<std::uint64_t>();
     }
-    if (!field::less_than(element.limb, Field::kModulus)) element.limb[3] &= 0x2fffffffffffffff;
-    return element;
+    return reduced_by_masking<Field>(element.limb);
   }
 
  private:

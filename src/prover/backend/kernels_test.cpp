@@ -14,7 +14,6 @@ namespace {
 using base::ErrorCode;
 using field::Fq;
 using field::Fr;
-using field::Uint256;
 using testing::HasSubstr;
 
 // The longest array in these tests. It exceeds the 32 elements that a kernel interleaves at most.
@@ -23,16 +22,18 @@ constexpr std::size_t kMaxCount = 41;
 // Returns a mix of random elements and values that cause carries in every limb.
 template <class Field>
 std::vector<Field> values_for(std::size_t count, std::uint64_t seed) {
-  std::vector<Field> edges = {Field::zero(), Field::one(), -Field::one(), Field{{1, 0, 0, 0}},
+  std::vector<Field> edges = {Field::zero(), Field::one(), -Field::one(), Field{{1}},
                               Field{Field::kRSquared}};
-  const Uint256 top = (-Field{{1, 0, 0, 0}}).limb;  // The limbs of p - 1.
-  edges.push_back(Field{top});
-  edges.push_back(Field{{~0ULL, 0, 0, 0}});
-  edges.push_back(Field{{~0ULL, ~0ULL, 0, 0}});
-  edges.push_back(Field{{~0ULL, ~0ULL, ~0ULL, 0}});
-  edges.push_back(Field{{~0ULL, ~0ULL, ~0ULL, top[3] - 1}});
-  edges.push_back(Field{{0, 0, 0, top[3]}});
-  edges.push_back(Field{{0, 0, ~0ULL, 0}});
+  edges.push_back(-Field{{1}});
+  Field ones{};
+  for (std::size_t i = 0; i + 1 < Field::kWords; ++i) {
+    Field single{};
+    single.limb[i] = ones.limb[i] = ~0ULL;
+    edges.insert(edges.end(), {ones, single});
+  }
+  ones.limb.back() = Field::kModulus.back() - 1;
+  edges.push_back(ones);
+  edges.emplace_back().limb.back() = Field::kModulus.back();
   base::SeededRandom random(seed);
   std::vector<Field> values;
   for (std::size_t i = 0; i < count; ++i) {
@@ -169,14 +170,14 @@ void EveryBackend::check_unaligned() {
   const std::vector<Field> b = values_for<Field>(kMaxCount, 2);
   constexpr std::uint64_t kFence = 0xfedcba9876543210;
   for (std::size_t offset = 0; offset < 8; ++offset) {
-    std::vector<std::uint64_t> memory(8 + 4 * kMaxCount + 8, kFence);
+    std::vector<std::uint64_t> memory(8 + Field::kWords * kMaxCount + 8, kFence);
     auto* const out = reinterpret_cast<Field*>(memory.data() + offset);
     for (std::size_t i = 0; i < kMaxCount; ++i) out[i] = a[i];
     table<Field>().multiply(out, out, b.data(), kMaxCount);
     table<Field>().add(out, out, b.data(), kMaxCount);
     for (std::size_t i = 0; i < kMaxCount; ++i) EXPECT_EQ(out[i], a[i] * b[i] + b[i]);
     for (std::size_t i = 0; i < memory.size(); ++i) {
-      if (i < offset || i >= offset + 4 * kMaxCount) EXPECT_EQ(memory[i], kFence) << i;
+      if (i < offset || i >= offset + Field::kWords * kMaxCount) EXPECT_EQ(memory[i], kFence) << i;
     }
   }
 }
@@ -185,7 +186,9 @@ void EveryBackend::check_unaligned() {
 template <class Field>
 void EveryBackend::check_extreme_limbs() {
   std::vector<Field> extremes;
-  for (unsigned pattern = 0; pattern < 32; ++pattern) {
+  // With eight limbs, the test takes every seventh pattern, and the one with only ones.
+  constexpr unsigned kLast = kLimbPatterns<Field> - 1, kStep = kLast < 32 ? 1 : 7;
+  for (unsigned pattern = kLast % kStep; pattern <= kLast; pattern += kStep) {
     for (const std::size_t shift : {0U, 2U, 4U}) {
       extremes.push_back(with_extreme_limbs<Field>(pattern, shift));
       extremes.push_back(-extremes.back());
@@ -207,7 +210,7 @@ void EveryBackend::check_extreme_limbs() {
 }
 
 TEST(OtherFactor, GivesTheWantedProduct) {
-  const Uint256 wanted = {~0ULL, 0, ~0ULL, 0x0123456789abcdef};
+  const Fq::Integer wanted = {~0ULL, 0, ~0ULL, 0x0123456789abcdef};
   const Fq a = make_odd(Fq{Fq::kRSquared});
   EXPECT_EQ(lower_half(a.limb, other_factor(a, wanted).limb)[2], wanted[2]);
   EXPECT_EQ(lower_half(a.limb, other_factor(a, wanted).limb)[0], wanted[0]);

@@ -17,28 +17,34 @@ namespace {
 #define ZKP_UNROLL _Pragma("GCC unroll 16")
 #endif
 
-constexpr std::size_t kLimbs = 5;  // An element in registers has this many limbs of 52 bits.
-constexpr std::size_t kWords = 4;  // An element in memory has this many words of 64 bits.
 constexpr std::uint64_t kLimbMask = (std::uint64_t{1} << 52) - 1;
 
-struct Constant {  // An integer in limbs of 52 bits, least significant first.
-  std::uint64_t limb[kLimbs];
+template <std::size_t N>
+struct Constant {  // An integer in N limbs of 52 bits, least significant first.
+  std::uint64_t limb[N];
 };
 
 struct Table {  // A lookup table that a vector of 4-bit indices can read.
   alignas(64) std::uint64_t entry[16];
 };
-constexpr Constant split(const std::uint64_t (&words)[kWords]) {
-  return {{words[0] & kLimbMask, (words[0] >> 52 | words[1] << 12) & kLimbMask,
-           (words[1] >> 40 | words[2] << 24) & kLimbMask,
-           (words[2] >> 28 | words[3] << 36) & kLimbMask, words[3] >> 16}};
+
+// Returns `count` bits of a number in words of WordBits bits, from bit `first` on.
+template <std::size_t WordBits, std::size_t Words>
+constexpr std::uint64_t bits_at(const std::uint64_t (&words)[Words], std::size_t first,
+                                std::size_t count) {
+  std::uint64_t bits = 0;
+  for (std::size_t i = 0; i < count && first + i < WordBits * Words; ++i) {
+    bits |= (words[(first + i) / WordBits] >> (first + i) % WordBits & 1) << i;
+  }
+  return bits;
 }
 
-// Returns factor * value. REQUIRES: the result is less than 2^260.
-constexpr Constant times(const Constant& value, std::uint64_t factor) {
-  Constant result{};
+// Returns factor * value. REQUIRES: the result fits into N limbs.
+template <std::size_t N>
+constexpr Constant<N> times(const Constant<N>& value, std::uint64_t factor) {
+  Constant<N> result{};
   unsigned __int128 carry = 0;
-  for (std::size_t i = 0; i < kLimbs; ++i) {
+  for (std::size_t i = 0; i < N; ++i) {
     carry += static_cast<unsigned __int128>(value.limb[i]) * factor;
     result.limb[i] = static_cast<std::uint64_t>(carry) & kLimbMask;
     carry >>= 52;
@@ -46,17 +52,19 @@ constexpr Constant times(const Constant& value, std::uint64_t factor) {
   return result;
 }
 
-constexpr bool less(const Constant& a, const Constant& b) {
-  for (std::size_t i = kLimbs; i-- > 0;) {
+template <std::size_t N>
+constexpr bool less(const Constant<N>& a, const Constant<N>& b) {
+  for (std::size_t i = N; i-- > 0;) {
     if (a.limb[i] != b.limb[i]) return a.limb[i] < b.limb[i];
   }
   return false;
 }
 
-constexpr Constant minus(const Constant& a, const Constant& b) {
-  Constant result{};
+template <std::size_t N>
+constexpr Constant<N> minus(const Constant<N>& a, const Constant<N>& b) {
+  Constant<N> result{};
   std::uint64_t borrow = 0;
-  for (std::size_t i = 0; i < kLimbs; ++i) {
+  for (std::size_t i = 0; i < N; ++i) {
     const std::uint64_t difference = a.limb[i] - b.limb[i] - borrow;
     result.limb[i] = difference & kLimbMask;
     borrow = difference >> 63;
@@ -65,22 +73,47 @@ constexpr Constant minus(const Constant& a, const Constant& b) {
 }
 
 // These functions add and subtract limb by limb, without carries.
-constexpr Constant limbwise_sum(const Constant& a, const Constant& b) {
-  Constant result{};
-  for (std::size_t i = 0; i < kLimbs; ++i) result.limb[i] = a.limb[i] + b.limb[i];
-  return result;
+template <std::size_t N>
+constexpr Constant<N> limbwise_sum(Constant<N> a, const Constant<N>& b) {
+  for (std::size_t i = 0; i < N; ++i) a.limb[i] += b.limb[i];
+  return a;
 }
-constexpr Constant limbwise_difference(const Constant& a, const Constant& b) {
-  Constant result{};
-  for (std::size_t i = 0; i < kLimbs; ++i) result.limb[i] = a.limb[i] - b.limb[i];
-  return result;
+template <std::size_t N>
+constexpr Constant<N> limbwise_difference(Constant<N> a, const Constant<N>& b) {
+  for (std::size_t i = 0; i < N; ++i) a.limb[i] -= b.limb[i];
+  return a;
 }
 
-// The constants for arithmetic modulo a prime p < 2^254.
+// Returns approximately value / 2^(52 N).
+template <std::size_t N>
+constexpr double fraction_of(const Constant<N>& value) {
+  double fraction = 0;
+  for (const std::uint64_t limb : value.limb) {
+    fraction = (fraction + static_cast<double>(limb)) * 0x1p-52;
+  }
+  return fraction;
+}
+
+// The constants for arithmetic modulo a prime p. An element has kWords words of 64 bits in memory,
+// and kLimbs limbs of 52 bits in registers: five for four words, and eight for six.
 template <class Prime>
 struct Modulus {
-  static_assert(sizeof(Prime::kModulus) == 8 * kWords && Prime::kModulus[kWords - 1] >> 62 == 0);
-  static constexpr Constant kValue = split(Prime::kModulus);
+  static constexpr std::size_t kWords = sizeof(Prime::kModulus) / 8;
+  static constexpr std::size_t kLimbs = 64 * kWords / 52 + 1;
+  using Number = Constant<kLimbs>;
+  // The radix of Montgomery's multiplication is R = 2^kRadixBits, which is 2^kSlack times the radix
+  // in memory.
+  static constexpr unsigned kRadixBits = 52 * kLimbs, kSlack = kRadixBits - 64 * kWords;
+
+  static constexpr Number kValue = [] {
+    Number value{};
+    for (std::size_t i = 0; i < kLimbs; ++i)
+      value.limb[i] = bits_at<64>(Prime::kModulus, 52 * i, 52);
+    return value;
+  }();
+  // The largest N with N * p <= R. Factors a < A p and b < B p must also have A * B <= N, so that
+  // a * b / R is at most p.
+  static constexpr auto kMaxBound = static_cast<std::uint64_t>(1 / fraction_of(kValue));
   // The value -p^-1 mod 2^52, computed by Newton's iteration.
   static constexpr std::uint64_t kInverse = [] {
     std::uint64_t inverse = 1;
@@ -88,9 +121,9 @@ struct Modulus {
     return (0 - inverse) & kLimbMask;
   }();
   // Returns value / 2^52 mod p for value < p, by adding the multiple of p that makes it divisible.
-  static constexpr Constant divided_by_limb(const Constant& value) {
+  static constexpr Number divided_by_limb(const Number& value) {
     const auto quotient = value.limb[0] * kInverse & kLimbMask;
-    Constant result{};
+    Number result{};
     unsigned __int128 carry = 0;
     for (std::size_t i = 0; i < kLimbs; ++i) {
       carry += static_cast<unsigned __int128>(kValue.limb[i]) * quotient + value.limb[i];
@@ -101,24 +134,9 @@ struct Modulus {
     return result;
   }
   // The value 2^-52 mod p. A reduction drops the lowest limb, and adds it times kFold to the rest.
-  static constexpr Constant kFold = divided_by_limb({{1, 0, 0, 0, 0}});
-  // Entry i is the greatest multiple of p that is at most i * 2^254, except that entry 15 is 0.
-  // Each limb of the entries has its own table.
-  struct Multiples {
-    Table limb[kLimbs];
-  };
-  static constexpr Multiples kMultiples = [] {
-    Multiples result{};
-    Constant multiple{};
-    for (std::uint64_t i = 1, factor = 0; i < 15; ++i) {
-      const Constant max{{0, 0, 0, 0, i << 46}};
-      while (!less(max, times(kValue, factor + 1))) multiple = times(kValue, ++factor);
-      for (std::size_t j = 0; j < kLimbs; ++j) result.limb[j].entry[i] = multiple.limb[j];
-    }
-    return result;
-  }();
-  static constexpr Constant power_of_two(std::size_t exponent) {
-    Constant value{{1, 0, 0, 0, 0}};
+  static constexpr Number kFold = divided_by_limb({{1}});
+  static constexpr Number power_of_two(std::size_t exponent) {
+    Number value{{1}};
     for (std::size_t i = 0; i < exponent; ++i) {
       value = times(value, 2);
       if (!less(value, kValue)) value = minus(value, kValue);
@@ -126,10 +144,6 @@ struct Modulus {
     return value;
   }
 };
-
-// The largest N with N * p <= 2^260. Factors a < A p and b < B p must also have A * B <= N, so that
-// a * b / 2^260 is at most p.
-constexpr unsigned kMaxBound = 84;
 
 }  // namespace
 }  // namespace zkp::prover::backend::inline ZKP_CURVE

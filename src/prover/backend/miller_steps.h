@@ -2,11 +2,12 @@
 
 #include <cstddef>
 
+#include "prover/curves/curve_constants.h"
 #include "prover/field/extension.h"
 
 // These templates implement the Miller loop of the optimal ate pairing for any implementation of
 // Fq2. `curve` runs them on one pair at a time, and the SIMD backend on one pair per lane.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::inline ZKP_CURVE {
 
 // The multiple of a point Q on the twist that the loop has reached: the point (x / z, y / z). Each
 // step updates it and returns the line function, up to a factor in Fq2. The caller multiplies the
@@ -19,7 +20,7 @@ struct MultipleOf {
   Fq2 x, y, z;
 
   // Doubles the point. `three_b` is 3 b for the twist y^2 = x^3 + b.
-  field::LineOf<Fq2> double_step(const Fq2& three_b) {
+  field::LineOf<Fq2, curve_constants::kTwist> double_step(const Fq2& three_b) {
     const Fq2 xx = x.squared();
     const Fq2 b = y.squared();
     const Fq2 e = z.squared() * three_b;
@@ -33,7 +34,7 @@ struct MultipleOf {
   }
 
   // Adds the point (qx, qy).
-  field::LineOf<Fq2> add_step(const Fq2& qx, const Fq2& qy) {
+  field::LineOf<Fq2, curve_constants::kTwist> add_step(const Fq2& qx, const Fq2& qy) {
     const Fq2 theta = y - qy * z;
     const Fq2 lambda = x - qx * z;
     const Fq2 d = lambda.squared();
@@ -47,13 +48,13 @@ struct MultipleOf {
   }
 };
 
-// The loop adds these points to the multiple of Q: Q or -Q, and finally psi(Q) and -psi^2(Q), where
+// The loop adds these points to the multiple of Q: Q or -Q, and on a BN curve finally psi(Q) and -psi^2(Q), where
 // psi is the Frobenius endomorphism of the twist (curve/frobenius.h).
 enum class Addend { point, opposite, frobenius, opposite_frobenius_twice };
 inline constexpr std::size_t kAddends = 4;
 
-// Returns the product of the Miller loops of all pairs (Vercauteren 2010, section IV.B, for BN
-// curves). `digits` are the signed digits of 6 * curve_constants::kParameter + 2, lowest first.
+// Returns the product of the Miller loops of all pairs (Vercauteren 2010, section IV). `digits` are
+// the signed digits, lowest first, of 6 x + 2 on a BN curve and of |x| on a BLS12 curve.
 // steps.double_all(value) and steps.add_all(value, addend) do one step of every pair, and multiply
 // `value` by the line functions. REQUIRES: the last digit is 1.
 template <class Fq12, class Steps>
@@ -64,9 +65,11 @@ Fq12 run_miller_loop(const signed char* digits, std::size_t digit_count, Steps& 
     steps.double_all(value);
     if (digits[i] != 0) steps.add_all(value, digits[i] > 0 ? Addend::point : Addend::opposite);
   }
-  steps.add_all(value, Addend::frobenius);
-  steps.add_all(value, Addend::opposite_frobenius_twice);
+  if constexpr (curve_constants::kFamily == curves::Family::bn) {
+    steps.add_all(value, Addend::frobenius);
+    steps.add_all(value, Addend::opposite_frobenius_twice);
+  }
   return value;
 }
 
-}  // namespace zkp::prover::backend
+}  // namespace zkp::prover::backend::inline ZKP_CURVE

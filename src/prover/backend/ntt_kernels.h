@@ -8,6 +8,7 @@
 namespace zkp::prover::backend::inline ZKP_CURVE {
 
 inline constexpr std::size_t kNttLanes = 8;
+inline constexpr std::size_t kMaxNttLog2 = 28;  // An NTT has at most 2^kMaxNttLog2 values.
 
 // An element of Fr in memory, in the Montgomery form of field.h.
 struct ElementWords {

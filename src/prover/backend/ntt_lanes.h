@@ -48,8 +48,8 @@ struct Pair {
 
 // Loads kLanes rows, two columns at a time. The value in column plan.fine * c + f is multiplied by
 // coarse[c] * fine[f].
-void load_rows(const NttPlan& plan, const LaneTwiddle* coarse, const LaneTwiddle* fine,
-               std::size_t lane, const ElementWords* from, Value* values) {
+void load_twisted_rows(const NttPlan& plan, const LaneTwiddle* coarse, const LaneTwiddle* fine,
+                       std::size_t lane, const ElementWords* from, Value* values) {
   for (std::size_t i = 0; i < plan.columns; i += 2) {
     const Pair* row[kLanes] = {};
     for (std::size_t j = 0; j < kLanes; ++j) {
@@ -60,14 +60,15 @@ void load_rows(const NttPlan& plan, const LaneTwiddle* coarse, const LaneTwiddle
     for (std::size_t k = 0; k < 2; ++k) {
       Vector word[kWords];
       for (std::size_t j = 0; j < kWords; ++j) word[j] = both[kWords * k + j];
-      values[i + k] = product(product(from_words(word), PartOfTwiddle{coarse[i / plan.fine], lane}),
-                              PartOfTwiddle{fine[(i + k) % plan.fine], lane});
+      values[i + k] =
+          start_value(product(product(from_words(word), PartOfTwiddle{coarse[i / plan.fine], lane}),
+                              PartOfTwiddle{fine[(i + k) % plan.fine], lane}));
     }
   }
 }
 // Stores kLanes rows, whose column i is twisted(i). They are below p if Canonical, else below 2 p.
 template <bool Canonical, class Twisted>
-ZKP_LANES void store_rows(const NttPlan& plan, const Twisted& twisted, ElementWords* to) {
+ZKP_LANES void store_twisted_rows(const NttPlan& plan, const Twisted& twisted, ElementWords* to) {
   for (std::size_t i = 0; i < plan.columns; i += 2) {
     Vector both[2 * kWords];
     for (std::size_t k = 0; k < 2; ++k) {
@@ -100,8 +101,7 @@ ZKP_LANES Lanes<Fr, 1> multiple_of(const Lanes<Fr, 1>& shifted) {
   if constexpr (Limb == kLimbs) {
     return shifted;
   } else {
-    constexpr Constant kPower = Fr::power_of_two(52 * Limb);
-    return canonical(product(shifted, broadcast<Fr, 1>(kPower)));
+    return canonical(product(shifted, power_of_two<Fr, 52 * Limb>()));
   }
 }
 
@@ -177,9 +177,9 @@ void dif_rows(const NttPlan& plan, ElementWords* values, std::size_t row, void* 
       plan.rows_of_eight + row / kNttLanes * plan.twiddles_per_block();
   for (std::size_t lane = 0; lane < kNttLanes; lane += kLanes) {
     ElementWords* const first = values + (row + lane) * plan.columns;
-    load_rows(plan, coarse, coarse + plan.coarse, lane, first, strip);
-    LaneNtts{strip, plan.dif, kSteps<kLaneProductBound>}.dif(plan.columns);
-    store_rows<true>(plan, [&](std::size_t i) { return strip[i]; }, first);
+    load_twisted_rows(plan, coarse, coarse + plan.coarse, lane, first, strip);
+    LaneNtts{strip, plan.dif, kSteps<kStartBound>}.dif(plan.columns);
+    store_twisted_rows<true>(plan, [&](std::size_t i) { return strip[i]; }, first);
   }
 }
 
@@ -193,15 +193,15 @@ ZKP_LANES void there_and_back(const NttPlan& plan, ElementWords* values,
   const LaneTwiddle* const coarse = twiddles + plan.coarse + 2 * plan.fine + 1;
   for (std::size_t lane = 0; lane < kNttLanes; lane += kLanes) {
     ElementWords* const first = values + lane * plan.columns;
-    load_rows(plan, twiddles, twiddles + plan.coarse, lane, first, strip);
-    LaneNtts{strip, plan.dif, kSteps<kLaneProductBound>}.dif(plan.columns);
+    load_twisted_rows(plan, twiddles, twiddles + plan.coarse, lane, first, strip);
+    LaneNtts{strip, plan.dif, kSteps<kStartBound>}.dif(plan.columns);
     multiply(strip, lane);
     LaneNtts{strip, plan.dit, kSteps<kProductBound>}.dit(plan.columns);
     const auto twisted = [&](std::size_t i) {
       return product(product(strip[i], PartOfTwiddle{fine[i % plan.fine], lane}),
                      PartOfTwiddle{coarse[i / plan.fine], lane});
     };
-    store_rows<false>(plan, twisted, first);
+    store_twisted_rows<false>(plan, twisted, first);
   }
 }
 
@@ -258,12 +258,12 @@ void multiply_subtract(const ElementWords* a, const ElementWords* b, const Eleme
     const auto y = from_words<Fr>(word);
     load_words(c + i, word);
     const auto d = carried(difference(product(x, y), from_words<Fr>(word)));
-    Columns t;
+    Columns<kLimbs> t;
     for (std::size_t j = 0; j < kLimbs; ++j) {
       t.column[j] = shifted_left<4>(d.limb[j]);
       t.column[kLimbs + j] = zero();
     }
-    to_words(canonical(reduced<Fr, kReduced<1>>(t)), word);
+    to_words(canonical(reduced<Fr, kReduced<Fr, 1>>(t)), word);
     store_words(word, out + i);
   }
 }

@@ -40,28 +40,37 @@ ZKP_LANES void two_layers(Value& x0, Value& x1, Value& x2, Value& x3, const Fact
   x3 = a3;
 }
 
+// The values of a transform are below this many p at its start. If r has 255 bits, the first layers
+// have no room for the products with a LaneTwiddle, so these are reduced first.
+constexpr unsigned kStartBound =
+    4 * kLaneProductBound <= Fr::kMaxBound ? kLaneProductBound : kProductBound;
+ZKP_LANES Value start_value(const Value& lane_product) {
+  return kStartBound == kLaneProductBound ? lane_product : reduced(lane_product);
+}
+
 // These functions apply the first layers, in which all twiddle factors but `high` are 1. Values
-// below Bound * p become values below 2 * (Bound + kLaneProductBound) * p.
-ZKP_LANES void first_layer(Value& x0, Value& x1) { cross<kLaneProductBound>(x0, x1); }
+// below Bound * p become values below 2 * (Bound + kStartBound) * p.
+ZKP_LANES void first_layer(Value& x0, Value& x1) { cross<kStartBound>(x0, x1); }
 ZKP_LANES void first_two_layers(Value& x0, Value& x1, Value& x2, Value& x3, const Twiddle& high) {
-  cross<kLaneProductBound>(x0, x2);
-  cross<kLaneProductBound>(x1, x3);
+  cross<kStartBound>(x0, x2);
+  cross<kStartBound>(x1, x3);
   x3 = product(x3, high);
-  cross<2 * kLaneProductBound>(x0, x1);
+  cross<2 * kStartBound>(x0, x1);
   cross<kProductBound>(x2, x3);
 }
 
 // Values below Bound * p can go through this many steps of two layers before they need a reduction.
 template <unsigned Bound>
 constexpr std::size_t kSteps =
-    1 + (kMaxBound - 2 * (Bound + kLaneProductBound)) / (2 * kProductBound);
-static_assert(kSteps<kLaneProductBound> + 4 >= 7);  // 2^14 values take 7 steps.
-static_assert(kReducedBound + 4 * 2 * kProductBound <= kMaxBound);
-static_assert(2 * (kSteps<1> + 1) < ~std::uint64_t{0} / kMaxGrowth);  // Limbs stay below 2^64.
+    1 + (Fr::kMaxBound - 2 * (Bound + kStartBound)) / (2 * kProductBound);
+// After that, one of this many steps reduces them.
+constexpr std::size_t kPeriod = (Fr::kMaxBound - kReducedBound) / (2 * kProductBound);
+static_assert(4 * kStartBound <= Fr::kMaxBound && kPeriod >= 1);
+// Limbs stay below 2^64.
+static_assert(2 * (kSteps<1> + 1) < ~std::uint64_t{0} / kMaxGrowth && kPeriod <= kSteps<1> + 1);
 
 // Runs one NTT in each lane, in steps of two layers, plus a single layer if log2(size) is odd. The
-// recursion keeps small blocks in the cache. The first `steps` steps do not reduce the values. The
-// next one does, which keeps them within kMaxBound for the rest of the transform.
+// recursion keeps small blocks in the cache. The first `steps` steps do not reduce the values.
 struct LaneNtts {
   Value* values;
   const Twiddle* twiddles;
@@ -86,7 +95,7 @@ struct LaneNtts {
     const bool odd = log % 2 == 1;
     const std::size_t parts = odd ? 2 : 4;
     for (std::size_t i = 0; i < parts; ++i) dit(size / parts, parts * block + i);
-    if ((log - 1) / 2 == steps) {
+    if (reduces((log - 1) / 2)) {
       odd ? dit_layer<true>(x, size) : dit_two_layers<true>(x, size);
     } else {
       odd ? dit_layer<false>(x, size) : dit_two_layers<false>(x, size);
@@ -94,6 +103,9 @@ struct LaneNtts {
   }
 
  private:
+  [[nodiscard]] bool reduces(std::size_t step) const {
+    return step >= steps && (step - steps) % kPeriod == 0;
+  }
   void dif_first_layer(std::size_t size) const {
     const std::size_t half = size / 2;
     for (std::size_t j = 0; j < half; ++j) first_layer(values[j], values[half + j]);
@@ -109,7 +121,7 @@ struct LaneNtts {
   void dif_block(std::size_t size, std::size_t block, std::size_t step) const {
     if (size == 1) return;
     Value* const x = values + block * size;
-    if (step == steps) {
+    if (reduces(step)) {
       dif_two_layers<true>(x, size, block);
     } else {
       dif_two_layers<false>(x, size, block);

@@ -10,9 +10,11 @@ namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 using Fr = Modulus<curve_constants::FrParams>;
+constexpr std::size_t kWords = 4, kLimbs = 5;
+static_assert(Fr::kWords == kWords);
 
 // An integer modulo 2^260, whose carries are not yet propagated. With IFMA, limbs may be negative.
-// Invariant: the value mod 2^260 is less than kMaxBound * p.
+// Invariant: the value mod 2^260 is less than Fr::kMaxBound * p.
 struct Value {
   Vector limb[kLimbs];
 };
@@ -23,11 +25,11 @@ constexpr unsigned kProductBound = 6;  // product(Value, Twiddle)
 constexpr unsigned kLaneProductBound =
     6 + (kLimbs * kMaxLow + 1) / 2;  // product(Value, LaneTwiddle)
 
-constexpr Constant kNegativeP = minus(Constant{}, Fr::kValue);
+constexpr Fr::Number kNegativeP = minus(Fr::Number{}, Fr::kValue);
 
 // The value -p^-1 mod 2^260.
-constexpr Constant kNegativeInverse = [] {
-  Constant inverse{};
+constexpr Fr::Number kNegativeInverse = [] {
+  Fr::Number inverse{};
   std::uint64_t sum[2 * kLimbs + 1] = {1};  // The sum accumulates 1 + inverse * p.
   for (std::size_t i = 0; i < kLimbs; ++i) {
     inverse.limb[i] = (sum[i] * Fr::kInverse) & kLimbMask;
@@ -45,7 +47,7 @@ constexpr Constant kNegativeInverse = [] {
 // The value floor(2^300 / p).
 constexpr std::uint64_t kReciprocal = [] {
   std::uint64_t quotient = 0;
-  Constant rest{{1, 0, 0, 0, 0}};
+  Fr::Number rest{{1}};
   for (int i = 0; i < 300; ++i) {
     rest = times(rest, 2);
     quotient *= 2;
@@ -77,8 +79,8 @@ ZKP_LANES void add_lower_half(Vector (&sum)[kLimbs], const FactorLimb (&a)[kLimb
 }
 // The initial `sum` that cancels the biases (products_fma.h) of `Products` add_lower_half() calls.
 template <std::size_t Products>
-constexpr Exponents kLowerHalf = [] {
-  Exponents exponents{};
+constexpr auto kLowerHalf = [] {
+  Exponents<kLimbs> exponents{};
   for (std::size_t product = 0; product < Products; ++product) {
     for (std::size_t i = 0; i < kLimbs; ++i) {
       for (std::size_t j = 0; i + j + 1 < kLimbs; ++j) exponents.remove(i + j);
@@ -106,8 +108,8 @@ ZKP_LANES Value upper_limbs(Vector (&t)[kLimbs + 1], FactorLimb step) {
 // Returns value * f as the sum of value.limb[i] * factor.multiple[i], followed by one Montgomery
 // step. The sum is less than 5 * 2^52 p, and the step adds at most 2^52 p.
 ZKP_LANES Value product(Value value, const Twiddle& factor) {
-  static constexpr Exponents kExponents = [] {
-    Exponents exponents{};
+  static constexpr auto kExponents = [] {
+    Exponents<kLimbs> exponents{};
     for (std::size_t i = 0; i < kLimbs + 1; ++i) {
       for (std::size_t j = 0; j < kLimbs; ++j) exponents.remove(j);
     }
@@ -133,13 +135,13 @@ ZKP_LANES Value product(Value value, const Twiddle& factor) {
   return upper_limbs(t, step);
 }
 
-constexpr unsigned kShortBits = 28;  // The index of each value of an NTT is a short factor.
-static_assert(curve_constants::FrParams::kTwoAdicity <= kShortBits);
+// The index of each value of an NTT is a short factor.
+constexpr unsigned kShortBits = kMaxNttLog2;
 
 // Returns value * factor / 2^52, with one Montgomery step. REQUIRES: factor < 2^kShortBits.
 ZKP_LANES Value short_product(Value value, FactorLimb factor) {
-  static constexpr Exponents kExponents = [] {
-    Exponents exponents{};
+  static constexpr auto kExponents = [] {
+    Exponents<kLimbs> exponents{};
     for (std::size_t j = 0; j < 2 * kLimbs; ++j) exponents.remove(j % kLimbs);
     return exponents;
   }();
@@ -170,8 +172,8 @@ struct PartOfTwiddle {
 // upper five columns of that product are computed. The missing carry makes q too small by five
 // lower halves plus at most 4, and the rounding of `quotient` by 1 more.
 ZKP_LANES Value product(Value value, const PartOfTwiddle& twiddle) {
-  static constexpr Exponents kUpperHalf = [] {
-    Exponents exponents{};
+  static constexpr auto kUpperHalf = [] {
+    Exponents<kLimbs> exponents{};
     for (std::size_t i = 0; i < kLimbs; ++i) {
       exponents.remove_high(0);
       for (std::size_t j = kLimbs - i; j < kLimbs; ++j) exponents.remove(i + j - kLimbs);
@@ -204,8 +206,8 @@ ZKP_LANES Value product(Value value, const PartOfTwiddle& twiddle) {
 
 // Subtracts a multiple of p that depends on the upper 12 bits. The result is less than 1.03 p.
 ZKP_LANES Value reduced(Value value) {
-  static constexpr Exponents kExponents = [] {
-    Exponents exponents{};
+  static constexpr auto kExponents = [] {
+    Exponents<kLimbs> exponents{};
     for (std::size_t i = 0; i + 1 < kLimbs; ++i) exponents.remove(i);
     exponents.remove_low(kLimbs - 1);
     return exponents;
@@ -235,14 +237,14 @@ ZKP_LANES Lanes<Fr, kReducedBound> carried(Value value) {
 
 // A limb of a product is a sum of at most 18 halves of limb products. If limbs are unsigned, those
 // of kLoan must exceed the limbs of two products. cross() adds less than kMaxGrowth to a limb.
-constexpr std::uint64_t kMaxGrowth = kLoan.limb[0] + (std::uint64_t{1} << 52);
-static_assert(kSignedCarries || kLoan.limb[1] > 2 * 18 * (std::uint64_t{kMaxLow} << 51));
+constexpr std::uint64_t kMaxGrowth = kLoanOfLimb + (std::uint64_t{1} << 52);
+static_assert(kSignedCarries || kLoan<kLimbs>.limb[1] > 2 * 18 * (std::uint64_t{kMaxLow} << 51));
 
 // Computes the sum and the difference of a butterfly: (a, b) <- (a + b, a - b + Bound * p).
 // REQUIRES: b is less than Bound * p, and is a product or the sum of two products.
 template <unsigned Bound>
 ZKP_LANES void cross(Value& a, Value& b) {
-  constexpr Constant kMultiple = limbwise_sum(times(Fr::kValue, Bound), kLoan);
+  constexpr Fr::Number kMultiple = limbwise_sum(times(Fr::kValue, Bound), kLoan<kLimbs>);
   for (std::size_t i = 0; i < kLimbs; ++i) {
     const Vector sum = a.limb[i] + b.limb[i];
     b.limb[i] = a.limb[i] + broadcast(kMultiple.limb[i]) - b.limb[i];

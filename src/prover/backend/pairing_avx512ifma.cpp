@@ -10,23 +10,43 @@ namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 static_assert(kLanes == kPairingLanes);
-static_assert(curve_constants::kNonResidueRealPart == 9, "this Miller loop is that of BN254");
 
-// test/bounds proves lowered() for values below this many p.
-constexpr unsigned kMaxLoweredBound = 19;
+// p is less than 2^kTopBits times the weight of its top limb. Call that power of two P.
+constexpr unsigned kTopBits = 64 - __builtin_clzll(Fq::kValue.limb[Fq::kLimbs - 1]);
 
-// Subtracts a multiple of p that depends only on the bits of weight 2^254 and above. The result is
-// less than 2.3 p. This costs less than canonical(), and the cost does not depend on the bound. The
-// carries that are not yet propagated change these bits by at most 1. That is harmless: apart from
-// entry 0, no entry of kMultiples is close to i * 2^254, and entry 15 stands for -1. REQUIRES: the
-// value is not negative.
-template <class Modulus, unsigned Bound, template <class, unsigned> class Form>
-ZKP_LANES Lanes<Modulus, 3> lowered(const Form<Modulus, Bound>& value) {
+// Entry i is the greatest multiple of p that is at most i * P, except that entry 15 is 0. Each limb
+// of the entries has its own table.
+struct Multiples {
+  Table limb[Fq::kLimbs];
+};
+constexpr Multiples kMultiples = [] {
+  Multiples result{};
+  Fq::Number multiple{};
+  for (std::uint64_t i = 1, factor = 0; i < 15; ++i) {
+    Fq::Number max{};
+    max.limb[Fq::kLimbs - 1] = i << kTopBits;
+    while (!less(max, times(Fq::kValue, factor + 1))) multiple = times(Fq::kValue, ++factor);
+    for (std::size_t j = 0; j < Fq::kLimbs; ++j) result.limb[j].entry[i] = multiple.limb[j];
+  }
+  return result;
+}();
+
+// test/bounds proves lowered() for values below this many p, which is less than 15 P.
+constexpr auto kMaxLoweredBound =
+    static_cast<unsigned>((std::uint64_t{15} << kTopBits) / (Fq::kValue.limb[Fq::kLimbs - 1] + 1));
+
+// Subtracts a multiple of p that depends only on the bits of weight P and above. The result is less
+// than 3 p. This costs less than canonical(), and the cost does not depend on the bound. The carries
+// that are not yet propagated change these bits by at most 1. That is harmless: apart from entry 0,
+// no entry of kMultiples is close to i * P, and entry 15 stands for -1.
+// REQUIRES: the value is not negative.
+template <unsigned Bound, template <class, unsigned> class Form>
+ZKP_LANES FqLanes<3> lowered(const Form<Fq, Bound>& value) {
   static_assert(Bound <= kMaxLoweredBound);
-  const Vector index = shifted_right<46>(value.limb[kLimbs - 1]);
-  Uncarried<Modulus, 3> result;
-  for (std::size_t i = 0; i < kLimbs; ++i) {
-    result.limb[i] = value.limb[i] - looked_up(Modulus::kMultiples.limb[i], index);
+  const Vector index = shifted_right<kTopBits>(value.limb[Fq::kLimbs - 1]);
+  FqUncarried<3> result;
+  for (std::size_t i = 0; i < Fq::kLimbs; ++i) {
+    result.limb[i] = value.limb[i] - looked_up(kMultiples.limb[i], index);
   }
   return carried(result);
 }
@@ -58,6 +78,9 @@ struct Fq2 : Fq2Lanes<3> {
   [[nodiscard]] Fq2 doubled() const { return *this + *this; }
   [[nodiscard]] Fq2 squared() const;
   [[nodiscard]] Fq2 times_non_residue() const {
+    constexpr std::uint64_t kRealPart = curve_constants::kNonResidueRealPart;
+    static_assert(kRealPart == 1 || kRealPart == 9);
+    if constexpr (kRealPart == 1) return {c0 - c1, c1 + c0};
     const Element four0 = lowered(four_times(c0));
     const Element four1 = lowered(four_times(c1));
     return {lowered(difference(sum(sum(four0, four0), c0), c1)),
@@ -68,7 +91,7 @@ struct Fq2 : Fq2Lanes<3> {
 [[gnu::noinline]] Fq2 Fq2::squared() const { return carried(square(*this)); }
 
 using Fq12 = field::Fq12Of<Fq2>;
-using Line = field::LineOf<Fq2>;
+using Line = field::LineOf<Fq2, curve_constants::kTwist>;
 
 // Returns the offsets for gathering the same word from eight structs that are Stride bytes apart.
 template <long long Stride>
@@ -81,29 +104,29 @@ Vector gathered(const std::uint64_t* first) {
   return {_mm512_i64gather_epi64(offsets<Stride>(), first, 1)};
 }
 
-// load() and store() convert between the Montgomery factors 2^256 in memory and 2^260 in lanes.
+// load() and store() convert between the Montgomery factors in memory and in lanes.
 template <long long Stride>
 Element load(const std::uint64_t* first) {
-  Vector word[kWords];
-  for (std::size_t i = 0; i < kWords; ++i) word[i] = gathered<Stride>(first + i);
-  return lowered(from_words<Fq, 4>(word));
+  Vector word[kFqWords];
+  for (std::size_t i = 0; i < kFqWords; ++i) word[i] = gathered<Stride>(first + i);
+  return from_words<Fq>(word) * power_of_two<Fq, Fq::kRadixBits + Fq::kSlack>();
 }
 template <long long Stride>
 void store(const Element& a, std::uint64_t* first) {
-  Vector word[kWords];
-  to_words(canonical(product(a, power_of_two<256>())), word);
-  for (std::size_t i = 0; i < kWords; ++i) {
+  Vector word[kFqWords];
+  to_words(canonical(product(a, power_of_two<Fq, 64 * kFqWords>())), word);
+  for (std::size_t i = 0; i < kFqWords; ++i) {
     _mm512_i64scatter_epi64(first + i, offsets<Stride>(), word[i].lanes, 1);
   }
 }
 template <long long Stride>
 Fq2 load_fq2(const std::uint64_t* first) {
-  return {load<Stride>(first), load<Stride>(first + kWords)};
+  return {load<Stride>(first), load<Stride>(first + kFqWords)};
 }
 template <long long Stride>
 void store(const Fq2& a, std::uint64_t* first) {
   store<Stride>(a.c0, first);
-  store<Stride>(a.c1, first + kWords);
+  store<Stride>(a.c1, first + kFqWords);
 }
 
 // Eight pairs, one in each lane.
@@ -140,10 +163,10 @@ struct Steps {
 void load_pairs(const LanePair* from, Pairs& to) {
   constexpr long long kStride = sizeof(LanePair);
   to.x = load<kStride>(from->g1.word);
-  to.y = load<kStride>(from->g1.word + kWords);
+  to.y = load<kStride>(from->g1.word + kFqWords);
   for (std::size_t i = 0; i < kAddends; ++i) {
     to.addend_x[i] = load_fq2<kStride>(from->addends[i].word);
-    to.addend_y[i] = load_fq2<kStride>(from->addends[i].word + 2 * kWords);
+    to.addend_y[i] = load_fq2<kStride>(from->addends[i].word + 2 * kFqWords);
   }
   to.multiple = {to.addend_x[0], to.addend_y[0], Fq2::one()};
 }
@@ -211,7 +234,7 @@ Points selected(Mask mask, const Points& where_set, const Points& elsewhere) {
 void multiply(const std::uint64_t* beta, LaneMultiplication* multiplications) {
   constexpr long long kStride = sizeof(LaneMultiplication);
   const Element x = load<kStride>(multiplications->point.word);
-  const Element y = load<kStride>(multiplications->point.word + kWords);
+  const Element y = load<kStride>(multiplications->point.word + kFqWords);
   const Element factor = load<0>(beta);
   const Element beta_x = x * factor;
   const Element beta_squared_x = beta_x * factor;

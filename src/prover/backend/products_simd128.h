@@ -56,11 +56,12 @@ ZKP_LANES v128_t sum_of_halves(FactorLimb a) {
 }
 
 // Stores each limb of a constant in the layout of FactorLimb, along with its sum_of_halves().
+template <std::size_t N>
 struct StoredConstant {
-  alignas(16) std::uint32_t halves[kLimbs][4] = {}, sums[kLimbs][4] = {};
+  alignas(16) std::uint32_t halves[N][4] = {}, sums[N][4] = {};
 
-  constexpr explicit StoredConstant(const Constant& value) {
-    for (std::size_t i = 0; i < kLimbs; ++i) {
+  constexpr explicit StoredConstant(const Constant<N>& value) {
+    for (std::size_t i = 0; i < N; ++i) {
       const auto low = static_cast<std::uint32_t>(value.limb[i] & kHalfMask);
       const auto high = static_cast<std::uint32_t>(value.limb[i] >> kHalfBits);
       for (std::size_t lane = 0; lane < kLanes; ++lane) {
@@ -77,13 +78,19 @@ class Products {
  public:
   ZKP_LANES void add(FactorLimb a, FactorLimb b) { add(a, b.halves, sum_of_halves(b)); }
   // Adds `a` times a limb of a constant. Loading the limb for each use is faster than keeping it.
-  template <Constant Value>
+  template <auto Value>
   ZKP_LANES void add(FactorLimb a, std::size_t limb) {
     static constexpr StoredConstant kStored(Value);
     const auto load = [](const std::uint32_t* lanes) {
       return *reinterpret_cast<const volatile v128_t*>(lanes);
     };
     add(a, load(kStored.halves[limb]), load(kStored.sums[limb]));
+  }
+  // Adds each of the limbs that a reduction folds, times one limb of its factor.
+  template <class Modulus, std::size_t I = 0>
+  ZKP_LANES void add_folded(const FactorLimb* folded, std::size_t limb) {
+    add<Folding<Modulus>::template kFactor<I>>(folded[I], limb);
+    if constexpr (I + 1 < Folding<Modulus>::kCount) add_folded<Modulus, I + 1>(folded, limb);
   }
   // For n products, `low` grows by less than (n + 1) 2^52, and `high` by less than n 2^52.
   ZKP_LANES void add_to(Vector& low, Vector& high) const {
@@ -104,32 +111,35 @@ class Products {
 
 // A product before reduction: column i has the weight 2^(52 i). Carries are not yet propagated.
 // Invariant: all columns but the last are in [0, 2^59).
+template <std::size_t N>
 struct Columns {
-  Vector column[2 * kLimbs];
+  Vector column[2 * N];
 };
 
-// These functions return a * b and a^2. Each column is less than 12 * 2^52.
-ZKP_LANES Columns column_product(const FactorLimb (&a)[kLimbs], const FactorLimb (&b)[kLimbs]) {
-  Columns t = {};
+// These functions return a * b and a^2. Each column is less than (2 N + 2) 2^52.
+template <std::size_t N>
+ZKP_LANES Columns<N> column_product(const FactorLimb (&a)[N], const FactorLimb (&b)[N]) {
+  Columns<N> t = {};
   ZKP_UNROLL
-  for (std::size_t sum = 0; sum + 1 < 2 * kLimbs; ++sum) {
+  for (std::size_t sum = 0; sum + 1 < 2 * N; ++sum) {
     Products products;
     ZKP_UNROLL
-    for (std::size_t i = 0; i < kLimbs; ++i) {
-      if (i <= sum && sum - i < kLimbs) products.add(a[i], b[sum - i]);
+    for (std::size_t i = 0; i < N; ++i) {
+      if (i <= sum && sum - i < N) products.add(a[i], b[sum - i]);
     }
     products.add_to(t.column[sum], t.column[sum + 1]);
   }
   return t;
 }
-ZKP_LANES Columns column_square(const FactorLimb (&a)[kLimbs]) {
-  Columns t = {};
+template <std::size_t N>
+ZKP_LANES Columns<N> column_square(const FactorLimb (&a)[N]) {
+  Columns<N> t = {};
   ZKP_UNROLL
-  for (std::size_t sum = 0; sum + 1 < 2 * kLimbs; ++sum) {
+  for (std::size_t sum = 0; sum + 1 < 2 * N; ++sum) {
     Products products;
     ZKP_UNROLL
-    for (std::size_t i = 0; i < kLimbs; ++i) {
-      if (2 * i > sum || sum - i >= kLimbs) continue;
+    for (std::size_t i = 0; i < N; ++i) {
+      if (2 * i > sum || sum - i >= N) continue;
       const FactorLimb twice = {wasm_i32x4_add(a[i].halves, a[i].halves)};
       products.add(2 * i == sum ? a[i] : twice, a[sum - i]);
     }
@@ -138,11 +148,10 @@ ZKP_LANES Columns column_square(const FactorLimb (&a)[kLimbs]) {
   return t;
 }
 
-// Sets the upper five columns to t / 2^260 mod p, a value below t / 2^260 + 2.584 p (see Folding).
-template <class Modulus>
-ZKP_LANES void reduce(Columns& t) {
-  using Factors = Folding<Modulus>;
-  constexpr std::size_t kFolded = Factors::kCount;
+// Sets the upper half of the columns to t / R mod p, a value below t / R + Folding::kGrowth * p.
+template <class Modulus, std::size_t N>
+ZKP_LANES void reduce(Columns<N>& t) {
+  constexpr std::size_t kFolded = Folding<Modulus>::kCount;
   FactorLimb limb[kFolded];
   for (std::size_t i = 0; i < kFolded; ++i) {
     limb[i] = factor_limb(t.column[i]);
@@ -150,28 +159,25 @@ ZKP_LANES void reduce(Columns& t) {
   }
   FactorLimb quotient;
   ZKP_UNROLL
-  for (std::size_t j = 0; j < kLimbs; ++j) {
+  for (std::size_t j = 0; j < N; ++j) {
     Products products;
-    products.add<Factors::kFold0>(limb[0], j);
-    products.add<Factors::kFold1>(limb[1], j);
-    products.add<Factors::kFold2>(limb[2], j);
-    products.add<Factors::kFold3>(limb[3], j);
+    products.add_folded<Modulus>(limb, j);
     if (j == 0) {
       Vector last = t.column[kFolded], low = zero(), unused = zero();
       products.add_to(last, unused);
       Products times_inverse;
-      times_inverse.add<Constant{{Modulus::kInverse}}>(factor_limb(last), 0);
+      times_inverse.add<Constant<1>{{Modulus::kInverse}}>(factor_limb(last), 0);
       times_inverse.add_to(low, unused);
       quotient = factor_limb(low);
     }
     products.add<Modulus::kValue>(quotient, j);
-    products.add_to(t.column[kFolded + j], t.column[kLimbs + j]);
+    products.add_to(t.column[kFolded + j], t.column[N + j]);
   }
-  t.column[kLimbs] = t.column[kLimbs] + carry_of(t.column[kFolded]);
+  t.column[N] = t.column[N] + carry_of(t.column[kFolded]);
 }
-template <class Modulus>
-ZKP_LANES Columns reduced_product(const FactorLimb (&a)[kLimbs], const FactorLimb (&b)[kLimbs]) {
-  Columns t = column_product(a, b);
+template <class Modulus, std::size_t N>
+ZKP_LANES Columns<N> reduced_product(const FactorLimb (&a)[N], const FactorLimb (&b)[N]) {
+  Columns<N> t = column_product(a, b);
   reduce<Modulus>(t);
   return t;
 }

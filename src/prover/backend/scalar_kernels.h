@@ -12,9 +12,10 @@ namespace {
 
 using Word = std::uint64_t;
 
-// A field element in memory: four limbs, least significant first.
+// A field element in memory: N limbs, least significant first.
+template <std::size_t N>
 struct Value {
-  Word limb[4];
+  Word limb[N];
 };
 
 // Returns -modulus^-1 mod 2^64, computed by Newton's iteration.
@@ -27,34 +28,27 @@ constexpr Word negated_inverse(Word modulus) {
 // The assembly reads a copy of the modulus, which has internal linkage.
 template <class Params>
 struct Prime {
-  static_assert(sizeof(Params::kModulus) == sizeof(Value));
-  static constexpr Word kLimb[4] = {Params::kModulus[0], Params::kModulus[1], Params::kModulus[2],
-                                    Params::kModulus[3]};
-  static constexpr Word kInverse = negated_inverse(kLimb[0]);
+  static constexpr std::size_t kWords = sizeof(Params::kModulus) / sizeof(Word);
+  static constexpr auto kValue = __builtin_bit_cast(Value<kWords>, Params::kModulus);
+  static constexpr Word kInverse = negated_inverse(kValue.limb[0]);
 };
 
-// Each file that includes this header defines these functions. `out` may equal an input.
-template <class Modulus>
-Value sum(const Value& a, const Value& b);
-template <class Modulus>
-Value difference(const Value& a, const Value& b);
-template <class Modulus>
-void product(Value* out, const Value* a, const Value* b);  // *out = a * b / 2^256
-template <class Modulus>
-void square(Value* out, const Value* a);  // *out = a^2 / 2^256
-
-// These casts rely on PrimeField being a struct of four limbs.
-template <class Field>
-Value* limbs_of(Field* elements) {
-  return reinterpret_cast<Value*>(elements);
-}
-template <class Field>
-const Value* limbs_of(const Field* elements) {
-  return reinterpret_cast<const Value*>(elements);
-}
-
+// Each file that includes this header defines these functions for four limbs and for six:
+//   Value sum(const Value& a, const Value& b);
+//   Value difference(const Value& a, const Value& b);
+//   void product(Value* out, const Value* a, const Value* b);  // *out = a * b / 2^(64 N)
+//   void squared(Value* out, const Value* a);
+// They are templates over a Prime. `out` may equal an input.
 template <class Field, class Modulus>
 struct Operations {
+  using Element = Value<Modulus::kWords>;
+
+  // These casts rely on PrimeField being a struct of limbs.
+  static Element* limbs_of(Field* elements) { return reinterpret_cast<Element*>(elements); }
+  static const Element* limbs_of(const Field* elements) {
+    return reinterpret_cast<const Element*>(elements);
+  }
+
   static void add(Field* out, const Field* a, const Field* b, std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) {
       limbs_of(out)[i] = sum<Modulus>(limbs_of(a)[i], limbs_of(b)[i]);
@@ -74,12 +68,11 @@ struct Operations {
   }
 
   static void square(Field* out, const Field* a, std::size_t count) {
-    for (std::size_t i = 0; i < count; ++i)
-      backend::square<Modulus>(limbs_of(out) + i, limbs_of(a) + i);
+    for (std::size_t i = 0; i < count; ++i) squared<Modulus>(limbs_of(out) + i, limbs_of(a) + i);
   }
 
   static void scale(Field* out, const Field* a, const Field* factor, std::size_t count) {
-    const Value by = *limbs_of(factor);
+    const Element by = *limbs_of(factor);
     for (std::size_t i = 0; i < count; ++i) {
       product<Modulus>(limbs_of(out) + i, limbs_of(a) + i, &by);
     }
@@ -90,7 +83,7 @@ struct Operations {
     constexpr std::size_t kAtOnce = 8;  // Interleaving hides the latency of a multiplication.
     for (std::size_t done = 0; done < count; done += kAtOnce) {
       const std::size_t end = done + kAtOnce < count ? done + kAtOnce : count;
-      Value result[kAtOnce], factor[kAtOnce];
+      Element result[kAtOnce], factor[kAtOnce];
       for (std::size_t i = done; i < end; ++i) {
         result[i - done] = limbs_of(a)[i];
         factor[i - done] = limbs_of(b)[i];
@@ -106,9 +99,9 @@ struct Operations {
 
   static void butterfly_dif(Field* low, Field* high, const Field* twiddles, std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) {
-      Value& l = limbs_of(low)[i];
-      Value& h = limbs_of(high)[i];
-      const Value d = difference<Modulus>(l, h);
+      Element& l = limbs_of(low)[i];
+      Element& h = limbs_of(high)[i];
+      const Element d = difference<Modulus>(l, h);
       l = sum<Modulus>(l, h);
       product<Modulus>(&h, &d, limbs_of(twiddles) + i);
     }
@@ -116,9 +109,9 @@ struct Operations {
 
   static void butterfly_dit(Field* low, Field* high, const Field* twiddles, std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) {
-      Value& l = limbs_of(low)[i];
-      Value& h = limbs_of(high)[i];
-      Value shifted;
+      Element& l = limbs_of(low)[i];
+      Element& h = limbs_of(high)[i];
+      Element shifted;
       product<Modulus>(&shifted, &h, limbs_of(twiddles) + i);
       h = difference<Modulus>(l, shifted);
       l = sum<Modulus>(l, shifted);

@@ -4,7 +4,7 @@
 
 // This header implements AdditionKernel with signed limbs, for AVX2 and FMA. Like Adder, it uses
 // Montgomery's trick. Each pass over the batch is a loop of its own, small enough for the CPU's
-// cache of decoded instructions. REQUIRES: kFitsSignedLimbs.
+// cache of decoded instructions.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
@@ -26,9 +26,10 @@ ZKP_LANES Small swapped(const Small& value) {
 [[gnu::noinline]] Small inverse_of_lanes(const Small& lanes, Invert invert) {
   const Small pairs = small_product(lanes, swapped<1>(lanes));
   const Small others = small_product(swapped<1>(lanes), swapped<2>(pairs));
-  // invert() turns v into 2^512 / v, but the inverse for these products is 2^510 / v.
+  // invert() turns v into (kExcess S)^2 / v, but the inverse for these products is S^2 / v.
   Vector word[kWords];
-  to_canonical_words(digits_of(multiple<4>(small_product(pairs, swapped<2>(pairs)))), word);
+  to_canonical_words(
+      digits_of(multiple<kExcess * kExcess>(small_product(pairs, swapped<2>(pairs)))), word);
   std::uint64_t element[kWords];
   for (std::size_t i = 0; i < kWords; ++i) element[i] = first_lane(word[i]);
   invert(element);
@@ -116,7 +117,7 @@ class SignedAdder {
   }
 
   // Runs a pass with one product for each part. multiply(group, c, compute) passes its formula to
-  // compute(). During the next product, follow(group, c, result, step) takes the steps 0 to 4.
+  // compute(). During the next product, follow(group, c, result, step) takes the steps 0 to kTop.
   template <unsigned Bound, bool OnlyTangents = false, class Multiply, class Follow>
   ZKP_LANES void run_pass(const Multiply& multiply, const Follow& follow) const {
     Balanced<Bound> result;

@@ -2,11 +2,11 @@
 
 #include "prover/backend/signed_limbs.h"
 
-// This header sums products of signed limbs in columns, and reduces these to t / 2^255 mod p.
+// This header sums products of signed limbs in columns, and reduces these to t / S mod p.
 //
 // A product of two limbs takes four operations, one fewer than in products_fma.h, because the FMA
 // that computes its upper half also adds that to a sum. The reduction is that of folding.h: it
-// folds the four lowest limbs into the others, and takes one Montgomery step.
+// folds the lowest limbs into the others, and takes one Montgomery step.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
@@ -16,7 +16,7 @@ ZKP_LANES Doubles pinned(Doubles a) {
   return a;
 }
 
-// Adds a * b to `high`, which rounds to a multiple of 2^51, and returns what is missing: at most U.
+// Adds a * b to `high`, which rounds to a multiple of kRadix, and returns what is missing: at most U.
 // Reading b twice from memory takes one instruction fewer than copying a register.
 ZKP_LANES Doubles remainder_of(Doubles a, const volatile Doubles& b, Doubles& high) {
   const Doubles before = high;
@@ -24,8 +24,12 @@ ZKP_LANES Doubles remainder_of(Doubles a, const volatile Doubles& b, Doubles& hi
   return fused(a, {b.lanes}, before - high);
 }
 
-// A sum of products of limbs, whose value is low + upper(). The upper halves go to two chains, each
-// of which has room for ±4 U^2. The compiler drops additions to -0, and computes `size` itself.
+// The upper halves of a column go to chains, each of which has room for ±kRoom / 2 * U^2. With limbs
+// of 48 bits, one chain is enough for a sum of two products and its reduction.
+constexpr bool kHasOneChain = kRoom / 2 >= 3 * kLimbs;
+
+// A sum of products of limbs, whose value is low + upper(). The compiler drops additions to -0, and
+// computes `size` itself.
 struct Column {
   Doubles low = all(-0.0), banked = all(-0.0);
   Doubles high[2] = {all(kRounder), all(-kRounder)};
@@ -35,11 +39,11 @@ struct Column {
 
   ZKP_LANES void add(Doubles a, const Doubles& b, std::size_t chain) {
     make_room(1);
-    low = pinned(low + remainder_of(a, b, high[chain]));
+    low = pinned(low + remainder_of(a, b, high[kHasOneChain ? 0 : chain]));
   }
   // Prepares `low` for a summand within ±more * U.
   ZKP_LANES void make_room(std::size_t more) {
-    if (size + more > 8) {
+    if (size + more > kRoom) {
       const Doubles before = high[0];
       high[0] = before + low;
       low = pinned(low + (before - high[0]));
@@ -57,11 +61,11 @@ struct Column {
 };
 using SignedColumns = Column[2 * kLimbs - 1];
 
-// Columns 5 to 8 of a reduced product, before their carries. upper[i] carries into limb i.
+// The upper columns of a reduced product, before their carries. upper[i] carries into limb i.
 struct Unfinished {
   Doubles low[kTop], upper[kLimbs];
 
-  // The sum that chooses `whole` can exceed 8 U and round, which makes a limb larger by at most 1.
+  // The sum that chooses `whole` can exceed kRoom * U and round, which makes a limb larger by at most 1.
   ZKP_LANES void finish(Limbs& out) const {
     Doubles below{};
     ZKP_UNROLL
@@ -91,8 +95,8 @@ constexpr ReductionFactors kReductionFactors = [] {
   return factors;
 }();
 
-// The methods are the steps of a reduction, in order. With t for the sum of the top limbs of two
-// factors, the chains of the upper columns receive at most these multiples of U^2 in the end:
+// The methods are the steps of a reduction, in order. On BN254, with t for the sum of the top limbs
+// of two factors, the chains of the upper columns receive at most these multiples of U^2 in the end:
 //
 //   column    4        5           6        7           8
 //   first     t + 1    t + 0.55    t + 1    t + 0.03    t^2 / 4 + 1.52
@@ -101,10 +105,10 @@ struct SignedReduction {
   SignedColumns column = {};
   Doubles folded[kTop] = {}, quotient = {};
 
-  // Turns columns 0 to 3 into limbs within ±(U + 16).
-  // REQUIRES: columns 0 to 4 hold the sum of `products` products.
+  // Turns the columns below kTop into limbs within ±(U + 16).
+  // REQUIRES: these hold the sum of `products` products. With two chains, so does column kTop.
   ZKP_LANES void take_limbs(std::size_t products) {
-    column[0].make_room(7);
+    column[0].make_room(kRoom - 1);
     folded[0] = column[0].low;
     Doubles below{};
     ZKP_UNROLL
@@ -129,23 +133,27 @@ struct SignedReduction {
       }
     }
   }
-  // REQUIRES: column 4 is complete.
+  // REQUIRES: column kTop is complete.
   ZKP_LANES void take_quotient() {
     Doubles unused = all(kRounder);
     quotient = pinned(remainder_of(column[kTop].low, kReductionFactors.inverse, unused));
   }
-  // Adds quotient * p, which makes column 4 a multiple of 2^51. The carry of that column takes the
-  // ninth remainder of column 5 along.
+  // Adds quotient * p, which makes column kTop a multiple of kRadix. The next column may have no
+  // room for another remainder, so the carry of column kTop takes that one along.
   ZKP_LANES Unfinished add_multiple() {
     const Limbs& p = kReductionFactors.p;
-    const Doubles ninth = remainder_of(quotient, p.limb[1], column[5].high[0]);
-    column[6].add(quotient, p.limb[2], 1);
-    column[7].add(quotient, p.limb[3], 0);
-    column[8].add(quotient, p.limb[4], 0);
-    const Doubles carry = column[4].upper() + fused(quotient, p.limb[0], column[4].low);
-    return {{column[5].low, column[6].low, column[7].low, column[8].low},
-            {fused(ninth, all(kRadix), carry), column[5].upper(), column[6].upper(),
-             column[7].upper(), column[8].upper()}};
+    const Doubles last = remainder_of(quotient, p.limb[1], column[kLimbs].high[0]);
+    ZKP_UNROLL
+    for (std::size_t j = 2; j < kLimbs; ++j) column[kTop + j].add(quotient, p.limb[j], j == 2);
+    const Doubles carry = column[kTop].upper() + fused(quotient, p.limb[0], column[kTop].low);
+    Unfinished result;
+    result.upper[0] = fused(last, all(kRadix), carry);
+    ZKP_UNROLL
+    for (std::size_t i = 0; i < kTop; ++i) {
+      result.low[i] = column[kLimbs + i].low;
+      result.upper[i + 1] = column[kLimbs + i].upper();
+    }
+    return result;
   }
 };
 

@@ -2,25 +2,29 @@
 
 #include "prover/backend/fq2_lanes.h"
 
-// This header computes the constants of signed_limbs.h, and says whether Fq fits that form.
+// This header computes the constants of signed_limbs.h.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
-constexpr double kRadix = 0x1p51;
-constexpr std::uint64_t kDigitMask = (std::uint64_t{1} << 51) - 1;
-constexpr std::size_t kTop = kLimbs - 1;
+constexpr std::size_t kWords = Fq::kWords, kLimbs = Fq::kLimbs, kTop = kLimbs - 1;
+constexpr unsigned kDigitBits = 64 * kWords / kLimbs;  // 51 for four words, and 48 for six
+constexpr auto kRadix = static_cast<double>(std::uint64_t{1} << kDigitBits);
+// Products divide by S = kRadix^kLimbs. The Montgomery factor in memory is kExcess times S.
+constexpr unsigned kExcess = 1U << (64 * kWords - kDigitBits * kLimbs);
+// A double holds every integer up to kRoom * U, where U = kRadix / 2.
+constexpr std::size_t kRoom = std::size_t{1} << (54 - kDigitBits);
 
-struct SignedConstant {  // An integer in limbs of 51 bits. All but the top one are within ±2^50.
+struct SignedConstant {  // An integer in signed limbs. All but the top one are within ±U.
   double limb[kLimbs];
 };
 
 // Returns sign * value.
-constexpr SignedConstant signed_constant(const Constant& value, double sign = 1) {
+constexpr SignedConstant signed_constant(const Fq::Number& value, double sign = 1) {
   SignedConstant result{};
   double carry = 0;
   for (std::size_t i = 0; i < kLimbs; ++i) {
-    const std::uint64_t bits = value.limb[i] << i | (i > 0 ? value.limb[i - 1] >> (52 - i) : 0);
-    const double digit = static_cast<double>(bits & kDigitMask) + carry;
+    const double digit =
+        static_cast<double>(bits_at<52>(value.limb, i * kDigitBits, kDigitBits)) + carry;
     carry = i < kTop && digit > kRadix / 2 ? 1 : 0;
     result.limb[i] = sign * (digit - carry * kRadix);
   }
@@ -28,32 +32,42 @@ constexpr SignedConstant signed_constant(const Constant& value, double sign = 1)
 }
 
 constexpr SignedConstant kSignedP = signed_constant(Fq::kValue);
-// The value -p^-1 mod 2^51.
+// The value -p^-1 mod kRadix.
 constexpr double kSignedInverse = signed_constant({{Fq::kInverse}}).limb[0];
 
-// Returns 2^(51 (i - 4)) mod p, within ±p / 2. A reduction multiplies limb i of a product by it.
+// Returns kRadix^(i - kTop) mod p, within ±p / 2. A reduction multiplies limb i of a product by it.
 constexpr SignedConstant fold_factor(std::size_t i) {
-  Constant power = Fq::power_of_two(kTop - i);
+  Fq::Number power = Fq::power_of_two((52 - kDigitBits) * (kTop - i));
   for (; i < kTop; ++i) power = Fq::divided_by_limb(power);
-  const Constant rest = minus(Fq::kValue, power);
+  const Fq::Number rest = minus(Fq::kValue, power);
   return less(power, rest) ? signed_constant(power) : signed_constant(rest, -1);
 }
 
-// The sums in signed_columns.h have little room, and what they need depends on the limbs of p and
-// of the constants above. These limits, in units of 2^50, are those of BN254, rounded up. test/bounds
-// proves that they leave enough room.
-constexpr bool kFitsSignedLimbs = [] {
-  constexpr double kMaxOfP[kLimbs] = {0.137, 0.544, 0.495, 0.021, 0.7562};
-  constexpr double kMaxOfFolds[kLimbs] = {1.723, 1.751, 2.455, 1.376, 0.7551};
-  const auto size = [](double limb) { return (limb < 0 ? -limb : limb) * 0x1p-50; };
-  bool fits = size(kSignedP.limb[kTop]) > 0.756 && size(kSignedInverse) <= 0.508;
-  for (std::size_t j = 0; j < kLimbs; ++j) {
-    double folds = 0;
-    for (std::size_t i = 0; i < kTop; ++i) folds += size(fold_factor(i).limb[j]);
-    fits = fits && size(kSignedP.limb[j]) <= kMaxOfP[j] && folds <= kMaxOfFolds[j];
+// A reduction adds less than this many percent of p: half of each factor above, and half of p.
+constexpr unsigned kGrowthOfReduction = [] {
+  double sum = kSignedP.limb[kTop];
+  for (std::size_t i = 0; i < kTop; ++i) {
+    const double top = fold_factor(i).limb[kTop];
+    sum += top < 0 ? -top : top;
   }
-  return fits;
+  return static_cast<unsigned>(50 * sum / kSignedP.limb[kTop]) + 2;
 }();
+
+// Returns the bound of a Montgomery product whose factors have bounds with this product. All these
+// bounds are in percent of p.
+constexpr unsigned reduced_bound(unsigned product) {
+  return kGrowthOfReduction + static_cast<unsigned>(product * kSignedP.limb[kTop] / kRadix / 100) +
+         1;
+}
+
+// Returns the least bound from `bound` on that next(bound) does not exceed, or `bound` itself if
+// there is none below 2 p.
+constexpr unsigned stable_bound(unsigned bound, auto next) {
+  for (unsigned larger = bound; larger < 200; ++larger) {
+    if (next(larger) <= larger) return larger;
+  }
+  return bound;
+}
 
 }  // namespace
 }  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "prover/backend/addition_lanes.h"
+#include "prover/backend/addition_groups.h"
 #include "prover/backend/signed_slopes.h"
 
 // This header loads the points of four additions into signed limbs, and stores their sums.
@@ -43,15 +43,10 @@ struct alignas(64) SignedGroup {
   static constexpr std::size_t kX = 0, kY = Degree * kWords;  // A coordinate starts at this word.
   using Words = Vector[kWords];
 
-  ZKP_LANES static void load_words(const Point* const* points, std::size_t at, Words& word) {
-    load_rows(
-        {points[0]->word + at, points[1]->word + at, points[2]->word + at, points[3]->word + at},
-        word);
-  }
   ZKP_LANES void store_digits(const Limbs& digits, std::size_t at) const {
     Words word;
     to_canonical_words(digits, word);
-    store_rows(word, {out[0]->word + at, out[1]->word + at, out[2]->word + at, out[3]->word + at});
+    scatter(word, at, out);
   }
 
   // These functions return the lanes in which one word suggests an infinite point or equal x.
@@ -64,12 +59,12 @@ struct alignas(64) SignedGroup {
     Mask doubtful;
     for (std::size_t c = 0; c < Degree; ++c) {
       Words a, b;
-      load_words(at.a, kX + c * kWords, a);
-      load_words(at.b, kX + c * kWords, b);
+      gather(at.a, kX + c * kWords, a);
+      gather(at.b, kX + c * kWords, b);
       doubtful = equal(a[0], b[0]);
       part[c].set_x(digits_of(a), digits_of(b));
-      load_words(at.a, kY + c * kWords, a);
-      load_words(at.b, kY + c * kWords, b);
+      gather(at.a, kY + c * kWords, a);
+      gather(at.b, kY + c * kWords, b);
       doubtful = doubtful | equal(a[0], zero()) | equal(b[0], zero());
       part[c].set_y(digits_of(a), digits_of(b), opposite);
     }
@@ -81,10 +76,10 @@ struct alignas(64) SignedGroup {
     Mask doubtful;
     for (std::size_t c = 0; c < Degree; ++c) {
       Words word;
-      load_words(points, kY + c * kWords, word);
+      gather(points, kY + c * kWords, word);
       doubtful = equal(word[0], zero());
       part[c].set_tangent_y(digits_of(word));
-      load_words(points, kX + c * kWords, word);
+      gather(points, kX + c * kWords, word);
       part[c].set_tangent_x(digits_of(word));
     }
     return doubtful;
@@ -122,7 +117,8 @@ struct alignas(64) SignedGroup {
   ZKP_LANES static bool is_infinity(const Point& point) { return are_equal(point, {}, kY); }
   static Point negated(Point point) {
     for (std::uint64_t* y = point.word + kY; y != point.word + 2 * kY; y += kWords) {
-      if ((y[0] | y[1] | y[2] | y[3]) == 0) continue;
+      constexpr std::uint64_t kZero[kWords] = {};
+      if (__builtin_memcmp(y, kZero, sizeof kZero) == 0) continue;
       __int128 difference = 0;
       for (std::size_t i = 0; i < kWords; ++i) {
         difference = (difference >> 64) + curve_constants::FqParams::kModulus[i] - y[i];

@@ -2,22 +2,17 @@
 
 #include "prover/backend/signed_columns.h"
 
-// This header computes Montgomery products a * b / 2^255 mod p with signed limbs, and sums of two
+// This header computes Montgomery products a * b / S mod p with signed limbs, and sums of two
 // products with a single reduction.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
-
-#define ZKP_INLINED __attribute__((always_inline))  // This is ZKP_LANES for lambdas.
-
-// Returns the bound of the result for factors whose bounds have this product. It consists of the
-// product times p / 2^255 < 0.3781, and of 1.01 p from the reduction.
-constexpr unsigned reduced_bound(unsigned product) { return 101 + product * 3781 / 1'000'000 + 1; }
 
 // Product, Square, Twice and Sum describe what to compute. add_to() adds the columns from `first`
 // to `last` of that to t.
 template <unsigned A, unsigned B, bool IsSquare = false>
 struct Product {
-  static_assert(A + B <= 390);  // The top limbs add up to less than 3 U, as the chains require.
+  // The top limbs add up to less than 3 U, as the chains require.
+  static_assert((A + B) * kSignedP.limb[kTop] < 150 * kRadix);
   static constexpr unsigned kCount = 1, kWeight = A * B;
   const Balanced<A>& a;
   const Balanced<B>& b;
@@ -62,6 +57,7 @@ struct Twice {
   SmallProduct<false> product;
 
   ZKP_LANES void add_to(SignedColumns& t, std::size_t first, std::size_t last) const {
+    if constexpr (kHasOneChain) return product.add_to(t, first, last, 2);
     product.add_to(t, first, last);
     for_columns(t, first, last, [](auto& column) ZKP_INLINED { column.twice(); });
   }
@@ -76,16 +72,19 @@ struct Sum {
 
   ZKP_LANES void add_to(SignedColumns& t, std::size_t first, std::size_t last) const {
     left.add_to(t, first, last);
-    for_columns(t, first, last, [](auto& column) ZKP_INLINED { column.bank(); });
+    if constexpr (!kHasOneChain) {
+      for_columns(t, first, last, [](auto& column) ZKP_INLINED { column.bank(); });
+    }
     right.add_to(t, first, last, sign);
   }
 };
 
-// Multiplies and reduces, in the order that was fastest on Zen 3. In between, it calls
-// meanwhile(0) to meanwhile(5), whose short chains of dependent operations then cost no waiting.
+// These functions multiply and reduce, in the order that was fastest. In between, they call
+// meanwhile(0) to meanwhile(kLimbs), whose short chains of dependent operations then cost no waiting.
+// The columns of one step take turns, so that their chains overlap.
 template <class Formula, class Meanwhile>
-ZKP_LANES Unfinished start(const Formula& formula, const Meanwhile& meanwhile) {
-  SignedReduction reduction;
+ZKP_LANES void multiply_five_limbs(SignedReduction& reduction, const Formula& formula,
+                                   const Meanwhile& meanwhile) {
   formula.add_to(reduction.column, 0, 3);
   formula.add_to(reduction.column, 4, 4);
   meanwhile(0);
@@ -100,6 +99,35 @@ ZKP_LANES Unfinished start(const Formula& formula, const Meanwhile& meanwhile) {
   reduction.fold(6, 8);
   meanwhile(4);
   meanwhile(5);
+}
+template <class Formula, class Meanwhile>
+ZKP_LANES void multiply_eight_limbs(SignedReduction& reduction, const Formula& formula,
+                                    const Meanwhile& meanwhile) {
+  formula.add_to(reduction.column, 0, 3);
+  meanwhile(0);
+  formula.add_to(reduction.column, 4, 6);
+  reduction.take_limbs(Formula::kCount);
+  meanwhile(1);
+  formula.add_to(reduction.column, 7, 10);
+  meanwhile(2);
+  meanwhile(3);
+  reduction.fold(7, 10);
+  reduction.take_quotient();
+  meanwhile(4);
+  meanwhile(5);
+  formula.add_to(reduction.column, 11, 14);
+  meanwhile(6);
+  meanwhile(7);
+  reduction.fold(11, 14);
+  meanwhile(8);
+}
+
+template <class Formula, class Meanwhile>
+ZKP_LANES Unfinished start(const Formula& formula, const Meanwhile& meanwhile) {
+  static_assert(kLimbs == 5 || kLimbs == 8);
+  SignedReduction reduction;
+  if constexpr (kLimbs == 5) multiply_five_limbs(reduction, formula, meanwhile);
+  if constexpr (kLimbs == 8) multiply_eight_limbs(reduction, formula, meanwhile);
   return reduction.add_multiple();
 }
 
@@ -112,7 +140,7 @@ ZKP_LANES auto computed(const Formula& formula) {
 
 // Computes one product after the other. The last steps of a product wait for each other, so they
 // run among the first steps of the next one. A result is therefore stored only by the next call,
-// before that calls meanwhile(0) to meanwhile(4), and must not be a factor in that call.
+// before that calls meanwhile(0) to meanwhile(kTop), and must not be a factor in that call.
 class Pipeline {
  public:
   // The first call stores 0 in `nowhere`.

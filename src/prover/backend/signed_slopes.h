@@ -4,18 +4,23 @@
 
 // This header has the steps of an affine addition with signed limbs that multiply no elements.
 //
-// Coordinates keep the factor 2^256 that they have in memory, and a slope s gets 2^255. With the
-// products of signed_products.h, the sum of a and b is therefore
-//   x = 2 s^2 - x_a - x_b,  y = s (x_a - x) - y_a
-// and the slope of a tangent is 3 x_a^2 / (4 y_a). For ±a ± b, the sign of a is applied last.
+// Coordinates keep the factor e S that they have in memory, where e is kExcess, and a slope s gets
+// the factor S. With the products of signed_products.h, the sum of a and b is therefore
+//   x = e s^2 - x_a - x_b,  y = s (x_a - x) - y_a
+// and the slope of a tangent is 3 x_a^2 / (2 e y_a). For ±a ± b, the sign of a is applied last.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
 // The bounds of the products in an addition. A chain of products with small factors keeps kChain.
-constexpr unsigned kChain = 164;
+constexpr unsigned kChain =
+    stable_bound(kSmall, [](unsigned x) { return reduced_bound(kSmall * x); });
 constexpr unsigned kInverted = reduced_bound(kChain * kChain);
-constexpr unsigned kMedium = reduced_bound(kSmall * kInverted);  // It also bounds sums of two.
-constexpr unsigned kSquared = reduced_bound(kMedium * kMedium);
+// These bounds also hold for a sum of two products of small values.
+constexpr unsigned with_sums(unsigned product) {
+  return reduced_bound(product > 2 * kSmall * kSmall ? product : 2 * kSmall * kSmall);
+}
+constexpr unsigned kMedium = with_sums(kSmall * kInverted);
+constexpr unsigned kSquared = with_sums(kMedium * kMedium);
 
 // Holds one coefficient of the values of four additions: G1 has one such part, and G2 has two.
 // Each value in a union replaces the one before it.
@@ -55,14 +60,14 @@ struct Part {
   }
   ZKP_LANES void set_tangent_y(const Limbs& of_a) {
     y_a = of_a;
-    run = multiple<4>(balanced(of_a));
+    run = multiple<2 * kExcess>(balanced(of_a));
   }
 
-  // The steps 0 to 4 of these functions compute the digits of a lowered coordinate of the sum.
+  // The steps 0 to kTop of these functions compute the digits of a lowered coordinate of the sum.
   ZKP_LANES void compute_x(std::size_t step, const Balanced<kSquared>& slope_squared) {
     if (step == 0) {
       x = lowered(limbwise([&](std::size_t i) {
-        return fused(slope_squared.limb[i], all(2), minus_x_sum.limb[i]);
+        return fused(slope_squared.limb[i], all(kExcess), minus_x_sum.limb[i]);
       }));
     } else {
       carry_digit(x, step - 1);
@@ -83,10 +88,10 @@ struct Part {
  private:
   // Adding a form of 0 keeps the limbs within ±2 U, and those in compute_x() within ±7.9 U.
   ZKP_LANES void set_x_sum(const Limbs& of_a, const Limbs& of_b) {
-    constexpr SignedConstant kZero = {{kRadix, kRadix - 1, kRadix - 1, kRadix - 1, -1}};
+    const auto zero = [](std::size_t i) { return (i < kTop ? kRadix : 0) - (i > 0 ? 1 : 0); };
     x_a = of_a;
     minus_x_sum =
-        limbwise([&](std::size_t i) { return all(kZero.limb[i]) - of_a.limb[i] - of_b.limb[i]; });
+        limbwise([&](std::size_t i) { return all(zero(i)) - of_a.limb[i] - of_b.limb[i]; });
   }
 };
 

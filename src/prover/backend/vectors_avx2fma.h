@@ -13,13 +13,9 @@ namespace {
 constexpr std::size_t kLanes = 4;
 
 // AVX2 has no arithmetic shift of 64-bit integers, so no limb but the last may be negative.
-// Subtractions therefore add kLoan, a form of 0 in which each limb borrows from the next one.
-// The limbs that are subtracted must be below 2^58 in subtract() of lanes.h, and below 2^59 in
-// difference(), which adds kLoan twice.
+// Subtractions therefore add a loan (see lanes.h).
 constexpr bool kSignedCarries = false;
-constexpr Constant kLoan = {{std::uint64_t{1} << 58, (std::uint64_t{1} << 58) - 64,
-                             (std::uint64_t{1} << 58) - 64, (std::uint64_t{1} << 58) - 64,
-                             std::uint64_t{0} - 64}};
+constexpr std::uint64_t kLoanOfLimb = std::uint64_t{1} << 58;
 
 struct Vector {
   __m256i lanes;
@@ -53,7 +49,10 @@ template <unsigned Bits>
 ZKP_LANES Vector shifted_right(Vector low, Vector high) {
   return shifted_right<Bits>(low) | shifted_left<64 - Bits>(high);
 }
-ZKP_LANES Vector carry_of(Vector column) { return shifted_right<52>(column); }
+template <unsigned Bits = 52>
+ZKP_LANES Vector carry_of(Vector column) {
+  return shifted_right<Bits>(column);
+}
 
 ZKP_LANES Mask operator&(Mask a, Mask b) { return {_mm256_and_si256(a.lanes, b.lanes)}; }
 ZKP_LANES Mask operator|(Mask a, Mask b) { return {_mm256_or_si256(a.lanes, b.lanes)}; }
@@ -86,62 +85,32 @@ ZKP_LANES void store(Vector a, std::uint64_t* to) {
   _mm256_store_si256(reinterpret_cast<__m256i*>(to), a.lanes);
 }
 
-// These functions transpose four words of each element to one vector per word, and back.
-ZKP_LANES void load_rows(const std::uint64_t* const (&row)[kLanes], Vector (&word)[kWords]) {
+// These functions transpose Count words at each row(i) to one vector per word, and back.
+template <std::size_t Count, class Row>
+ZKP_LANES void load_rows(const Row& row, Vector (&word)[Count]) {
   const auto halves_of = [&row](std::size_t i, std::size_t from) {
-    const __m128i low = _mm_loadu_si128(reinterpret_cast<const __m128i*>(row[i] + from));
-    const __m128i high = _mm_loadu_si128(reinterpret_cast<const __m128i*>(row[i + 2] + from));
+    const __m128i low = _mm_loadu_si128(reinterpret_cast<const __m128i*>(row(i) + from));
+    const __m128i high = _mm_loadu_si128(reinterpret_cast<const __m128i*>(row(i + 2) + from));
     return _mm256_inserti128_si256(_mm256_castsi128_si256(low), high, 1);
   };
-  for (std::size_t from = 0; from < kWords; from += 2) {
+  for (std::size_t from = 0; from < Count; from += 2) {
     const __m256i even = halves_of(0, from);
     const __m256i odd = halves_of(1, from);
     word[from].lanes = _mm256_unpacklo_epi64(even, odd);
     word[from + 1].lanes = _mm256_unpackhi_epi64(even, odd);
   }
 }
-ZKP_LANES void store_rows(const Vector (&word)[kWords], std::uint64_t* const (&row)[kLanes]) {
-  const auto store = [&row](std::size_t i, std::size_t from, __m256i both) {
-    _mm_storeu_si128(reinterpret_cast<__m128i*>(row[i] + from), _mm256_castsi256_si128(both));
-    _mm_storeu_si128(reinterpret_cast<__m128i*>(row[i + 2] + from),
+template <std::size_t Count, class Row>
+ZKP_LANES void store_rows(const Vector (&word)[Count], const Row& row) {
+  std::uint64_t* const to[kLanes] = {row(0), row(1), row(2), row(3)};
+  const auto store = [&to](std::size_t i, std::size_t from, __m256i both) {
+    _mm_storeu_si128(reinterpret_cast<__m128i*>(to[i] + from), _mm256_castsi256_si128(both));
+    _mm_storeu_si128(reinterpret_cast<__m128i*>(to[i + 2] + from),
                      _mm256_extracti128_si256(both, 1));
   };
-  for (std::size_t from = 0; from < kWords; from += 2) {
+  for (std::size_t from = 0; from < Count; from += 2) {
     store(0, from, _mm256_unpacklo_epi64(word[from].lanes, word[from + 1].lanes));
     store(1, from, _mm256_unpackhi_epi64(word[from].lanes, word[from + 1].lanes));
-  }
-}
-
-// These functions load and store four consecutive elements. word[i] holds word i of each element.
-ZKP_LANES void load_words(const void* elements, Vector (&word)[kWords]) {
-  const auto* const from = static_cast<const std::uint64_t*>(elements);
-  load_rows({from, from + kWords, from + 2 * kWords, from + 3 * kWords}, word);
-}
-ZKP_LANES void store_words(const Vector (&word)[kWords], void* elements) {
-  auto* const to = static_cast<std::uint64_t*>(elements);
-  store_rows(word, {to, to + kWords, to + 2 * kWords, to + 3 * kWords});
-}
-
-// Loads eight words of each point, starting at word `offset`, into one vector per word.
-template <class Point>
-ZKP_LANES void gather(const Point* const* points, std::size_t offset, Vector (&word)[8]) {
-  for (std::size_t half = 0; half < 2; ++half) {
-    const std::size_t from = offset + half * kWords;
-    Vector part[kWords];
-    load_rows({points[0]->word + from, points[1]->word + from, points[2]->word + from,
-               points[3]->word + from},
-              part);
-    for (std::size_t i = 0; i < kWords; ++i) word[half * kWords + i] = part[i];
-  }
-}
-template <class Point>
-ZKP_LANES void scatter(const Vector (&word)[8], std::size_t offset, Point* const* points) {
-  for (std::size_t half = 0; half < 2; ++half) {
-    const std::size_t from = offset + half * kWords;
-    const Vector part[kWords] = {word[half * kWords], word[half * kWords + 1],
-                                 word[half * kWords + 2], word[half * kWords + 3]};
-    store_rows(part, {points[0]->word + from, points[1]->word + from, points[2]->word + from,
-                      points[3]->word + from});
   }
 }
 

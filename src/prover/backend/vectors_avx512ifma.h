@@ -13,9 +13,9 @@ namespace {
 
 constexpr std::size_t kLanes = 8;
 
-// Limbs may be negative, so kLoan, which other backends add to prevent negative limbs, is 0.
+// Limbs may be negative, so subtractions need no loan (see lanes.h).
 constexpr bool kSignedCarries = true;
-constexpr Constant kLoan{};
+constexpr std::uint64_t kLoanOfLimb = 0;
 
 // Integer multiplications need no rounding mode.
 struct [[maybe_unused]] ArithmeticMode {};
@@ -51,7 +51,10 @@ template <unsigned Bits>
 ZKP_LANES Vector shifted_right(Vector low, Vector high) {
   return {_mm512_shrdi_epi64(low.lanes, high.lanes, Bits)};
 }
-ZKP_LANES Vector carry_of(Vector column) { return {_mm512_srai_epi64(column.lanes, 52)}; }
+template <unsigned Bits = 52>
+ZKP_LANES Vector carry_of(Vector column) {
+  return {_mm512_srai_epi64(column.lanes, Bits)};
+}
 // These functions multiply the lower 52 bits of a and b, and add one half of the product to `sum`.
 ZKP_LANES Vector low_product(Vector sum, Vector a, Vector b) {
   return {_mm512_madd52lo_epu64(sum.lanes, a.lanes, b.lanes)};
@@ -119,18 +122,19 @@ ZKP_LANES void add_product(Vector& low, Vector& high, FactorLimb a, FactorLimb b
   add_high_half(high, a, b);
 }
 // An NTT starts to reduce a product once this many columns are complete, which here is all of them.
-constexpr std::size_t kEarlyColumns = kLimbs;
+constexpr std::size_t kEarlyColumns = 5;
 
 // Integer products have no exponent bits to cancel, unlike the doubles of products_fma.h.
+template <std::size_t N>
 struct Exponents {
-  std::uint64_t column[2 * kLimbs];
+  std::uint64_t column[2 * N];
 
   constexpr void remove_low(std::size_t /*at*/) {}
   constexpr void remove_high(std::size_t /*at*/) {}
   constexpr void remove(std::size_t /*low_column*/) {}
 };
 ZKP_LANES FactorLimb before_last_product(Vector column) { return column; }
-template <Constant Value>
+template <auto Value>
 ZKP_LANES FactorLimb constant_factor(std::size_t limb) {
   return broadcast(Value.limb[limb]);
 }
@@ -139,57 +143,60 @@ ZKP_LANES FactorLimb high_half(FactorLimb a, FactorLimb b) { return high_product
 
 // A product before reduction: column i has the weight 2^(52 i). Columns are signed, and their
 // carries are not yet propagated.
+template <std::size_t N>
 struct Columns {
-  Vector column[2 * kLimbs];
+  Vector column[2 * N];
 };
 
 // These functions return a * b and a^2.
-ZKP_LANES Columns column_product(const FactorLimb (&a)[kLimbs], const FactorLimb (&b)[kLimbs]) {
-  Columns t;
+template <std::size_t N>
+ZKP_LANES Columns<N> column_product(const FactorLimb (&a)[N], const FactorLimb (&b)[N]) {
+  Columns<N> t;
   for (Vector& column : t.column) column = zero();
-  for (std::size_t i = 0; i < kLimbs; ++i) {
-    for (std::size_t j = 0; j < kLimbs; ++j) {
+  for (std::size_t i = 0; i < N; ++i) {
+    for (std::size_t j = 0; j < N; ++j) {
       t.column[i + j] = low_product(t.column[i + j], a[i], b[j]);
       t.column[i + j + 1] = high_product(t.column[i + j + 1], a[i], b[j]);
     }
   }
   return t;
 }
-ZKP_LANES Columns column_square(const FactorLimb (&a)[kLimbs]) {
-  Columns t;
+template <std::size_t N>
+ZKP_LANES Columns<N> column_square(const FactorLimb (&a)[N]) {
+  Columns<N> t;
   for (Vector& column : t.column) column = zero();
-  for (std::size_t i = 0; i < kLimbs; ++i) {
-    for (std::size_t j = i + 1; j < kLimbs; ++j) {
+  for (std::size_t i = 0; i < N; ++i) {
+    for (std::size_t j = i + 1; j < N; ++j) {
       t.column[i + j] = low_product(t.column[i + j], a[i], a[j]);
       t.column[i + j + 1] = high_product(t.column[i + j + 1], a[i], a[j]);
     }
   }
   for (Vector& column : t.column) column = column + column;
-  for (std::size_t i = 0; i < kLimbs; ++i) {
+  for (std::size_t i = 0; i < N; ++i) {
     t.column[2 * i] = low_product(t.column[2 * i], a[i], a[i]);
     t.column[2 * i + 1] = high_product(t.column[2 * i + 1], a[i], a[i]);
   }
   return t;
 }
 
-// Sets the upper five columns to t / 2^260 mod p, a value below t / 2^260 + p + 2^202. The lowest
-// three limbs are folded with kFold, which needs no multiplication for the quotient. Two Montgomery
-// steps follow.
-template <class Modulus>
-ZKP_LANES void reduce(Columns& t) {
-  constexpr std::size_t kFolded = 3;
+// Sets the upper half of the columns to t / R mod p, a value below t / R + p + p / 2^51. The lowest
+// limbs are folded with kFold, which needs no multiplication for the quotient. Two Montgomery steps
+// follow.
+template <class Modulus, std::size_t N>
+ZKP_LANES void reduce(Columns<N>& t) {
+  constexpr std::size_t kFolded = N - 2;
   for (std::size_t i = 0; i < kFolded; ++i) {
     const Vector folded = t.column[i];
     t.column[i + 1] = t.column[i + 1] + carry_of(folded);
-    for (std::size_t j = 0; j < kLimbs; ++j) {
+    for (std::size_t j = 0; j < N; ++j) {
       const Vector fold = broadcast(Modulus::kFold.limb[j]);
       t.column[i + 1 + j] = low_product(t.column[i + 1 + j], folded, fold);
       t.column[i + 2 + j] = high_product(t.column[i + 2 + j], folded, fold);
     }
   }
-  for (std::size_t i = kFolded; i < kLimbs; ++i) {
+  for (std::size_t i = kFolded; i < N; ++i) {
     const Vector factor = low_product(zero(), t.column[i], broadcast(Modulus::kInverse));
-    for (std::size_t j = 0; j < kLimbs; ++j) {
+    for (std::size_t j = 0; j < N; ++j) {
       const Vector limb = broadcast(Modulus::kValue.limb[j]);
       t.column[i + j] = low_product(t.column[i + j], factor, limb);
       t.column[i + j + 1] = high_product(t.column[i + j + 1], factor, limb);
@@ -197,20 +204,20 @@ ZKP_LANES void reduce(Columns& t) {
     t.column[i + 1] = t.column[i + 1] + carry_of(t.column[i]);
   }
 }
-template <class Modulus>
-ZKP_LANES Columns reduced_product(const FactorLimb (&a)[kLimbs], const FactorLimb (&b)[kLimbs]) {
-  Columns t = column_product(a, b);
+template <class Modulus, std::size_t N>
+ZKP_LANES Columns<N> reduced_product(const FactorLimb (&a)[N], const FactorLimb (&b)[N]) {
+  Columns<N> t = column_product(a, b);
   reduce<Modulus>(t);
   return t;
 }
-// Reducing a value below Times * p^2 gives less than this many p.
-template <unsigned Times>
-  requires(Times <= kMaxBound)
-constexpr unsigned kReduced = 2;
+// Reducing a value below times * p^2 gives less than this many p.
+template <class Modulus>
+constexpr unsigned bound_of_reduction(std::uint64_t /*times*/) {
+  return 2;
+}
 
-// These functions load and store eight consecutive elements. word[i] holds word i of each element.
-// The lanes hold the elements in the order 0, 2, 1, 3, 4, 6, 5, 7.
-ZKP_LANES void load_words(const void* elements, Vector (&word)[kWords]) {
+// These functions load and store eight consecutive elements of four words. word[i] holds word i of each element. The lanes hold the elements in the order 0, 2, 1, 3, 4, 6, 5, 7.
+ZKP_LANES void load_words(const void* elements, Vector (&word)[4]) {
   const auto* const from = static_cast<const char*>(elements);
   const __m512i pair0 = _mm512_loadu_si512(from);
   const __m512i pair1 = _mm512_loadu_si512(from + 64);
@@ -226,7 +233,7 @@ ZKP_LANES void load_words(const void* elements, Vector (&word)[kWords]) {
   word[3].lanes = _mm512_shuffle_i64x2(odd0, odd1, 0b11'01'11'01);
 }
 
-ZKP_LANES void store_words(const Vector (&word)[kWords], void* elements) {
+ZKP_LANES void store_words(const Vector (&word)[4], void* elements) {
   auto* const to = static_cast<char*>(elements);
   const __m512i first = _mm512_setr_epi64(0, 1, 8, 9, 2, 3, 10, 11);
   const __m512i second = _mm512_setr_epi64(4, 5, 12, 13, 6, 7, 14, 15);
@@ -260,21 +267,35 @@ ZKP_LANES void transpose(__m512i (&row)[8]) {
   }
 }
 
-// Loads eight words of each point, starting at word `offset`, into one vector per word.
-template <class Point>
-ZKP_LANES void gather(const Point* const* points, std::size_t offset, Vector (&word)[8]) {
-  __m512i row[kLanes];
-  for (std::size_t i = 0; i < kLanes; ++i) row[i] = _mm512_loadu_si512(points[i]->word + offset);
-  transpose(row);
-  for (std::size_t i = 0; i < 8; ++i) word[i].lanes = row[i];
+// The mask of the words from `first` on, of which one vector holds at most eight.
+constexpr __mmask8 words_left(std::size_t first, std::size_t count) {
+  return static_cast<__mmask8>(count - first < 8 ? (1U << (count - first)) - 1 : 255);
 }
 
-template <class Point>
-ZKP_LANES void scatter(const Vector (&word)[8], std::size_t offset, Point* const* points) {
-  __m512i row[8];
-  for (std::size_t i = 0; i < 8; ++i) row[i] = word[i].lanes;
-  transpose(row);
-  for (std::size_t i = 0; i < kLanes; ++i) _mm512_storeu_si512(points[i]->word + offset, row[i]);
+// These functions transpose Count words at each row(i) to one vector per word, and back.
+template <std::size_t Count, class Row>
+ZKP_LANES void load_rows(const Row& row, Vector (&word)[Count]) {
+  ZKP_UNROLL
+  for (std::size_t first = 0; first < Count; first += 8) {
+    __m512i part[kLanes];
+    for (std::size_t i = 0; i < kLanes; ++i) {
+      part[i] = _mm512_maskz_loadu_epi64(words_left(first, Count), row(i) + first);
+    }
+    transpose(part);
+    for (std::size_t i = 0; i < 8 && first + i < Count; ++i) word[first + i].lanes = part[i];
+  }
+}
+template <std::size_t Count, class Row>
+ZKP_LANES void store_rows(const Vector (&word)[Count], const Row& row) {
+  ZKP_UNROLL
+  for (std::size_t first = 0; first < Count; first += 8) {
+    __m512i part[8];
+    for (std::size_t i = 0; i < 8; ++i) part[i] = word[first + i % (Count - first)].lanes;
+    transpose(part);
+    for (std::size_t i = 0; i < kLanes; ++i) {
+      _mm512_mask_storeu_epi64(row(i) + first, words_left(first, Count), part[i]);
+    }
+  }
 }
 
 }  // namespace

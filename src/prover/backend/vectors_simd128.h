@@ -13,11 +13,9 @@ namespace {
 constexpr std::size_t kLanes = 2;
 
 // On x86-64, an arithmetic shift of 64-bit integers becomes several instructions. So limbs are kept
-// non-negative: subtractions add kLoan, a form of 0 in which each limb borrows from the next one.
+// non-negative: subtractions add a loan (see lanes.h).
 constexpr bool kSignedCarries = false;
-constexpr Constant kLoan = {{std::uint64_t{1} << 58, (std::uint64_t{1} << 58) - 64,
-                             (std::uint64_t{1} << 58) - 64, (std::uint64_t{1} << 58) - 64,
-                             std::uint64_t{0} - 64}};
+constexpr std::uint64_t kLoanOfLimb = std::uint64_t{1} << 58;
 
 // WebAssembly has no rounding mode to set: it always rounds to nearest.
 struct [[maybe_unused]] ArithmeticMode {};
@@ -67,7 +65,10 @@ template <unsigned Bits>
 ZKP_LANES Vector shifted_right(Vector low, Vector high) {
   return shifted_right<Bits>(low) | shifted_left<64 - Bits>(high);
 }
-ZKP_LANES Vector carry_of(Vector column) { return shifted_right<52>(column); }
+template <unsigned Bits = 52>
+ZKP_LANES Vector carry_of(Vector column) {
+  return shifted_right<Bits>(column);
+}
 
 ZKP_LANES Mask operator&(Mask a, Mask b) { return {wasm_v128_and(a.lanes, b.lanes)}; }
 ZKP_LANES Mask operator|(Mask a, Mask b) { return {wasm_v128_or(a.lanes, b.lanes)}; }
@@ -89,10 +90,10 @@ ZKP_LANES std::uint64_t first_lane(Vector a) { return wasm_u64x2_extract_lane(a.
 ZKP_LANES Vector load(const std::uint64_t* from) { return {wasm_v128_load(from)}; }
 ZKP_LANES void store(Vector a, std::uint64_t* to) { wasm_v128_store(to, a.lanes); }
 
-// These functions transpose consecutive words of two elements to one vector per word, and back.
-template <std::size_t Count>
-ZKP_LANES void load_rows(const std::uint64_t* first, const std::uint64_t* second,
-                         Vector (&word)[Count]) {
+// These functions transpose Count words at each row(i) to one vector per word, and back.
+template <std::size_t Count, class Row>
+ZKP_LANES void load_rows(const Row& row, Vector (&word)[Count]) {
+  const std::uint64_t *const first = row(0), *const second = row(1);
   for (std::size_t i = 0; i != Count; i += 2) {
     const v128_t a = wasm_v128_load(first + i);
     const v128_t b = wasm_v128_load(second + i);
@@ -100,33 +101,13 @@ ZKP_LANES void load_rows(const std::uint64_t* first, const std::uint64_t* second
     word[i + 1].lanes = wasm_i64x2_shuffle(a, b, 1, 3);
   }
 }
-template <std::size_t Count>
-ZKP_LANES void store_rows(const Vector (&word)[Count], std::uint64_t* first,
-                          std::uint64_t* second) {
+template <std::size_t Count, class Row>
+ZKP_LANES void store_rows(const Vector (&word)[Count], const Row& row) {
+  std::uint64_t *const first = row(0), *const second = row(1);
   for (std::size_t i = 0; i != Count; i += 2) {
     wasm_v128_store(first + i, wasm_i64x2_shuffle(word[i].lanes, word[i + 1].lanes, 0, 2));
     wasm_v128_store(second + i, wasm_i64x2_shuffle(word[i].lanes, word[i + 1].lanes, 1, 3));
   }
-}
-
-// These functions load and store two consecutive elements. word[i] holds word i of each element.
-ZKP_LANES void load_words(const void* elements, Vector (&word)[kWords]) {
-  const auto* const from = static_cast<const std::uint64_t*>(elements);
-  load_rows(from, from + kWords, word);
-}
-ZKP_LANES void store_words(const Vector (&word)[kWords], void* elements) {
-  auto* const to = static_cast<std::uint64_t*>(elements);
-  store_rows(word, to, to + kWords);
-}
-
-// Loads eight words of each point, starting at word `offset`, into one vector per word.
-template <class Point>
-ZKP_LANES void gather(const Point* const* points, std::size_t offset, Vector (&word)[8]) {
-  load_rows(points[0]->word + offset, points[1]->word + offset, word);
-}
-template <class Point>
-ZKP_LANES void scatter(const Vector (&word)[8], std::size_t offset, Point* const* points) {
-  store_rows(word, points[0]->word + offset, points[1]->word + offset);
 }
 
 }  // namespace

@@ -100,13 +100,14 @@ void ChaCha::refill() {
 
 field::Fr ChaCha::draw_scalar() { return draw_element<field::Fr>(*this); }
 
-curve::G1Affine ChaCha::draw_g1() { return draw_curve_point<curve::G1Params>(*this); }
+curve::G1Affine ChaCha::draw_g1() {
+  const auto point = draw_curve_point<curve::G1Params>(*this);
+  return curve::G1::from_affine(point).times_words(curve_constants::kG1Cofactor).to_affine();
+}
 
 curve::G2Affine ChaCha::draw_g2() {
   const auto point = draw_curve_point<curve::G2Params>(*this);
-  return curve::G2::from_affine(point)
-      .times(std::to_array(curve_constants::kG2Cofactor))
-      .to_affine();
+  return curve::G2::from_affine(point).times_words(curve_constants::kG2Cofactor).to_affine();
 }
 
 }  // namespace zkp::prover::ceremony::inline ZKP_CURVE

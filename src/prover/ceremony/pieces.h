@@ -45,7 +45,7 @@ class PieceReader {
     const base::ByteView section = points.file.section(points.section).value();
     const auto check = [&](base::ByteView piece, std::size_t first) -> base::Status {
       ZKP_TRY(std::vector<Point> copy,
-              formats::read_points<Point>(points.file, piece, points.checks, name, job_.kernels,
+              formats::read_points<Point>(points.file, piece, points.checks, name,
                                           points.first + first));
       release();
       return visit(std::span(copy), points.first + first);

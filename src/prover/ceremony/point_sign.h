@@ -10,13 +10,7 @@ namespace zkp::prover::ceremony::inline ZKP_CURVE {
 
 // Returns whether value > (q - 1) / 2. For Fq2, the coordinate of u decides, unless it is 0.
 inline bool is_negative(const field::Fq& value) {
-  constexpr field::Uint256 kHalf = [] {
-    field::Uint256 half{};
-    for (std::size_t i = 0; i < 4; ++i) {
-      half[i] = field::Fq::kModulus[i] >> 1 | (i < 3 ? field::Fq::kModulus[i + 1] << 63 : 0);
-    }
-    return half;
-  }();
+  constexpr field::Fq::Integer kHalf = field::divided_by(field::Fq::kModulus, 2);
   return field::less_than(kHalf, value.to_standard());
 }
 inline bool is_negative(const field::Fq2& value) {

@@ -54,9 +54,13 @@ base::Status for_each_section(std::uint32_t power, const Visit& visit) {
   return visit(InG2{ptau_section::kBetaG2, "betaG2", 1});
 }
 
+// Sections 2 to 5 have four points of G1 and one of G2 for each row of the largest circuit.
+inline constexpr std::size_t kPowersBytesPerRow =
+    4 * sizeof(curve::G1Affine) + sizeof(curve::G2Affine);
+
 // Returns the total size in bytes of sections 2 to 6.
 inline std::uint64_t powers_bytes(std::uint32_t power) {
-  return (std::uint64_t{384} << power) + 64;
+  return (std::uint64_t{kPowersBytesPerRow} << power) + sizeof(curve::G1Affine);
 }
 
 // The points shift * w^i for i < 2^log, where w has the order 2^log.
@@ -65,10 +69,10 @@ struct Coset {
   field::Fr shift;
 };
 
-// Returns the domain of a basis of 2^log points. Fr has no root of unity of the order 2^29, so
+// Returns the domain of a basis of 2^log points. BN254 has no root of unity of the order 2^29, so
 // snarkjs makes that domain of two halves.
 inline std::vector<Coset> cosets_of_domain(std::size_t log) {
-  if (log <= poly::Domain::kMaxLog) return {{log, field::Fr::one()}};
+  if (log <= curve_constants::FrParams::kTwoAdicity) return {{log, field::Fr::one()}};
   return {{log - 1, field::Fr::one()}, {log - 1, field::Fr::from_u64(25)}};
 }
 

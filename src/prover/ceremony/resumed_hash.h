@@ -10,7 +10,8 @@ namespace zkp::prover::ceremony::inline ZKP_CURVE {
 // An unfinished BLAKE2b-512 hash, as snarkjs stores it in .ptau files (partialHash):
 //   current block (128 bytes), state (64 bytes),
 //   number of bytes before this block u64, number of bytes in this block u64
-inline constexpr std::size_t kSavedHashBytes = 128 + 64 + 8 + 8;
+inline constexpr std::size_t kHashBlockBytes = 128;
+inline constexpr std::size_t kSavedHashBytes = kHashBlockBytes + 64 + 8 + 8;
 using SavedHash = std::array<std::uint8_t, kSavedHashBytes>;
 
 // Returns whether the two byte counts in `saved` are possible.

@@ -17,7 +17,7 @@ using curve::G2Params;
 constexpr std::size_t kPointsAtOnce = std::size_t{1} << 14;
 
 void append(base::Bytes& out, const Fq& value) {
-  const field::Uint256 standard = value.to_standard();
+  const Fq::Integer standard = value.to_standard();
   const base::ByteView bytes = formats::bytes_of(standard);
   out.insert(out.end(), bytes.rbegin(), bytes.rend());
 }
@@ -60,7 +60,7 @@ template void Transcript::add_points(std::span<const AffinePoint<G1Params>>);
 template void Transcript::add_points(std::span<const AffinePoint<G2Params>>);
 
 bool read_coordinate(const std::uint8_t* bytes, curve::Fq& value) {
-  field::Uint256 standard{};
+  Fq::Integer standard{};
   std::reverse_copy(bytes, bytes + sizeof standard,
                     reinterpret_cast<std::uint8_t*>(standard.data()));
   if (!field::less_than(standard, curve::Fq::kModulus)) return false;

@@ -5,10 +5,10 @@
 
 #include "base/log/log.h"
 #include "prover/checking/circom_checker.h"
+#include "prover/checking/curve_checks.h"
+#include "prover/curves/all_curves.h"
 #include "prover/engine/systems.h"
-#include "prover/per_curve/setups/key_setups.h"
 #include "prover/witness/circom/input_names.h"
-#include "prover/witness/machine/image.h"
 
 namespace zkp::prover {
 namespace {
@@ -41,21 +41,25 @@ struct ProgramFacts {
 };
 
 // Reads a witness program with the default limits. Workers can have a lower limit for its memory.
-Result<ProgramFacts> check_program(base::ByteView wasm, const CheckOptions& options) {
-  const auto image = witness::read_image(wasm, {});
+// If `curve` is null, the program can have any curve.
+Result<ProgramFacts> check_program(base::ByteView wasm, const Curve* curve,
+                                   const CheckOptions& options) {
+  const auto program =
+      curve != nullptr ? curve->read_program(wasm, {}) : engine::read_program(wasm);
   if (options.evict) options.evict(wasm);
-  if (!image.ok()) {
-    Error error = image.error();
+  if (!program.ok()) {
+    Error error = program.error();
     error.code = ErrorCode::invalid_argument;
     return in_file("/wasm", about(base::Subject::wasm, std::move(error)));
   }
-  return ProgramFacts{.witness_size = image->witness_size, .inputs = image->inputs.signals()};
+  return ProgramFacts{.witness_size = (*program)->wire_count(),
+                      .inputs = (*program)->input_signals()};
 }
 
 }  // namespace
 
 Result<InputSignals> CircomChecker::inputs_of(base::ByteView program) const {
-  ZKP_TRY(ProgramFacts facts, check_program(program, {}));
+  ZKP_TRY(ProgramFacts facts, check_program(program, nullptr, {}));
   return std::move(facts.inputs);
 }
 
@@ -68,7 +72,7 @@ Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, Input
     inputs = *std::move(named);
   }
   if (!files.example) return inputs;
-  auto named = check_inputs(*files.example, inputs);
+  auto named = check_inputs(*files.example, inputs, proof_system_of(files.key));
   if (!named.ok()) return in_file("/input", std::move(named).error());
   return std::move(named->signals);
 }
@@ -76,7 +80,8 @@ Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, Input
 Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
                                                  const CheckOptions& options) const {
   if (options_.trusted_powers.empty() || !files.constraints) return SetupKind::contributed;
-  const KeySetup& setup = key_setup_of(engine::system_of_key(files.key));
+  const KeySetup& setup = implementation_for<CurveChecks>(engine::curve_of_file(files.key))
+                              .key_setup(engine::system_of_key(files.key));
   const auto verified = setup.verify_origin(*files.constraints, options_.trusted_powers, files.key,
                                             {options_.kernels, options_.random, options.stop});
   if (verified.ok()) {
@@ -89,15 +94,21 @@ Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
   return SetupKind::contributed;
 }
 
-std::string_view CircomChecker::proof_system_of(base::ByteView zkey) const {
-  return engine::system_of_key(zkey).name();
+std::string CircomChecker::proof_system_of(base::ByteView zkey) const {
+  return engine::network_name(engine::curve_of_file(zkey), engine::system_of_key(zkey));
+}
+
+std::string CircomChecker::proof_system_of(std::string_view verification_key_json) const {
+  return engine::network_name(engine::curve_of_json(verification_key_json),
+                              engine::system_of_json(verification_key_json));
 }
 
 Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
                                             const CheckOptions& options) const {
   std::optional<ProgramFacts> program;
   if (files.program) {
-    ZKP_TRY(program, check_program(*files.program, options));
+    // A key without a known prime is reported below, and says nothing about the program's curve.
+    ZKP_TRY(program, check_program(*files.program, engine::find_curve_of_file(files.key), options));
     if (options.on_inputs) ZKP_CHECK(options.on_inputs(program->inputs));
     ZKP_TRY(program->inputs, name_inputs(files, std::move(program->inputs), options));
   }
@@ -126,7 +137,7 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
   }
 
   if (!flaws.ok()) return in_file("/zkey", flaws.error());
-  CheckedKey checked{.proof_system = std::string(system.name()),
+  CheckedKey checked{.proof_system = proof_system_of(files.key),
                      .verification_key_json = std::move(facts->verification_key_json),
                      .constraint_count = facts->constraint_count,
                      .wire_count = facts->wire_count,

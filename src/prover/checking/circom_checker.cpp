@@ -3,12 +3,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "prover/checking/curve_checks.h"
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/circuit/catalogue/inputs_json.h"
+#include "prover/curves/all_curves.h"
 #include "prover/engine/systems.h"
 #include "prover/formats/r1cs.h"
-#include "prover/formats/wtns.h"
-#include "prover/formats/wtns_beginning.h"
 #include "prover/solidity/contract.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/witness/circom/input_names.h"
@@ -34,12 +34,12 @@ Result<std::size_t> public_count_of(std::string_view verification_key_json) {
   return base::Error{base::ErrorCode::data_loss, "the verification key has no valid nPublic"};
 }
 
-using KnownSignals = std::vector<std::optional<field::Fr>>;
+using KnownSignals = std::vector<std::optional<field::Uint256>>;
 
 ExpectedSignals write_expected(const KnownSignals& known) {
   nlohmann::json list = nlohmann::json::array();
-  for (const auto& signal : known) {
-    list.push_back(signal ? nlohmann::json(signal->to_decimal()) : nlohmann::json());
+  for (auto signal : known) {
+    list.push_back(signal ? nlohmann::json(field::decimal_text(*signal)) : nlohmann::json());
   }
   return {list.dump()};
 }
@@ -59,11 +59,16 @@ base::Status check_value_count(std::uint64_t count, const RegisteredKey& key) {
 
 ExpectedSignals signals_in(const circuit::Witness& witness, std::size_t count) {
   if (witness.size() <= count) return ExpectedSignals{kNoProof};
-  KnownSignals signals;
-  for (const auto& value : witness.reveal().subspan(1, count)) {
-    signals.emplace_back(field::Fr::from_standard(value));
-  }
-  return write_expected(signals);
+  const auto signals = witness.reveal().subspan(1, count);
+  return write_expected({signals.begin(), signals.end()});
+}
+
+// Fails if a later version has registered the circuit, with a curve that this one does not know.
+Result<const Curve*> curve_of_system(std::string_view proof_system) {
+  const Curve* const curve = engine::curve_named(statement::curve_of(proof_system));
+  if (curve != nullptr) return curve;
+  return base::Error{base::ErrorCode::failed_precondition,
+                     fmt::format("this gateway does not know {}: upgrade it", proof_system)};
 }
 
 }  // namespace
@@ -113,9 +118,11 @@ Result<FamilyRequest> CircomChecker::read_request(std::string_view family,
 }
 
 Result<CheckedInputs> CircomChecker::check_inputs(base::ByteView inputs,
-                                                  const statement::InputSignals& signals) const {
+                                                  const statement::InputSignals& signals,
+                                                  std::string_view proof_system) const {
+  ZKP_TRY(const Curve* curve, curve_of_system(proof_system));
   CheckedInputs checked;
-  ZKP_TRY(const auto read, witness::read_inputs_json(base::as_text(inputs), &checked.warnings));
+  ZKP_TRY(const auto read, curve->read_inputs(base::as_text(inputs), &checked.warnings));
   ZKP_TRY(checked.signals, witness::match_inputs(read, signals));
   return checked;
 }
@@ -129,14 +136,17 @@ Result<ExpectedSignals> CircomChecker::expected_signals(const statement::Stateme
     ZKP_TRY(const auto read, circuit::parse_inputs(inputs));
     const auto signals = circuit::public_signals_of(*shape, read);
     if (!signals.ok()) return ExpectedSignals{kNoProof};
-    return write_expected(KnownSignals(signals->begin(), signals->end()));
+    KnownSignals known;
+    for (const field::Fr& signal : *signals) known.emplace_back(signal.to_standard());
+    return write_expected(known);
   }
+  ZKP_TRY(const Curve* curve, curve_of_system(key.proof_system));
   ZKP_TRY(const std::size_t count, public_count_of(statement.circuit, key));
   if (statement.inputs == InputKind::signals) {
-    ZKP_TRY(const auto read, witness::read_inputs_json(base::as_text(inputs)));
+    ZKP_TRY(const auto read, curve->read_inputs(base::as_text(inputs), nullptr));
     return write_expected(witness::known_public_signals(read, key.inputs, count));
   }
-  ZKP_TRY(const auto witness, formats::read_wtns(inputs));
+  ZKP_TRY(const auto witness, curve->read_witness(inputs, nullptr));
   ZKP_CHECK(check_value_count(witness.size(), key));
   return signals_in(witness, count);
 }
@@ -147,7 +157,9 @@ Result<ExpectedSignals> CircomChecker::expected_of_beginning(const statement::St
                                                              const RegisteredKey& key) const {
   if (statement.inputs == InputKind::share) return ExpectedSignals{"[]"};
   ZKP_TRY(const std::size_t count, public_count_of(statement.circuit, key));
-  ZKP_TRY(const auto first, formats::read_first_values(beginning, file_bytes, 1 + count));
+  ZKP_TRY(const Curve* curve, curve_of_system(key.proof_system));
+  ZKP_TRY(const auto first, implementation_for<CurveChecks>(*curve).read_first_values(
+                                beginning, file_bytes, 1 + count));
   ZKP_CHECK(check_value_count(first.value_count, key));
   return signals_in(first.values, count);
 }

@@ -33,7 +33,8 @@ class CircomChecker final : public Checker {
                                            const nlohmann::json& body) const override;
   base::Result<statement::InputSignals> inputs_of(base::ByteView program) const override;
   base::Result<CheckedInputs> check_inputs(base::ByteView inputs,
-                                           const statement::InputSignals& signals) const override;
+                                           const statement::InputSignals& signals,
+                                           std::string_view proof_system) const override;
   base::Result<statement::ExpectedSignals> expected_signals(
       const statement::Statement& statement, base::ByteView inputs,
       const RegisteredKey& key) const override;
@@ -41,7 +42,8 @@ class CircomChecker final : public Checker {
       const statement::Statement& statement, base::ByteView beginning, std::uint64_t file_bytes,
       const RegisteredKey& key) const override;
 
-  [[nodiscard]] std::string_view proof_system_of(base::ByteView zkey) const override;
+  [[nodiscard]] std::string proof_system_of(base::ByteView zkey) const override;
+  [[nodiscard]] std::string proof_system_of(std::string_view verification_key_json) const override;
   base::Result<CheckedKey> check_key(const CircuitFiles& files,
                                      const CheckOptions& options) const override;
   base::Result<std::shared_ptr<const Verifier>> verifier(

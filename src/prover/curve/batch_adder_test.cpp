@@ -130,7 +130,7 @@ class EveryBackendAdds : public testing::TestWithParam<backend::KernelsChoice> {
     constexpr std::size_t kCount = 2001;
     base::SeededRandom random(2);
     const auto points = points_of<Params>(2 * kCount, [&] {
-      const Fq extreme = backend::with_extreme_digits<Fq>(random.next_u64() % 512);
+      const Fq extreme = backend::with_extreme_digits<Fq>(random.next_u64() % 32768);
       return random.next_u64() % 4 == 0 ? -extreme : extreme;
     });
     Sums<Params> sums(points, std::vector<std::uint8_t>(kCount), Sums<Params>::To::a);
@@ -152,9 +152,9 @@ class EveryBackendAdds : public testing::TestWithParam<backend::KernelsChoice> {
   template <class Params>
   void check_unreduced_coordinates() {
     constexpr std::size_t kCount = 400;
-    constexpr std::uint64_t kOnes = ~std::uint64_t{0};
-    const std::array numbers = {Fq{}, Fq::one(), Fq{Fq::kModulus},
-                                Fq{{kOnes, kOnes, kOnes, kOnes}}};
+    Fq ones;
+    ones.limb.fill(~std::uint64_t{0});
+    const std::array numbers = {Fq{}, Fq::one(), Fq{Fq::kModulus}, ones};
     base::SeededRandom random(3);
     const auto points =
         points_of<Params>(2 * kCount, [&] { return numbers[random.next_u64() % numbers.size()]; });

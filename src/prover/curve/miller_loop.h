@@ -13,7 +13,7 @@ using field::Line;
 using field::MonicLine;
 
 // The precomputed line functions of a fixed point of G2. Each is divided by its constant term, so
-// its value at a point (x, y) of G1 is 1 + slope * x / y * w + offset / y * w^3 in Fq12 = Fq6[w].
+// its value at a point (x, y) of G1 is the MonicLine with slope * x / y and offset / y.
 struct PrecomputedG2 {
   std::vector<MonicLine> lines;
 };

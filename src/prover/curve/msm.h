@@ -35,11 +35,6 @@ base::Result<G1> msm(base::UnalignedSpan<G1Affine> points, std::span<const field
 base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const field::Uint256> scalars,
                      const backend::Kernels& kernels, const MsmOptions& options = {});
 
-// Returns whether all points are in G2, with an error probability of at most 2^-130. This is much
-// faster than calling is_in_subgroup() for each point. REQUIRES: the points are on the twist.
-base::Result<bool> all_in_subgroup(std::span<const G2Affine> points, base::Random& random,
-                                   const backend::Kernels& kernels, std::stop_token stop = {});
-
 // The window width that the cost model chooses, and its predictions. Benchmarks report these.
 struct MsmPlan {
   std::size_t window_bits;

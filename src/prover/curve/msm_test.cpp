@@ -76,7 +76,7 @@ Uint256 edge_scalar(std::uint64_t choice, base::Random& random) {
     case 6:
       return (-Fr::from_u64(2).inverse()).to_standard();  // (r - 1) / 2
     case 7:
-      return Fr::from_u64(2).power(random.next_u64() % 253).to_standard();
+      return Fr::from_u64(2).power(random.next_u64() % Fr::kBits).to_standard();
     case 8:
       return {random.next_u64() % 256, 0, 0, 0};
     default:
@@ -144,7 +144,7 @@ TYPED_TEST(MsmTest, IsExactOnManyAdversarialTerms) {
 
 TYPED_TEST(MsmTest, AgreesWithNaiveOnRandomInputsOfEveryClassOfSize) {
   base::SeededRandom random(7);
-  for (const std::size_t bits : {1U, 2U, 8U, 33U, 64U, 65U, 128U, 200U, 253U}) {
+  for (const std::size_t bits : {1U, 2U, 8U, 33U, 64U, 65U, 128U, 200U, 253U, 254U, 255U}) {
     Case<TypeParam> sum;
     for (const auto& point : random_points<TypeParam>(100, bits)) {
       Uint256 scalar = Fr::random(random).to_standard();
@@ -301,21 +301,6 @@ TYPED_TEST(MsmTest, FixedBaseOfManyScalarsAndOfInfinity) {
   }
 }
 
-// Returns the MSM of the points (i + 1)^3 G and the scalars s_i = 3 s_(i-1)^2 + 7 with s_0 = 10,
-// for i = 0 to 299.
-template <class Params>
-AffinePoint<Params> sum_for_known_answer() {
-  using Point = JacobianPoint<Params>;
-  Case<Params> sum;
-  Fr scalar = Fr::one();
-  for (std::uint64_t i = 1; i <= 300; ++i) {
-    scalar = Fr::from_u64(3) * scalar.squared() + Fr::from_u64(7);
-    const Point point = Point::from_affine(generator<Params>()).times({i * i * i, 0, 0, 0});
-    sum.add(point.to_affine(), scalar.to_standard());
-  }
-  return msm(sum.points, sum.scalars, backend::portable_kernels()).value().to_affine();
-}
-
 // Points are added in chunks of 8 MiB.
 TEST(Msm, ReportsProgressForLargeInputs) {
   constexpr std::size_t kCount = 140'000;
@@ -344,28 +329,6 @@ TEST(Msm, ReadsNoFurtherPointsAfterAStop) {
                    {.stop = stop.get_token(), .progress = stop_after_first_chunk})
                    .ok());
   EXPECT_EQ(chunks, 1);
-}
-
-// The expected value is from G1.multiExpAffine(points, scalars) of ffjavascript 0.3.1.
-TEST(Msm, MatchesFfjavascriptInG1) {
-  const G1Affine sum = sum_for_known_answer<G1Params>();
-  EXPECT_EQ(sum.x.to_decimal(),
-            "19289880585139708613478975660722884227642343995124599542800656078264892419077");
-  EXPECT_EQ(sum.y.to_decimal(),
-            "13793737265940636356127036213309575874730588426888999381073397659027373045859");
-}
-
-// The expected value is from G2.multiExpAffine(points, scalars) of ffjavascript 0.3.1.
-TEST(Msm, MatchesFfjavascriptInG2) {
-  const G2Affine sum = sum_for_known_answer<G2Params>();
-  EXPECT_EQ(sum.x.c0.to_decimal(),
-            "18461063406876912429193186808367892379677880356850177001013308051378153478897");
-  EXPECT_EQ(sum.x.c1.to_decimal(),
-            "1135606731331696628883800250842225282138964742324178273337876609091553835583");
-  EXPECT_EQ(sum.y.c0.to_decimal(),
-            "18494343297861991616852333074595653269017157358439064784977026400601926415404");
-  EXPECT_EQ(sum.y.c1.to_decimal(),
-            "18066824336824550484890924572874506751995518801435802736466230622755878982347");
 }
 
 }  // namespace

@@ -1,23 +1,26 @@
 #include "prover/backend/testing_kernels.h"
+#include "prover/backend/testing_limbs.h"
 #include "prover/curve/final_exponentiation.h"
 #include "prover/curve/miller_loop.h"
 #include "prover/curve/short_scalar.h"
 #include "prover/curve/testing_points.h"
 
 // This fuzz target compares the Miller loops and scalar multiplications of the backends with
-// `portable`. A pair takes 49 bytes of input: a multiple of the generator of G2, the limbs of an x
+// `portable`. A pair takes kBytes of input: a multiple of the generator of G2, the limbs of an x
 // coordinate of G1, and a scalar.
 namespace zkp::prover::curve {
 namespace {
 
 constexpr std::size_t kMax = 20;
-constexpr std::size_t kBytes = 49;
+constexpr std::size_t kBytes = 1 + Fq::kBytes + 16;
 
 G1Affine g1_point(const std::uint8_t* bytes) {
   Fq x;
-  for (std::size_t i = 0; i < 4; ++i) x.limb[i] = base::load_le<std::uint64_t>(bytes + 8 * i);
-  if (!field::less_than(x.limb, Fq::kModulus)) x.limb[3] &= 0x2fffffffffffffff;
-  return point_at_or_after(x);
+  for (std::size_t i = 0; i < Fq::kWords; ++i)
+    x.limb[i] = base::load_le<std::uint64_t>(bytes + 8 * i);
+  const G1Affine point = point_at_or_after(backend::reduced_by_masking<Fq>(x.limb));
+  const G1 in_group = G1::from_affine(point).times_words(curve_constants::kG1Cofactor);
+  return in_group.is_infinity() ? g1_generator() : in_group.to_affine();
 }
 
 void check(std::span<const PointPair> pairs, std::span<const ShortScalar> scalars) {
@@ -47,8 +50,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   std::vector<ShortScalar> scalars;
   for (; size >= kBytes && pairs.size() < kMax; data += kBytes, size -= kBytes) {
     pairs.push_back({g1_point(data + 1), kMultiples[data[0] % kMultiples.size()]});
-    scalars.push_back({zkp::base::load_le<std::uint64_t>(data + 33),
-                       zkp::base::load_le<std::uint64_t>(data + 41)});
+    scalars.push_back({zkp::base::load_le<std::uint64_t>(data + kBytes - 16),
+                       zkp::base::load_le<std::uint64_t>(data + kBytes - 8)});
   }
   if (!pairs.empty()) check(pairs, scalars);
   return 0;

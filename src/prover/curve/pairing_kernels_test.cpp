@@ -9,6 +9,7 @@
 
 #include "prover/backend/miller_steps.h"
 #include "prover/backend/tables.h"
+#include "prover/backend/testing_limbs.h"
 #include "prover/curve/point.h"
 #include "prover/field/fq12.h"
 
@@ -27,13 +28,11 @@ using field::Line;
 constexpr std::array<signed char, 6> kDigits = {1, 0, -1, 1, 0, 1};
 
 Fq any_fq() {
-  const std::uint64_t ones = ~std::uint64_t{0};
-  const std::array<Fq, 6> edges = {Fq::zero(),
-                                   Fq{{1, 0, 0, 0}},
-                                   -Fq{{1, 0, 0, 0}},
-                                   Fq{{ones, ones, ones, 0x2fffffffffffffff}},
-                                   Fq{{0, 0, 0, 0x3000000000000000}},
-                                   -Fq{{0, 0, 0, 0x0800000000000000}}};
+  Fq ones, top;
+  ones.limb.fill(~std::uint64_t{0});
+  top.limb.back() = std::bit_floor(Fq::kModulus.back());
+  const std::array<Fq, 6> edges = {
+      Fq::zero(), Fq{{1}}, -Fq{{1}}, backend::reduced_by_masking<Fq>(ones.limb), top, -top};
   const auto index = *rc::gen::inRange<std::size_t>(0, edges.size() + 2);
   if (index < edges.size()) return edges.at(index);
   base::SeededRandom random(*rc::gen::arbitrary<std::uint64_t>());
@@ -64,7 +63,7 @@ struct OnePair {
   }
 };
 
-Fq2 fq2_of(const std::uint64_t (&words)[8]) { return std::bit_cast<Fq2>(words); }
+Fq2 fq2_of(const std::uint64_t (&words)[2 * Fq::kWords]) { return std::bit_cast<Fq2>(words); }
 
 class EveryPairingKernel : public ::testing::TestWithParam<backend::KernelsChoice> {
  protected:
@@ -86,15 +85,15 @@ TEST_P(EveryPairingKernel, EachLaneMatchesASingleLoop) {
     std::array<Fq12, kPairingLanes> want;
     std::vector<MultipleOf<Fq2>> ends;
     for (std::size_t i = 0; i < pairs.size(); ++i) {
-      pairs[i].g1 = std::bit_cast<PointWords<4>>(any_fq2());
-      for (PointWords<8>& addend : pairs[i].addends) {
-        addend = std::bit_cast<PointWords<8>>(std::array{any_fq2(), any_fq2()});
+      pairs[i].g1 = std::bit_cast<PointWords<Fq::kWords>>(any_fq2());
+      for (PointWords<2 * Fq::kWords>& addend : pairs[i].addends) {
+        addend = std::bit_cast<PointWords<2 * Fq::kWords>>(std::array{any_fq2(), any_fq2()});
       }
       OnePair steps(pairs[i], three_b);
       want.at(i) = backend::run_miller_loop<Fq12>(kDigits.data(), kDigits.size(), steps);
       ends.push_back(steps.multiple);
     }
-    const auto three_b_words = std::bit_cast<std::array<std::uint64_t, 8>>(three_b);
+    const auto three_b_words = std::bit_cast<std::array<std::uint64_t, 2 * Fq::kWords>>(three_b);
     std::array<Fq12Words, kPairingLanes> values;
     kernel->miller_loop(kDigits.data(), kDigits.size(), three_b_words.data(), pairs.data(),
                         pairs.size(), values.data());

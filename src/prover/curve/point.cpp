@@ -9,6 +9,13 @@ Fq G1Params::b() {
   return kB;
 }
 
+Fq2 G2Params::b() {
+  constexpr Fq2 kXi = Fq2::one().times_non_residue();
+  static const Fq2 kB =
+      (curve_constants::kTwist == curves::Twist::d_type ? kXi.inverse() : kXi) * G1Params::b();
+  return kB;
+}
+
 template <class Params>
 bool AffinePoint<Params>::is_on_curve() const {
   return is_infinity() || y.squared() == x.squared() * x + Params::b();
@@ -73,11 +80,12 @@ JacobianPoint<Params> JacobianPoint<Params>::plus(const Affine& other) const {
 }
 
 template <class Params>
-JacobianPoint<Params> JacobianPoint<Params>::times(const field::Uint256& scalar) const {
+JacobianPoint<Params> JacobianPoint<Params>::times_words(
+    std::span<const std::uint64_t> words) const {
   JacobianPoint result = infinity();
-  for (std::size_t i = field::bit_length(scalar); i-- > 0;) {
-    result = result.doubled();
-    if (field::bit_of(scalar, i)) result = result.plus(*this);
+  for (std::size_t i = 64 * words.size(); i-- > 0;) {
+    if (!result.is_infinity()) result = result.doubled();
+    if ((words[i / 64] >> i % 64 & 1) != 0) result = result.plus(*this);
   }
   return result;
 }

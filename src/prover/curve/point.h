@@ -1,6 +1,7 @@
 #pragma once
 
 #include <numeric>
+#include <span>
 #include <vector>
 
 #include "prover/field/fq2.h"
@@ -17,11 +18,14 @@ using field::Fr;
 struct G1Params {
   using Coordinate = Fq;
   static constexpr const char* kName = "G1";
+  // Whether the curve has points outside the group.
+  static constexpr bool kHasCofactor = curve_constants::kFamily != curves::Family::bn;
   static Coordinate b();
 };
 struct G2Params {
   using Coordinate = Fq2;
   static constexpr const char* kName = "G2";
+  static constexpr bool kHasCofactor = true;
   static Coordinate b();
 };
 
@@ -68,7 +72,11 @@ struct JacobianPoint {
 
   [[nodiscard]] JacobianPoint plus(const JacobianPoint& other) const;  // add-2007-bl
   [[nodiscard]] JacobianPoint plus(const Affine& other) const;         // madd-2007-bl
-  [[nodiscard]] JacobianPoint times(const field::Uint256& scalar) const;
+  [[nodiscard]] JacobianPoint times(const field::Uint256& scalar) const {
+    return times_words(scalar);
+  }
+  // Multiplies by an integer of any length, whose least significant word comes first.
+  [[nodiscard]] JacobianPoint times_words(std::span<const std::uint64_t> words) const;
   [[nodiscard]] bool equals(const JacobianPoint& other) const;
 };
 

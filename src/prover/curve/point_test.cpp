@@ -107,60 +107,18 @@ TYPED_TEST(PointTest, OffTheCurveIsNoticed) {
   EXPECT_FALSE(is_in_subgroup(point));
 }
 
-// The scalar is 2^200 + 7.
-const Fr kLongScalar = Fr::from_standard({7, 0, 0, 256});
-
-// The expected values are from G1.toObject(G1.toAffine(G1.timesScalar(G1.g, k))) of ffjavascript
-// 0.3.1, for k = 3 and k = 2^200 + 7.
-TEST(Point, MultiplesInG1MatchFfjavascript) {
-  const G1Affine three = (generator<G1Params>() * Fr::from_u64(3)).to_affine();
-  EXPECT_EQ(three.x.to_decimal(),
-            "3353031288059533942658390886683067124040920775575537747144343083137631628272");
-  EXPECT_EQ(three.y.to_decimal(),
-            "19321533766552368860946552437480515441416830039777911637913418824951667761761");
-  const G1Affine multiple = (generator<G1Params>() * kLongScalar).to_affine();
-  EXPECT_EQ(multiple.x.to_decimal(),
-            "17042594549283935111143807941727065979874782426515881873978180382214954443942");
-  EXPECT_EQ(multiple.y.to_decimal(),
-            "6347696951164265218192582549934438897766218865956631911142711642974543267851");
-}
-
-// The expected values are from the same calls in G2.
-TEST(Point, MultiplesInG2MatchFfjavascript) {
-  const G2Affine three = (generator<G2Params>() * Fr::from_u64(3)).to_affine();
-  EXPECT_EQ(three.x.c0.to_decimal(),
-            "2725019753478801796453339367788033689375851816420509565303521482350756874229");
-  EXPECT_EQ(three.x.c1.to_decimal(),
-            "7273165102799931111715871471550377909735733521218303035754523677688038059653");
-  EXPECT_EQ(three.y.c0.to_decimal(),
-            "2512659008974376214222774206987427162027254181373325676825515531566330959255");
-  EXPECT_EQ(three.y.c1.to_decimal(),
-            "957874124722006818841961785324909313781880061366718538693995380805373202866");
-  const G2Affine multiple = (generator<G2Params>() * kLongScalar).to_affine();
-  EXPECT_EQ(multiple.x.c0.to_decimal(),
-            "6788358519440517724107625963370533872096670319077427522928984904812310342336");
-  EXPECT_EQ(multiple.x.c1.to_decimal(),
-            "2326741862098875275311695326655989434429563958587348007922689004604828919608");
-  EXPECT_EQ(multiple.y.c0.to_decimal(),
-            "10276798048741598182232009392971346931881504423508212660931535073425669852488");
-  EXPECT_EQ(multiple.y.c1.to_decimal(),
-            "16013656236875507517999324174979579280764315329466387406391480354466214214347");
-}
-
 G2Affine random_curve_point() {
   base::SeededRandom random(*rc::gen::arbitrary<std::uint64_t>());
   return curve_point(random);
 }
 
-// Multiplies by 2 q - r, which is the cofactor of the twist of a BN curve.
-G2 times_cofactor(const G2& p) { return p.times(Fq::kModulus).doubled() + -p.times(Fr::kModulus); }
-
 TEST(SubgroupOfG2, CheckMatchesMultiplicationByR) {
   EXPECT_TRUE(rc::check([] {
     const G2 inside = generator<G2Params>() * random_scalar();
     const G2 twist_point = G2::from_affine(random_curve_point());
-    const G2 cleared = times_cofactor(twist_point);            // The point has order r.
-    const G2 cofactor_part = twist_point.times(Fr::kModulus);  // The order divides 2 q - r.
+    const G2 cleared =
+        twist_point.times_words(curve_constants::kG2Cofactor);  // The point has order r.
+    const G2 cofactor_part = twist_point.times(Fr::kModulus);   // Its order divides the cofactor.
     for (const G2& point : {inside, twist_point, cleared, cofactor_part, inside + cofactor_part}) {
       RC_ASSERT(point.to_affine().is_on_curve());
       RC_ASSERT(is_in_subgroup(point.to_affine()) == point.times(Fr::kModulus).is_infinity());
@@ -171,9 +129,25 @@ TEST(SubgroupOfG2, CheckMatchesMultiplicationByR) {
   }));
 }
 
+TEST(SubgroupOfG1, CheckMatchesMultiplicationByR) {
+  EXPECT_TRUE(rc::check([](std::uint64_t seed) {
+    base::SeededRandom random(seed);
+    const G1 inside = generator<G1Params>() * random_scalar();
+    const G1 any = G1::from_affine(point_at_or_after(Fq::random(random)));
+    const G1 cofactor_part = any.times(Fr::kModulus);
+    const G1 first = G1::from_affine(point_at_or_after({}));  // On BLS12-381, it has order 3.
+    for (const G1& point :
+         {inside, any, cofactor_part, inside + cofactor_part, first, inside + first}) {
+      RC_ASSERT(is_in_subgroup(point.to_affine()) == point.times(Fr::kModulus).is_infinity());
+    }
+    RC_ASSERT(is_in_subgroup(any.to_affine()) == !G1Params::kHasCofactor);
+    RC_ASSERT(is_in_subgroup(any.times_words(curve_constants::kG1Cofactor).to_affine()));
+  }));
+}
+
 TEST(Frobenius, MultipliesByQInG2) {
   const G2 p = generator<G2Params>() * Fr::from_u64(12345);
-  EXPECT_EQ(frobenius(p), p.times(Fq::kModulus));
+  EXPECT_EQ(frobenius(p), p.times_words(Fq::kModulus));
   EXPECT_EQ(G2::from_affine(frobenius(p.to_affine())), frobenius(p));
   EXPECT_TRUE(frobenius(G2::infinity()).is_infinity());
 }

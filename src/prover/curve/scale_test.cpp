@@ -12,8 +12,8 @@
 namespace zkp::prover::curve {
 namespace {
 
-constexpr Fr kQ =
-    Fr::from_u64(6) * Fr::from_u64(curve_constants::kParameter).squared();  // The value is q mod r.
+constexpr Fr kX = Fr::from_u64(curve_constants::kParameter);
+constexpr Fr kQ = kIsBn ? Fr::from_u64(6) * kX.squared() : -kX;  // The value is q mod r.
 
 std::vector<Fr> factors() {
   base::SeededRandom random(1);
@@ -55,7 +55,7 @@ TEST(Split, MakesTheFourthRootsCheap) {
 }
 
 TEST(Scale, IsAMultiplicationOfEachPoint) {
-  const std::vector<G1Affine> points = points_for_tests(G1Params{});
+  const std::vector<G1Affine> points = subgroup_points_for_tests();
   ASSERT_GT(points.size(), 512U);  // The points fill more than one chunk.
   for (const Fr& factor : factors()) {
     std::vector<G1Affine> want;

@@ -18,7 +18,7 @@ INSTANTIATE_TEST_SUITE_P(Kernels, EveryBackendMultiplies, testing::ValuesIn(back
                          [](const auto& choice) { return choice.param.kernels->name; });
 
 TEST_P(EveryBackendMultiplies, MatchesMultiplicationByTheFullScalar) {
-  std::vector<G1Affine> choices = points_for_tests(G1Params{});
+  std::vector<G1Affine> choices = subgroup_points_for_tests();
   std::erase(choices, G1Affine::infinity());
   EXPECT_TRUE(rc::check([&choices](std::uint64_t seed) {
     base::SeededRandom random(seed);

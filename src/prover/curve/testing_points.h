@@ -38,6 +38,15 @@ inline std::vector<G1Affine> points_for_tests(const G1Params& /*group*/) {
   return points;
 }
 
+// Returns the same points where G1 is the whole curve, and else their multiples in G1.
+inline std::vector<G1Affine> subgroup_points_for_tests() {
+  std::vector<G1> points;
+  for (const G1Affine& point : points_for_tests(G1Params{})) {
+    points.push_back(G1::from_affine(point).times_words(curve_constants::kG1Cofactor));
+  }
+  return to_affine_batch<G1Params>(points);
+}
+
 inline std::vector<G2Affine> points_for_tests(const G2Params& /*group*/) {
   return colliding_points(g2_generator());
 }
@@ -57,12 +66,16 @@ inline G2Affine curve_point(base::Random& random) {
   }
 }
 
-// Returns a point of order 10069, the smallest prime factor of the cofactor of BN254's twist.
-inline G2Affine point_of_order_10069(base::Random& random) {
-  constexpr field::Uint256 kRest = {0x6c3cd334915f1659, 0x207142f7671af448, 0x9e28bcf65b5681da,
-                                    0x13af7a58fce69};  // (2 q - r) / 10069
+// The least prime factor of the twist's cofactor. On BLS12-381, its square divides the cofactor.
+inline constexpr bool kIsBn = curve_constants::kFamily == curves::Family::bn;
+inline constexpr std::uint64_t kLeastOrder = kIsBn ? 10069 : 13;
+
+// Returns a point of the twist with the order kLeastOrder.
+inline G2Affine point_of_least_order(base::Random& random) {
+  const auto rest = field::divided_by(std::to_array(curve_constants::kG2Cofactor),
+                                      kIsBn ? kLeastOrder : kLeastOrder * kLeastOrder);
   while (true) {
-    const G2 point = G2::from_affine(curve_point(random)).times(Fr::kModulus).times(kRest);
+    const G2 point = G2::from_affine(curve_point(random)).times(Fr::kModulus).times_words(rest);
     if (!point.is_infinity()) return point.to_affine();
   }
 }

@@ -5,8 +5,12 @@
 #include <span>
 #include <utility>
 
+#include "base/assert.h"
+
 // Lets code that is compiled once reach the code that is compiled for each curve.
 namespace zkp::prover {
+
+class Curve;
 
 // The build defines ZKP_CURVE_LIST from ZKP_CURVES in CMakeLists.txt. The default comes first.
 enum class CurveId : std::uint8_t { ZKP_CURVE_LIST, count };
@@ -23,6 +27,15 @@ std::span<const Interface* const> implementations() {
     return std::array{&implementation<Interface, static_cast<CurveId>(Index)>()...};
   }(std::make_index_sequence<static_cast<std::size_t>(CurveId::count)>());
   return all;
+}
+
+// Returns the implementation whose function curve() returns `curve`.
+template <class Interface>
+const Interface& implementation_for(const Curve& curve) {
+  for (const Interface* candidate : implementations<Interface>()) {
+    if (&candidate->curve() == &curve) return *candidate;
+  }
+  ZKP_ASSERT(false);
 }
 
 }  // namespace zkp::prover

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "prover/curves/bls12_381/constants.h"
 #include "prover/curves/bn254/constants.h"
 
 // The curve is a parameter of the build. Code that depends on it is compiled once for each curve,

@@ -252,7 +252,7 @@ TEST_F(PreparedKeys, WrongPointsThatWereNotCheckedGiveNoProof) {
       const auto key = load_key(damaged, 1, {}, PointCheck::skipped).value();
       const auto proof = prove(*key, witness, options_);
       ASSERT_FALSE(proof.ok());
-      EXPECT_EQ(proof.error().code, ErrorCode::failed_precondition);
+      EXPECT_EQ(proof.error().code, ErrorCode::data_loss);
     }
   }
 }

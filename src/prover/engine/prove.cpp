@@ -51,6 +51,7 @@ Result<statement::Proof> attribute_to_inputs(Result<statement::Proof> proof) {
 }  // namespace
 
 base::Status check_one_circuit(const LoadedKey& key, const WitnessProgram& program) {
+  ZKP_CHECK(check_curve(program, curve_of_file(key.file())));
   const std::uint32_t wires = program.wire_count();
   if (wires == key.wire_count()) return {};
   return Error{

@@ -38,6 +38,7 @@ inline base::Result<circuit::Witness> read_witness(const LoadedKey& key, base::B
 }
 
 // Checks that a program or a witness has the key's number of wires, or fails with conflict.
+// A program must have the key's curve too; see check_curve().
 base::Status check_one_circuit(const LoadedKey& key, const WitnessProgram& program);
 base::Status check_size(const LoadedKey& key, const circuit::Witness& witness);
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/json/json_text.h"
-#include "prover/curves/all_curves.h"
+#include "prover/field/prime_name.h"
 #include "prover/formats/generic/zkey_protocol.h"
 
 namespace zkp::prover::engine {
@@ -14,6 +14,12 @@ template <class Item, class IsWanted>
 const Item& find_or_first(std::span<const Item* const> items, const IsWanted& is_wanted) {
   const auto found = std::ranges::find_if(items, is_wanted);
   return found != items.end() ? **found : *items.front();
+}
+
+template <class IsWanted>
+const Curve* find_curve(const IsWanted& is_wanted) {
+  const auto found = std::ranges::find_if(curves(), is_wanted);
+  return found != curves().end() ? *found : nullptr;
 }
 
 // Returns the first prime in the header of a file, or nothing if the file has none.
@@ -47,17 +53,18 @@ const Curve& curve_of_document(const base::Result<nlohmann::json>& document) {
 
 }  // namespace
 
-std::span<const Curve* const> curves() { return implementations<Curve>(); }
-
 const Curve* curve_named(std::string_view name) {
-  const auto has_name = [name](const Curve* curve) { return curve->has_name(name); };
-  const Curve& curve = find_or_first(curves(), has_name);
-  return has_name(&curve) ? &curve : nullptr;
+  return find_curve([name](const Curve* curve) { return curve->has_name(name); });
+}
+
+const Curve* find_curve_of_file(base::ByteView file) {
+  const base::ByteView prime = prime_of(file);
+  return find_curve([prime](const Curve* curve) { return curve->has_prime(prime); });
 }
 
 const Curve& curve_of_file(base::ByteView file) {
-  const base::ByteView prime = prime_of(file);
-  return find_or_first(curves(), [prime](const Curve* curve) { return curve->has_prime(prime); });
+  const Curve* const curve = find_curve_of_file(file);
+  return curve != nullptr ? *curve : default_curve();
 }
 
 const Curve& curve_of_json(std::string_view text) {
@@ -82,6 +89,12 @@ const ProofSystem& system_of_json(std::string_view text) {
   return system_named(curve_of_document(document), text_member(document, "protocol"));
 }
 
+std::string network_name(const Curve& curve, const ProofSystem& system) {
+  std::string name(system.name());
+  if (&curve != &default_curve()) name.append("/").append(curve.hyphenated_name());
+  return name;
+}
+
 base::Result<std::unique_ptr<const WitnessProgram>> read_program(
     base::ByteView wasm, const WitnessProgram::Options& options) {
   // A program tells its prime only when it runs, so each curve tries to read it.
@@ -91,6 +104,12 @@ base::Result<std::unique_ptr<const WitnessProgram>> read_program(
     program = curve->read_program(wasm, options);
   }
   return program;
+}
+
+base::Status check_curve(const WitnessProgram& program, const Curve& wanted) {
+  if (&program.curve() == &wanted) return {};
+  return fault_in(base::Subject::wasm, base::Reason::unsupported_curve,
+                  field::mixed_curves_message(program.curve().title(), wanted.title()));
 }
 
 base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence) {

@@ -15,6 +15,8 @@ inline const Curve& default_curve() { return *curves().front(); }
 const Curve* curve_named(std::string_view name);
 // Finds the curve of a .zkey, .ptau, .r1cs or .wtns by the prime in its header.
 const Curve& curve_of_file(base::ByteView file);
+// Does the same, but returns null if the file names no known curve.
+const Curve* find_curve_of_file(base::ByteView file);
 // Finds the curve of a proof or a verification key by its member "curve".
 const Curve& curve_of_json(std::string_view text);
 
@@ -23,9 +25,15 @@ const ProofSystem& system_of_key(base::ByteView zkey);
 // Finds the system of a proof or a verification key by its members "protocol" and "curve".
 const ProofSystem& system_of_json(std::string_view text);
 
+// Returns the name that a proof system has in the network (statement/proof_systems.h).
+std::string network_name(const Curve& curve, const ProofSystem& system);
+
 // Reads a .wasm of any curve. Fails like Curve::read_program().
 base::Result<std::unique_ptr<const WitnessProgram>> read_program(
     base::ByteView wasm, const WitnessProgram::Options& options = {});
+
+// Fails with invalid_argument and the reason `unsupported_curve` if the program has another curve.
+base::Status check_curve(const WitnessProgram& program, const Curve& wanted);
 
 // Finds the flaws of a key or of powers of tau. Every command, library and service calls this
 // function, so that they all agree. Fails like ProofSystem::find_flaws().

@@ -14,7 +14,7 @@ TEST(Curves, AreFoundByTheNamesThatSnarkjsAccepts) {
   for (const char* name : {"bn128", "BN254", "alt_bn128"}) {
     EXPECT_EQ(curve_named(name), &default_curve()) << name;
   }
-  for (const char* name : {"", "bn", "bls12381"}) EXPECT_EQ(curve_named(name), nullptr) << name;
+  for (const char* name : {"", "bn", "bls12377"}) EXPECT_EQ(curve_named(name), nullptr) << name;
 }
 
 TEST(Curves, KnowTheirPrimesAndRefuseFilesWithOthers) {

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "prover/curves/family.h"
+
 // The tower of extension fields for the pairing, as templates over an implementation of Fq2:
 //   Fq6  = Fq2[v] / (v^3 - xi), where Fq2::times_non_residue() multiplies by xi
 //   Fq12 = Fq6[w] / (w^2 - v)
 // fq12.h instantiates it for one element, and a SIMD backend for one element in each lane of a
-// vector. It includes no header, because that backend must not contain other inline functions.
+// vector. It includes no header with inline functions, because that backend must not contain them.
 namespace zkp::prover::field {
 
 template <class Fq2>
@@ -78,28 +80,41 @@ Fq12Of<Fq2> squared(const Fq12Of<Fq2>& a) {
   return {(a.c0 + a.c1) * (a.c0 + times_v(a.c1)) - product - times_v(product), product + product};
 }
 
-// A line function of the Miller loop: constant + slope * w + offset * w^3.
-template <class Fq2>
+// A line function of the Miller loop: constant + slope * w + offset * w^3 for a twist of type D, and
+// offset + slope * w^2 + constant * w^3 for type M.
+template <class Fq2, curves::Twist Type>
 struct LineOf {
   Fq2 constant, slope, offset;
 };
 template <class Fq2>
-Fq12Of<Fq2> operator*(const Fq12Of<Fq2>& a, const LineOf<Fq2>& line) {
+Fq12Of<Fq2> operator*(const Fq12Of<Fq2>& a, const LineOf<Fq2, curves::Twist::d_type>& line) {
   const Fq6Of<Fq2> low = scaled(a.c0, line.constant);
   const Fq6Of<Fq2> high = times_sparse(a.c1, line.slope, line.offset);
   const Fq6Of<Fq2> cross = times_sparse(a.c0 + a.c1, line.constant + line.slope, line.offset);
   return {low + times_v(high), cross - low - high};
 }
+template <class Fq2>
+Fq12Of<Fq2> operator*(const Fq12Of<Fq2>& a, const LineOf<Fq2, curves::Twist::m_type>& line) {
+  const Fq6Of<Fq2> low = times_sparse(a.c0, line.offset, line.slope);
+  const Fq6Of<Fq2> high = times_v(scaled(a.c1, line.constant));
+  const Fq6Of<Fq2> cross = times_sparse(a.c0 + a.c1, line.offset, line.slope + line.constant);
+  return {low + times_v(high), cross - low - high};
+}
 
 // A line function whose constant is 1.
-template <class Fq2>
+template <class Fq2, curves::Twist Type>
 struct MonicLineOf {
   Fq2 slope, offset;
 };
 template <class Fq2>
-Fq12Of<Fq2> operator*(const Fq12Of<Fq2>& a, const MonicLineOf<Fq2>& line) {
+Fq12Of<Fq2> operator*(const Fq12Of<Fq2>& a, const MonicLineOf<Fq2, curves::Twist::d_type>& line) {
   return {a.c0 + times_v(times_sparse(a.c1, line.slope, line.offset)),
           a.c1 + times_sparse(a.c0, line.slope, line.offset)};
+}
+template <class Fq2>
+Fq12Of<Fq2> operator*(const Fq12Of<Fq2>& a, const MonicLineOf<Fq2, curves::Twist::m_type>& line) {
+  return {times_sparse(a.c0, line.offset, line.slope) + times_v(times_v(a.c1)),
+          times_sparse(a.c1, line.offset, line.slope) + times_v(a.c0)};
 }
 
 }  // namespace zkp::prover::field

@@ -8,8 +8,8 @@ namespace zkp::prover::field::inline ZKP_CURVE {
 
 using Fq6 = Fq6Of<Fq2>;
 using Fq12 = Fq12Of<Fq2>;
-using Line = LineOf<Fq2>;
-using MonicLine = MonicLineOf<Fq2>;
+using Line = LineOf<Fq2, curve_constants::kTwist>;
+using MonicLine = MonicLineOf<Fq2, curve_constants::kTwist>;
 
 Fq12 inverse(const Fq12& a);    // Returns 0 for 0.
 Fq12 conjugate(const Fq12& a);  // Returns a^(q^6).

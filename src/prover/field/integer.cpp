@@ -39,12 +39,14 @@ std::uint64_t digit_of(char c) {
   return 16;
 }
 
-Uint256 magnitude_of(std::string_view digits, std::uint64_t radix) {
-  Uint256 number{};
+Fq::Integer magnitude_of(std::string_view digits, std::uint64_t radix) {
+  Fq::Integer number{};
   for (const char c : digits) {
     std::uint64_t carry = digit_of(c);
     for (std::uint64_t& limb : number) limb = multiply_add(0, limb, radix, carry);
-    if (carry != 0) return {~0ULL, ~0ULL, ~0ULL, ~0ULL};
+    if (carry == 0) continue;
+    number.fill(~std::uint64_t{0});
+    break;
   }
   return number;
 }
@@ -85,9 +87,10 @@ const char* describe_text(std::string_view text) {
 std::optional<Integer> integer_of_digits(std::string_view digits, std::uint64_t radix) {
   const auto is_digit = [&](char c) { return digit_of(c) < radix; };
   if (digits.empty() || !std::ranges::all_of(digits, is_digit)) return std::nullopt;
-  const Uint256 magnitude = magnitude_of(digits, radix);
-  return Integer{magnitude,
-                 less_than(magnitude, Fr::kModulus) ? magnitude : residue_of(digits, radix)};
+  Integer integer{magnitude_of(digits, radix)};
+  const std::optional<Uint256> reduced = integer.below_modulus<Fr>();
+  integer.residue = reduced ? *reduced : residue_of(digits, radix);
+  return integer;
 }
 
 base::Result<Integer> integer_of_text(std::string_view text) {
@@ -97,7 +100,7 @@ base::Result<Integer> integer_of_text(std::string_view text) {
   const bool has_sign = text.starts_with('-') || text.starts_with('+');
   auto integer = integer_of_digits(text.substr(radix != 10 ? 2 : std::size_t{has_sign}), radix);
   if (!integer) return not_an_integer(describe_text(text));
-  if (text.starts_with('-') && integer->magnitude != Uint256{}) {
+  if (text.starts_with('-') && integer->magnitude != Fq::Integer{}) {
     integer->is_negative = true;
     integer->residue = (-Fr{integer->residue}).limb;  // Negation is the same in both forms.
   }

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "prover/field/limbs.h"
+#include "prover/field/field.h"
 
 // Parses integers as the JSON files of circom and snarkjs spell them. All errors are
 // invalid_argument. They name the cause, and never contain the value.
@@ -12,14 +12,17 @@ namespace zkp::prover::field::inline ZKP_CURVE {
 
 // An integer of any size.
 struct Integer {
-  // The absolute value, or 2^256 - 1 if it is larger than that.
-  Uint256 magnitude{};
+  // The absolute value, or all ones if it has more words than a coordinate.
+  Fq::Integer magnitude{};
   // The integer modulo r, in standard form.
   Uint256 residue{};
   bool is_negative = false;
 
-  [[nodiscard]] bool is_below(const Uint256& modulus) const {
-    return !is_negative && less_than(magnitude, modulus);
+  // Returns the integer if it is not negative, and below the modulus of Field.
+  template <class Field>
+  [[nodiscard]] std::optional<typename Field::Integer> below_modulus() const {
+    if (is_negative || !less_than(magnitude, resized<Fq::kWords>(Field::kModulus))) return {};
+    return resized<Field::kWords>(magnitude);
   }
 };
 

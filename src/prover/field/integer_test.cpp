@@ -25,8 +25,8 @@ TEST(Integer, HasTheSpellingsOfJavaScript) {
   for (const char* text : {"-", "0x", "-0x1f", "+-1", "- 1", "3 1", "1_000", "31n", "0b2", "0o8"}) {
     EXPECT_FALSE(integer_of_text(text).ok()) << text;
   }
-  EXPECT_TRUE(integer_of_text("-0")->is_below(Fr::kModulus));
-  EXPECT_FALSE(integer_of_text("-1")->is_below(Fr::kModulus));
+  EXPECT_TRUE(integer_of_text("-0")->below_modulus<Fr>());
+  EXPECT_FALSE(integer_of_text("-1")->below_modulus<Fr>());
 }
 
 TEST(Integer, IsReducedWhateverItsSize) {
@@ -40,7 +40,7 @@ TEST(Integer, IsReducedWhateverItsSize) {
     EXPECT_EQ(integer_of_text(digits)->residue, value.to_standard());
     EXPECT_EQ(integer_of_text("-" + digits)->residue, (-value).to_standard());
   }
-  EXPECT_FALSE(integer_of_text("0x1" + std::string(64, '0'))->is_below(Fr::kModulus));
+  EXPECT_FALSE(integer_of_text("0x1" + std::string(64, '0'))->below_modulus<Fr>());
 }
 
 TEST(Integer, OfADoubleHasAllItsDigits) {

@@ -166,8 +166,8 @@ constexpr void halve_62_times(Approximation approximation, Combination& for_a, C
 // Loop invariant: a * dividend = u * divisor and b * dividend = v * divisor (mod modulus),
 // gcd(a, b) = 1, and b is odd.
 // Each round shortens a and b by 62 bits in total, or by about 56 after a wrong comparison, since
-// both numbers have then lost almost all of their high bits. For four limbs, ten rounds are
-// therefore enough, and |u| and |v| stay below 6 * modulus.
+// both numbers have then lost almost all of their high bits. For six limbs, 14 rounds are
+// therefore enough, and |u| and |v| stay below 8 * modulus.
 template <std::size_t N>
 constexpr Limbs<N> divide_modulo(const Limbs<N>& dividend, const Limbs<N>& divisor,
                                  const Limbs<N>& modulus, std::uint64_t negated_inverse) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <cstddef>
@@ -64,6 +65,14 @@ template <std::size_t N>
   }
   row.top = high + carry;
   return row;
+}
+
+// Returns the value mod 2^(64 M), in M limbs.
+template <std::size_t M, std::size_t N>
+constexpr Limbs<M> resized(const Limbs<N>& value) {
+  Limbs<M> result{};
+  std::copy_n(value.begin(), std::min(M, N), result.begin());
+  return result;
 }
 
 // Returns value / divisor, rounded down.
@@ -137,7 +146,10 @@ template <std::size_t N>
   std::uint64_t borrow = 0;
 #pragma GCC unroll 8
   for (std::size_t i = 0; i < N; ++i) reduced[i] = subtract_borrow(value[i], modulus[i], borrow);
-  const std::uint64_t keep = std::uint64_t{0} - borrow;
+  std::uint64_t keep = std::uint64_t{0} - borrow;
+#if !defined(__wasm__)
+  if (!std::is_constant_evaluated()) __asm__("" : "+r"(keep));  // This prevents the branches.
+#endif
 #pragma GCC unroll 8
   for (std::size_t i = 0; i < N; ++i) reduced[i] ^= (reduced[i] ^ value[i]) & keep;
   return reduced;

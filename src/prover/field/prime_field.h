@@ -152,6 +152,16 @@ struct PrimeField {
 #if defined(__wasm__)
     if (!std::is_constant_evaluated()) return short_limbs::montgomery_multiply<Params>(a, b);
 #endif
+    return kWords <= 4 ? multiply_inline(a, b) : multiply_by_call(a, b);
+  }
+
+ private:
+  // Longer products are so large that inlining them would mostly cost time in the compiler.
+  [[gnu::noinline]] static constexpr Integer multiply_by_call(const Integer& a, const Integer& b) {
+    return multiply_inline(a, b);
+  }
+  [[gnu::always_inline]] static constexpr Integer multiply_inline(const Integer& a,
+                                                                  const Integer& b) {
     Integer t{};
 #pragma GCC unroll 8
     for (std::size_t i = 0; i < kWords; ++i) {
@@ -169,7 +179,6 @@ struct PrimeField {
     return reduce_once(t, kModulus);
   }
 
- private:
   static base::Result<PrimeField> from_unchecked(const Integer& value) {
     if (!less_than(value, kModulus)) return not_below_modulus(Params::kName);
     return from_standard(value);

@@ -41,4 +41,21 @@ std::string describe_prime(base::ByteView little_endian) {
   return fmt::format("an unknown prime of {} bits", 8 * bytes.size() - zeros);
 }
 
+std::string wrong_curve_message(std::string_view wanted, base::ByteView little_endian,
+                                bool is_base_field) {
+  const std::string prime = describe_prime(little_endian);
+  // Grumpkin's scalars are the coordinates of BN254.
+  const bool is_bn254_base = is_base_field && prime.ends_with("Grumpkin");
+  for (const std::string_view title : {"BN254", "BLS12-381"}) {
+    if (title == wanted || !(prime.ends_with(title) || (is_bn254_base && title == "BN254")))
+      continue;
+    return mixed_curves_message(title, wanted);
+  }
+  return fmt::format("{}, but this file has {}", kSupportedCurves, prime);
+}
+
+std::string mixed_curves_message(std::string_view got, std::string_view wanted) {
+  return fmt::format("this file is for the curve {}, want {}: {}", got, wanted, kOneCurveOnly);
+}
+
 }  // namespace zkp::prover::field

@@ -8,6 +8,7 @@
 
 #include "base/json/json_text.h"
 #include "prover/field/integer.h"
+#include "prover/field/prime_name.h"
 
 namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
@@ -85,9 +86,15 @@ base::Status check_curve(const json& document, base::Subject subject) {
   const std::string label = label_of(document, "curve");
   if (!document.contains("curve") || is_curve_name(label)) return {};
   base::InputErrors errors;
-  errors.add("/curve",
-             fmt::format("want {} ({}), got {}", curve_constants::kName, curve_constants::kTitle,
-                         label == "BLS12381" ? "BLS12-381: use snarkjs for it" : "another curve"));
+  const bool is_bn254 = std::ranges::count(curves::bn254::kAcceptedNames, label) != 0;
+  if (is_bn254 || std::ranges::count(curves::bls12_381::kAcceptedNames, label) != 0) {
+    errors.add("/curve", fmt::format("want {} ({}), got {}: {}", curve_constants::kName,
+                                     curve_constants::kTitle,
+                                     is_bn254 ? curves::bn254::kTitle : curves::bls12_381::kTitle,
+                                     field::kOneCurveOnly));
+  } else {
+    errors.add("/curve", fmt::format("{}, got another curve", field::kSupportedCurves));
+  }
   return in_document(subject, base::Reason::unsupported_curve, errors.status().error());
 }
 
@@ -107,11 +114,11 @@ Field JsonReader::element(const json& value, const std::string& pointer) {
   const auto integer = integer_of(value);
   if (!integer.ok()) {
     wrong(pointer, integer.error().message);
-  } else if (!integer->is_below(Field::kModulus)) {
+  } else if (const auto reduced = integer->below_modulus<Field>()) {
+    return Field::from_standard(*reduced);
+  } else {
     wrong(pointer, fmt::format("want a number that is not negative, and below the modulus of {}",
                                std::is_same_v<Field, Fr> ? "Fr" : "Fq"));
-  } else {
-    return Field::from_standard(integer->magnitude);
   }
   return {};
 }
@@ -208,8 +215,14 @@ ordered_json json_of(const G2Affine& point) {
 
 std::string text_of(const ordered_json& document) { return document.dump(1); }
 
-std::string hex_word(const field::Uint256& number) {
-  return fmt::format("0x{:016x}{:016x}{:016x}{:016x}", number[3], number[2], number[1], number[0]);
+std::vector<std::string> hex_words(std::span<const std::uint64_t> number) {
+  constexpr std::size_t kLimbsOfWord = 4;
+  std::vector<std::string> words((number.size() + kLimbsOfWord - 1) / kLimbsOfWord, "0x");
+  for (std::size_t i = words.size() * kLimbsOfWord; i-- > 0;) {
+    words[words.size() - 1 - i / kLimbsOfWord] +=
+        fmt::format("{:016x}", i < number.size() ? number[i] : 0);
+  }
+  return words;
 }
 
 }  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -69,7 +69,8 @@ nlohmann::ordered_json json_of(const curve::G1Affine& point);
 nlohmann::ordered_json json_of(const curve::G2Affine& point);
 std::string text_of(const nlohmann::ordered_json& document);
 
-// Returns a word of Solidity's calldata, which is 0x and 64 hexadecimal digits.
-std::string hex_word(const field::Uint256& number);
+// Returns a number as words of Solidity's calldata, the most significant first. Each is 0x and 64
+// hexadecimal digits. A coordinate of BLS12-381 takes two, as in EIP-2537.
+std::vector<std::string> hex_words(std::span<const std::uint64_t> number);
 
 }  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -7,7 +7,7 @@
 
 #include "base/os/system_random.h"
 #include "prover/curve/array_arithmetic.h"
-#include "prover/curve/msm.h"
+#include "prover/curve/subgroup.h"
 #include "prover/parallel/loops.h"
 
 namespace zkp::prover::formats::inline ZKP_CURVE {
@@ -16,9 +16,10 @@ namespace {
 using curve::Fq;
 using curve::Fq2;
 
+constexpr const char* kOutsideSubgroup = "is not in its subgroup";
 constexpr std::size_t kPointsPerTask = 512;
-// With at least this many points of G2, one subgroup check is done for all of them together.
-constexpr std::size_t kManyPoints = 256;
+// Points in a file are copied for the subgroup check, in pieces of this size.
+constexpr std::size_t kSubgroupPieceBytes = 6 << 20;
 
 bool is_reduced(const Fq& value) { return field::less_than(value.limb, Fq::kModulus); }
 bool is_reduced(const Fq2& value) { return is_reduced(value.c0) && is_reduced(value.c1); }
@@ -32,7 +33,7 @@ const char* find_error(const Point& point, PointChecks checks) {
   if (checks == PointChecks::none) return nullptr;
   if (!point.is_on_curve()) return "is not on its curve";
   if (checks == PointChecks::subgroup && !curve::is_in_subgroup(point)) {
-    return "is not in its subgroup";
+    return kOutsideSubgroup;
   }
   return nullptr;
 }
@@ -81,28 +82,11 @@ bool are_on_curve(base::UnalignedSpan<curve::AffinePoint<Params>> points) {
   return true;
 }
 
-bool are_in_subgroup(std::span<const G2Affine> points, const backend::Kernels& kernels) {
-  base::SystemRandom random;
-  return curve::all_in_subgroup(points, random, kernels).value();
-}
-
-}  // namespace
-
+// Checks that the coordinates are reduced, and unless `checks` is `none`, the curve's equation.
 template <class Point>
-base::Result<Point> take_point(const Container& file, base::ByteView& bytes, PointChecks checks,
-                               std::string_view name) {
-  ZKP_ASSERT(bytes.size() >= sizeof(Point));
-  Point point;
-  std::memcpy(&point, bytes.data(), sizeof(Point));
-  bytes = bytes.subspan(sizeof(Point));
-  if (const char* error = find_error(point, checks))
-    return file.error(fmt::format("{} {}", name, error));
-  return point;
-}
-
-template <class Point>
-base::Status check_points(const Container& file, base::UnalignedSpan<Point> points,
-                          PointChecks checks, std::string_view name, std::size_t first_index) {
+base::Status check_each(const Container& file, base::UnalignedSpan<Point> points,
+                        PointChecks checks, std::string_view name, std::size_t first_index) {
+  checks = std::min(checks, PointChecks::curve);
   std::atomic<std::size_t> first_wrong = points.size();
   const auto check_range = [&](std::size_t begin, std::size_t end) {
     if (checks == PointChecks::curve && are_on_curve(points.subspan(begin, end - begin))) return;
@@ -124,24 +108,70 @@ base::Status check_points(const Container& file, base::UnalignedSpan<Point> poin
 }
 
 template <class Point>
+base::Status check_subgroup(const Container& file, const std::vector<Point>& points,
+                            std::string_view name, std::size_t first_index) {
+  const std::optional<std::size_t> index = find_outside_subgroup<Point>(points);
+  if (!index) return {};
+  return file.error(fmt::format("{}[{}] {}", name, first_index + *index, kOutsideSubgroup));
+}
+
+template <class Params>
+constexpr bool has_cofactor(const curve::AffinePoint<Params>& /*point*/) {
+  return Params::kHasCofactor;
+}
+
+}  // namespace
+
+template <class Point>
+base::Result<Point> take_point(const Container& file, base::ByteView& bytes, PointChecks checks,
+                               std::string_view name) {
+  ZKP_ASSERT(bytes.size() >= sizeof(Point));
+  Point point;
+  std::memcpy(&point, bytes.data(), sizeof(Point));
+  bytes = bytes.subspan(sizeof(Point));
+  if (const char* error = find_error(point, checks))
+    return file.error(fmt::format("{} {}", name, error));
+  return point;
+}
+
+template <class Point>
+std::optional<std::size_t> find_outside_subgroup(std::span<const Point> points) {
+  base::SystemRandom random;
+  return curve::find_outside_subgroup(points, random, kernels_for_checks());
+}
+
+template <class Point>
+base::Status check_points(const Container& file, base::UnalignedSpan<Point> points,
+                          PointChecks checks, std::string_view name, std::size_t first_index) {
+  if (checks != PointChecks::subgroup || !has_cofactor(Point{}))
+    return check_each(file, points, checks, name, first_index);
+  constexpr std::size_t kPiece = kSubgroupPieceBytes / sizeof(Point);
+  for (std::size_t first = 0; first < points.size(); first += kPiece) {
+    const auto piece = points.subspan(first, std::min(kPiece, points.size() - first));
+    ZKP_CHECK(read_points<Point>(file, piece.bytes(), checks, name, first_index + first));
+  }
+  return {};
+}
+
+template <class Point>
 base::Result<std::vector<Point>> read_points(const Container& file, base::ByteView bytes,
                                              PointChecks checks, std::string_view name,
-                                             const backend::Kernels& kernels,
                                              std::size_t first_index) {
   std::vector<Point> points = base::UnalignedSpan<Point>::from_bytes(bytes).copy();
-  const bool together = checks == PointChecks::subgroup && std::is_same_v<Point, G2Affine> &&
-                        points.size() >= kManyPoints;
-  ZKP_CHECK(
-      check_points<Point>(file, points, together ? PointChecks::curve : checks, name, first_index));
-  if constexpr (std::is_same_v<Point, G2Affine>) {
-    if (together && !are_in_subgroup(points, kernels)) {
-      // Finds the first invalid point, for the error message.
-      ZKP_CHECK(check_points<Point>(file, points, checks, name, first_index));
-    }
-  }
+  ZKP_CHECK(check_each<Point>(file, points, checks, name, first_index));
+  if (checks == PointChecks::subgroup) ZKP_CHECK(check_subgroup(file, points, name, first_index));
   return points;
 }
 
+base::Status as_damage(base::Status check) {
+  if (check.ok()) return check;
+  base::Error error = std::move(check).error();
+  error.code = base::ErrorCode::data_loss;
+  return error;
+}
+
+template std::optional<std::size_t> find_outside_subgroup(std::span<const G1Affine>);
+template std::optional<std::size_t> find_outside_subgroup(std::span<const G2Affine>);
 template base::Result<G1Affine> take_point(const Container&, base::ByteView&, PointChecks,
                                            std::string_view);
 template base::Result<G2Affine> take_point(const Container&, base::ByteView&, PointChecks,
@@ -152,9 +182,9 @@ template base::Status check_points(const Container&, base::UnalignedSpan<G2Affin
                                    std::string_view, std::size_t);
 template base::Result<std::vector<G1Affine>> read_points(const Container&, base::ByteView,
                                                          PointChecks, std::string_view,
-                                                         const backend::Kernels&, std::size_t);
+                                                         std::size_t);
 template base::Result<std::vector<G2Affine>> read_points(const Container&, base::ByteView,
                                                          PointChecks, std::string_view,
-                                                         const backend::Kernels&, std::size_t);
+                                                         std::size_t);
 
 }  // namespace zkp::prover::formats::inline ZKP_CURVE

@@ -1,11 +1,11 @@
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
 
 #include "base/unaligned_span.h"
-#include "prover/backend/kernels.h"
 #include "prover/curve/point.h"
 #include "prover/formats/generic/container.h"
 
@@ -23,7 +23,8 @@ enum class PointChecks { none, curve, subgroup };
 
 template <class Point>
 inline constexpr std::size_t kPointBytes = sizeof(Point);
-static_assert(kPointBytes<G1Affine> == 64 && kPointBytes<G2Affine> == 128);
+static_assert(kPointBytes<G1Affine> == 2 * field::Fq::kBytes &&
+              kPointBytes<G2Affine> == 4 * field::Fq::kBytes);
 
 // Reads the first point of `bytes` and advances `bytes` past it. `name` names the point in errors.
 // Coordinates that are not below the prime are an error for every value of `checks`.
@@ -33,18 +34,24 @@ base::Result<Point> take_point(const Container& file, base::ByteView& bytes, Poi
                                std::string_view name);
 
 // Checks each point of a section, or of a part of it that starts at index `first_index`. Uses the
-// threads of the calling TBB arena. Errors name the first invalid point.
+// threads of the calling TBB arena. Errors name the first invalid point. The subgroup is checked for all points together, in about the time of an MSM (curve/subgroup.h).
 template <class Point>
 base::Status check_points(const Container& file, base::UnalignedSpan<Point> points,
                           PointChecks checks, std::string_view name, std::size_t first_index = 0);
 
-// Copies the points, and checks them like check_points(). Many points of G2 are checked together,
-// and one outside the subgroup passes with a probability of at most 2^-130.
+// Copies the points, and checks them like check_points().
 // REQUIRES: bytes.size() is a multiple of the point size.
 template <class Point>
-base::Result<std::vector<Point>> read_points(
-    const Container& file, base::ByteView bytes, PointChecks checks, std::string_view name,
-    const backend::Kernels& kernels = backend::portable_kernels(), std::size_t first_index = 0);
+base::Result<std::vector<Point>> read_points(const Container& file, base::ByteView bytes,
+                                             PointChecks checks, std::string_view name,
+                                             std::size_t first_index = 0);
+
+// Returns the index of the first point that is not in G1 or G2. REQUIRES: all are on their curve.
+template <class Point>
+std::optional<std::size_t> find_outside_subgroup(std::span<const Point> points);
+
+// Turns the error of a check into data_loss, for a key that has passed the checks of its loading.
+base::Status as_damage(base::Status check);
 
 // Returns the bytes that these points have in a file.
 template <class Point>

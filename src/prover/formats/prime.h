@@ -36,9 +36,8 @@ base::Status check_prime(const Container& file, base::ByteView bytes) {
   const std::size_t size = bytes.size() < 4 ? 0 : base::load_le<std::uint32_t>(bytes.data());
   if (size > kMaxBytes || 4 + size > bytes.size()) return file.error("the header has no prime");
   if (std::ranges::equal(bytes.subspan(4, size), bytes_of(Field::kModulus))) return {};
-  return file.error(std::string("only the curve ") + curve_constants::kTitle + " (" +
-                        curve_constants::kName + ") is supported, but this file has " +
-                        field::describe_prime(bytes.subspan(4, size)),
+  return file.error(field::wrong_curve_message(curve_constants::kTitle, bytes.subspan(4, size),
+                                               std::is_same_v<Field, field::Fq>),
                     base::Reason::unsupported_curve);
 }
 

@@ -12,7 +12,7 @@ namespace {
 constexpr std::uint32_t kHeader = 1, kLagrangeTauG1 = 12;
 // The power and the ceremony's power follow the prime, as u32.
 constexpr std::size_t kHeaderBytes = kPrimeBytes<field::Fq> + 8;
-constexpr std::uint32_t kMaxPower = 28;  // Fr has roots of unity up to order 2^28.
+constexpr std::uint32_t kMaxPower = 28;  // snarkjs has this limit on every curve.
 
 }  // namespace
 
@@ -68,16 +68,7 @@ base::Result<PtauLayout> PtauLayout::parse_whole(base::ByteView bytes) {
 }
 
 base::Status PtauLayout::parse_header() {
-  ZKP_TRY(base::ByteView header, file.section(kHeader));
-  if (base::Status prime = check_prime<field::Fq>(file, header); !prime.ok()) {
-    constexpr std::uint32_t kBls12381Bytes = 48;
-    base::Error error = std::move(prime).error();
-    const bool is_bls12_381 = error.reason == base::Reason::unsupported_curve &&
-                              base::load_le<std::uint32_t>(header.data()) == kBls12381Bytes;
-    if (is_bls12_381) error.message += ": use snarkjs for it";
-    return error;
-  }
-  ZKP_TRY(header, file.section(kHeader, kHeaderBytes));
+  ZKP_TRY(const base::ByteView header, header_section<field::Fq>(file, kHeader, kHeaderBytes));
   power = base::load_le<std::uint32_t>(&header[kPrimeBytes<field::Fq>]);
   ceremony_power = base::load_le<std::uint32_t>(&header[kPrimeBytes<field::Fq> + 4]);
   if (power > kMaxPower) {

@@ -105,7 +105,8 @@ TEST(R1cs, RefusesAnotherField) {
   Bytes file = test_file("product.r1cs");
   file[kPrime] ^= 1;
   EXPECT_EQ(error_of(file),
-            "r1cs: only the curve BN254 (bn128) is supported, but this file has an unknown prime "
+            "r1cs: only the curves BN254 (bn128) and BLS12-381 (bls12381) are supported, but this "
+            "file has an unknown prime "
             "of 254 bits");
 }
 

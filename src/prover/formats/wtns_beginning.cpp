@@ -60,8 +60,8 @@ base::Result<std::map<std::uint32_t, BegunSection>> sections_in(base::ByteView b
 }  // namespace
 
 // Builds a complete .wtns that has only the first values, and lets read_wtns() check and read it.
-base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint64_t file_bytes,
-                                            std::size_t count) {
+base::Result<circuit::FirstValues> read_first_values(base::ByteView beginning,
+                                                     std::uint64_t file_bytes, std::size_t count) {
   ZKP_TRY(auto sections, sections_in(beginning, file_bytes));
   const BegunSection header = sections[1], values = sections[2];
   const std::size_t kept_bytes =
@@ -86,7 +86,7 @@ base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint6
       std::uint64_t{base::load_le<std::uint32_t>(&header.known[kPrimeBytes<field::Fr>])} *
       sizeof(field::Uint256);
   if (values.size_bytes == all_bytes)
-    return FirstValues{std::move(first), all_bytes / sizeof(field::Uint256)};
+    return circuit::FirstValues{std::move(first), all_bytes / sizeof(field::Uint256)};
   return wtns_error(fmt::format("section 2 has {} bytes, want {}", values.size_bytes, all_bytes));
 }
 

@@ -7,15 +7,10 @@
 // Reads the public signals of a witness that has arrived only in part.
 namespace zkp::prover::formats::inline ZKP_CURVE {
 
-struct FirstValues {
-  circuit::Witness values;
-  std::uint64_t value_count = 0;  // The whole file has this many values.
-};
-
 // Returns the first `count` values of a .wtns, or all if it has fewer. read_wtns() returns the same
 // values. Fails with invalid_argument if `beginning` shows that read_wtns() would fail, or if it
 // lacks the header or these values. REQUIRES: `file_bytes` is at least the whole file's size.
-base::Result<FirstValues> read_first_values(base::ByteView beginning, std::uint64_t file_bytes,
-                                            std::size_t count);
+base::Result<circuit::FirstValues> read_first_values(base::ByteView beginning,
+                                                     std::uint64_t file_bytes, std::size_t count);
 
 }  // namespace zkp::prover::formats::inline ZKP_CURVE

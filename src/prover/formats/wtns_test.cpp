@@ -74,7 +74,8 @@ TEST(Wtns, RefusesAnotherField) {
   Bytes file = test_file("product.wtns");
   file[28] ^= 1;
   EXPECT_EQ(error_of(file),
-            "wtns: only the curve BN254 (bn128) is supported, but this file has an unknown prime "
+            "wtns: only the curves BN254 (bn128) and BLS12-381 (bls12381) are supported, but this "
+            "file has an unknown prime "
             "of 254 bits");
 }
 

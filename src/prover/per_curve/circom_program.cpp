@@ -76,7 +76,7 @@ std::shared_ptr<const witness::Steps> CircomProgram::unroll(std::uint64_t memory
   const auto [steps, trust] = code().unrolled();
   if (steps || trust == witness::Program::Trust::refuted) return steps;
   std::vector<witness::Signal> signals;
-  for (const statement::InputSignal& signal : code().image().inputs.signals()) {
+  for (const statement::InputSignal& signal : input_signals()) {
     signals.push_back({signal.name_hash, signal.value_count});
   }
   if (signals.empty() && code().input_count() != 0) return nullptr;

@@ -23,6 +23,9 @@ class CircomProgram final : public WitnessProgram {
   [[nodiscard]] const Curve& curve() const override;
   [[nodiscard]] const Digest& digest() const override;
   [[nodiscard]] std::uint32_t wire_count() const override { return code().witness_size(); }
+  [[nodiscard]] statement::InputSignals input_signals() const override {
+    return code().image().inputs.signals();
+  }
   [[nodiscard]] std::uint64_t memory_bytes() const override { return code().memory_bytes(); }
   [[nodiscard]] Mode mode() const override;
   base::Result<circuit::Witness> calculate(const witness::Inputs& inputs,

@@ -18,7 +18,8 @@ using field::Fr;
 // a stop request they return `cancelled`, and the values are then undefined.
 class Domain {
  public:
-  static constexpr std::size_t kMaxLog = curve_constants::FrParams::kTwoAdicity;
+  static constexpr std::size_t kMaxLog = backend::kMaxNttLog2;
+  static_assert(kMaxLog <= curve_constants::FrParams::kTwoAdicity);
 
   // The twiddle factors take the memory of about 2^log_size field elements. With a vector backend
   // and log_size >= 19, they take less than half of that. REQUIRES: log_size <= kMaxLog.

@@ -10,15 +10,13 @@
 #include "base/os/folder.h"
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/circuit/catalogue/inputs_json.h"
+#include "prover/curves/all_curves.h"
 #include "prover/engine/prepared.h"
 #include "prover/formats/r1cs.h"
-#include "prover/formats/wtns.h"
 #include "prover/parallel/threads.h"
-#include "prover/per_curve/circom_program.h"
-#include "prover/per_curve/this_curve.h"
+#include "prover/proving/saved_programs.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/setup.h"
-#include "prover/witness/saved/steps_file.h"
 
 namespace zkp::prover {
 namespace {
@@ -31,8 +29,6 @@ using statement::InputKind;
 using statement::Shape;
 using statement::Statement;
 
-// The disk space for unrolled programs, which take about 100 bytes for each wire.
-constexpr std::uint64_t kMaxProgramBytes = std::uint64_t{2} << 30;
 // A setup's memory, measured with Poseidon: the constraint system, the key and the files of both.
 constexpr std::uint64_t kSetupBytesPerWire = 2000;
 // The time for the witnesses of all references of a key. Other keys wait for their preparation
@@ -115,12 +111,15 @@ struct CircomProver::Key final : LoadedFile {
 };
 
 struct CircomProver::Program final : LoadedFile {
-  Program(CircomProgram given_program, const base::Sha256Digest& new_digest)
+  Program(std::unique_ptr<const WitnessProgram> given_program, const base::Sha256Digest& new_digest)
       : program(std::move(given_program)), digest(new_digest) {}
 
-  [[nodiscard]] std::uint64_t memory_bytes() const override { return program.memory_bytes(); }
+  [[nodiscard]] std::uint64_t memory_bytes() const override { return program->memory_bytes(); }
+  [[nodiscard]] const SavedPrograms& saved_programs() const {
+    return implementation_for<SavedPrograms>(program->curve());
+  }
 
-  CircomProgram program;
+  std::unique_ptr<const WitnessProgram> program;
   base::Sha256Digest digest;  // The digest of the .wasm names the saved steps.
   // Whether the unrolled program has been saved, or is about to be.
   mutable std::atomic<bool> is_saved = false;
@@ -135,7 +134,11 @@ CircomProver::CircomProver(const Options& options) : options_(options) {
 
 statement::ProofSystems CircomProver::proof_systems() const {
   statement::ProofSystems names;
-  for (const ProofSystem* system : this_curve().proof_systems()) names.emplace(system->name());
+  for (const Curve* curve : engine::curves()) {
+    for (const ProofSystem* system : curve->proof_systems()) {
+      if (system->is_available()) names.insert(engine::network_name(*curve, *system));
+    }
+  }
   return names;
 }
 
@@ -150,17 +153,15 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
     base::log_info("A witness program remains interpreted: {}", reason.message);
   };
   auto program =
-      CircomProgram::read(file.bytes(), {.limits = options_.witness_limits,
-                                         .background = &background_,
-                                         .on_not_unrolled = explain,
-                                         .max_unrolling_bytes = options_.memory_bytes / 2});
+      engine::read_program(file.bytes(), {.limits = options_.witness_limits,
+                                          .background = &background_,
+                                          .on_not_unrolled = explain,
+                                          .max_unrolling_bytes = options_.memory_bytes / 2});
   if (program.ok()) {
     const auto loaded = std::make_shared<Program>(*std::move(program), base::sha256(file.bytes()));
-    if (options_.programs_folder.empty()) return LoadedFileRef(loaded);
-    if (const auto steps = witness::load_steps(options_.programs_folder, loaded->digest)) {
-      loaded->program.code().use(*steps);
-      loaded->is_saved = true;
-    }
+    loaded->is_saved =
+        !options_.programs_folder.empty() &&
+        loaded->saved_programs().load(options_.programs_folder, loaded->digest, *loaded->program);
     return LoadedFileRef(loaded);
   }
   Error error = std::move(program).error();
@@ -169,16 +170,14 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
 }
 
 void CircomProver::save_when_confirmed(const Program& program) const {
-  const witness::Program::Unrolled current = program.program.code().unrolled();
-  if (options_.programs_folder.empty() || current.trust != witness::Program::Trust::confirmed ||
-      program.is_saved.exchange(true)) {
-    return;
-  }
-  background_.add([this, digest = program.digest, steps = current.steps](const std::stop_token&) {
-    const base::Status saved = witness::save_steps(options_.programs_folder, digest, *steps);
-    if (!saved.ok())
+  if (options_.programs_folder.empty() || program.is_saved) return;
+  auto save =
+      program.saved_programs().saver(options_.programs_folder, program.digest, *program.program);
+  if (!save || program.is_saved.exchange(true)) return;
+  background_.add([save = std::move(save)](const std::stop_token&) {
+    if (const base::Status saved = save(); !saved.ok()) {
       base::log_warning("An unrolled program is not kept: {}", saved.error().message);
-    witness::trim_steps(options_.programs_folder, kMaxProgramBytes);
+    }
   });
 }
 
@@ -204,7 +203,8 @@ Result<statement::Proof> CircomProver::prove(const ProofTask& task, const GetFil
   const auto find_witness = [&]() -> Result<Witness> {
     ZKP_TRY(const auto opened, task.open_inputs());
     enter(Stage::witness, options);
-    return has_witness ? formats::read_wtns(opened.reveal()) : solve(*shape, opened.reveal());
+    return has_witness ? engine::read_witness(*file->key, opened.reveal())
+                       : solve(*shape, opened.reveal());
   };
   ZKP_TRY(const Witness witness, find_witness());
   auto proof = engine::prove(*file->key, witness, for_engine(options));
@@ -223,7 +223,7 @@ Result<statement::Proof> CircomProver::prove_registered(const LoadedKey& key, co
   const auto read_inputs = [&]() -> Result<witness::Inputs> {
     ZKP_TRY(const auto opened, task.open_inputs());
     enter(Stage::witness, options);
-    return witness::read_inputs_json(base::as_text(opened.reveal()));
+    return file->program->curve().read_inputs(base::as_text(opened.reveal()), nullptr);
   };
   ZKP_TRY(const witness::Inputs inputs, read_inputs());
 
@@ -233,7 +233,7 @@ Result<statement::Proof> CircomProver::prove_registered(const LoadedKey& key, co
     reached = stage;
     if (options.progress) options.progress(stage, fraction);
   };
-  auto proof = engine::full_prove(key, file->program, inputs, watched);
+  auto proof = engine::full_prove(key, *file->program, inputs, watched);
   save_when_confirmed(*file);
   if (proof.ok() || (reached == Stage::witness && proof.error().code != ErrorCode::conflict)) {
     return proof;
@@ -279,22 +279,22 @@ Result<std::vector<Witness>> CircomProver::calculate_references(const LoadedKey&
   const std::uint64_t quarter = task.memory_bytes / 4;
   witness::Limits limits = options_.witness_limits;
   limits.memory_bytes = std::min(limits.memory_bytes, 2 * quarter);
-  ZKP_TRY(const auto program, CircomProgram::read(references.program, {.limits = limits}));
-  ZKP_CHECK(engine::check_one_circuit(key, program));
-  if (program.memory_bytes() > quarter) {
+  ZKP_TRY(const auto program, engine::read_program(references.program, {.limits = limits}));
+  ZKP_CHECK(engine::check_one_circuit(key, *program));
+  if (program->memory_bytes() > quarter) {
     return Error{ErrorCode::resource_exhausted,
                  fmt::format("the code of the witness program takes {} bytes, want at most {}",
-                             program.memory_bytes(), quarter)};
+                             program->memory_bytes(), quarter)};
   }
-  const std::uint64_t max_input_bytes = quarter - program.memory_bytes();
+  const std::uint64_t max_input_bytes = quarter - program->memory_bytes();
   const std::chrono::milliseconds max_time = std::min(limits.time, kMaxReferencesTime);
   Clock::duration time_left = max_time;
   const auto calculate = [&](std::string_view json) -> Result<Witness> {
     if (time_left <= Clock::duration::zero()) return Error{ErrorCode::deadline_exceeded, "late"};
-    ZKP_TRY(const witness::Inputs inputs, witness::read_inputs_json(json));
+    ZKP_TRY(const witness::Inputs inputs, program->curve().read_inputs(json, nullptr));
     engine::Options timed = for_engine({.threads = options.threads, .stop = options.stop});
     timed.witness_time = std::chrono::ceil<std::chrono::milliseconds>(time_left);
-    return engine::calculate_witness(program, inputs, timed);
+    return engine::calculate_witness(*program, inputs, timed);
   };
 
   std::vector<Witness> witnesses;

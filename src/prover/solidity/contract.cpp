@@ -14,15 +14,17 @@ namespace zkp::prover::solidity {
 
 std::string contract_for(std::string_view verification_key_json,
                          std::span<const std::string> warnings) {
-  // The protocols are in the order of templates().
-  constexpr std::array<std::string_view, 3> kProtocols = {"fflonk", "groth16", "plonk"};
-  ZKP_ASSERT(templates().size() == kProtocols.size());
+  // The names are in the order of templates().
+  constexpr std::array<std::string_view, 5> kNames = {"fflonk", "groth16", "groth16_bls12381",
+                                                      "plonk", "plonk_bls12381"};
+  ZKP_ASSERT(templates().size() == kNames.size());
 
   const auto key = nlohmann::json::parse(verification_key_json, nullptr, false);
   ZKP_ASSERT(key.is_object());
-  const auto index = static_cast<std::size_t>(
-      std::ranges::find(kProtocols, key.value("protocol", "")) - kProtocols.begin());
-  ZKP_ASSERT(index < kProtocols.size());
+  const std::string curve = key.value("curve", "bn128");
+  const std::string name = key.value("protocol", "") + (curve == "bn128" ? "" : "_" + curve);
+  const auto index = static_cast<std::size_t>(std::ranges::find(kNames, name) - kNames.begin());
+  ZKP_ASSERT(index < kNames.size());
   std::string text;
   for (const std::string& warning : warnings) text += "// WARNING: " + warning + ".\n";
   return text + render_ejs(templates()[index], key);

@@ -1,15 +1,30 @@
 #include "prover/solidity/ejs.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <cstddef>
 #include <cstdint>
 #include <utility>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "base/assert.h"
+#include "prover/field/decimal.h"
 
 namespace zkp::prover::solidity {
 namespace {
+
+constexpr std::string_view kDefinitionOfHex =
+    "<% const hex = (number) => BigInt(number).toString(16).padStart(96, \"0\"); -%>\n";
+
+std::string hex_of(std::string_view decimal) {
+  std::array<std::uint64_t, 6> words{};
+  const base::Status parsed = field::parse_decimal(decimal, "", words);
+  ZKP_ASSERT(parsed.ok());
+  return fmt::format("{:016x}", fmt::join(words.rbegin(), words.rend(), ""));
+}
 
 // Reads a template from left to right. A loop goes back to the start of its body. A block that
 // gives no output is still read, to find its end.
@@ -18,6 +33,7 @@ class Renderer {
   Renderer(std::string_view text, const nlohmann::json& data) : rest_(text), data_(data) {}
 
   std::string render() && {
+    accept(kDefinitionOfHex);
     block(true);
     ZKP_ASSERT(rest_.empty());
     return std::move(output_);
@@ -65,6 +81,11 @@ class Renderer {
 
   // Evaluates an expression. Values stay strings, because most are too large for an integer.
   std::string expression() {
+    if (accept("hex(")) {
+      const std::string number = expression();
+      expect(")");
+      return hex_of(number);
+    }
     if (accept("2 ** ")) return std::to_string(std::uint64_t{1} << std::stoul(operand()));
     std::string left = operand();
     if (accept(" * ")) left = std::to_string(std::stoul(left) * std::stoul(operand()));

@@ -23,6 +23,11 @@ TEST(Ejs, PrintsNumbersAndStringsWithAllTheirDigits) {
   EXPECT_EQ(rendered("<%= points[count][1] %><%= 32 * count + 1 %>"), "865");
 }
 
+TEST(Ejs, PrintsHexadecimalDigits) {
+  EXPECT_EQ(rendered("<%= hex(none == 0 ? large_1 : 1) %>"),
+            std::string(71, '0') + "18ee90ff6c373e0ee4e3f0ad2");
+}
+
 TEST(Ejs, ChoosesByAComparison) {
   EXPECT_EQ(rendered("<%= none == 0 ? 1 : none %> <%= count == 0 ? 1 : count %>"), "1 2");
   EXPECT_EQ(rendered("<% if (none == 0) { -%>\na\n<% } else { -%>\nb\n<% } -%>\nc"), "a\nc");

@@ -17,6 +17,8 @@ namespace {
 using nlohmann::json;
 using Numbers = std::span<const std::string_view>;
 
+constexpr std::string_view kPackedKey = "bytes private constant KEY =";
+
 base::Error no_key(std::string_view reason) {
   return {base::ErrorCode::invalid_argument,
           fmt::format("want a verifier of zkp or snarkjs, got a contract that {}. Give its "
@@ -200,6 +202,39 @@ base::Result<json> plonkish_key_in(const Tokens& contract, Constants& constants,
   return constants.finish(std::move(key));
 }
 
+// Reads the key of a contract for BLS12-381, whose constant KEY has a literal for each coordinate.
+base::Result<json> bls12_381_key_in(const Tokens& contract, Constants& constants) {
+  if (contract.find_all(kPackedKey).size() > 1) return no_key("has several keys");
+  std::vector<std::string> numbers;
+  for (const std::string_view digits : contract.hex_literals_after(kPackedKey)) {
+    if (digits.size() != 96) return no_key("has a coordinate of another size than 48 bytes");
+    numbers.push_back(fmt::format("0x{}", digits));
+  }
+  const bool is_plonk = constants.has("LOG_N");
+  if (numbers.size() < (is_plonk ? 20 : 16) || numbers.size() % 2 != 0) {
+    return no_key("has only a part of a key");
+  }
+  std::size_t taken = 0;
+  const auto pair = [&] {
+    taken += 2;
+    return json::array({numbers[taken - 2], numbers[taken - 1]});
+  };
+  const auto g2 = [&] { return json::array({pair(), pair()}); };
+  json key = {{"protocol", is_plonk ? "plonk" : "groth16"}, {"curve", "bls12381"}};
+  if (is_plonk) {
+    for (const char* name : {"Qm", "Ql", "Qr", "Qo", "Qc", "S1", "S2", "S3"}) key[name] = pair();
+    key["X_2"] = g2();
+    for (const char* name : {"nPublic", "k1", "k2"}) key[name] = constants.get(name);
+    key["w"] = constants.get("w1");
+    key["power"] = constants.get("LOG_N");
+  } else {
+    key["vk_alpha_1"] = pair();
+    for (const char* name : {"vk_beta_2", "vk_gamma_2", "vk_delta_2"}) key[name] = g2();
+    while (taken < numbers.size()) key["IC"].push_back(pair());
+  }
+  return constants.finish(std::move(key));
+}
+
 base::Result<json> find_key(const Tokens& contract) {
   Constants constants(contract);
   const bool is_plonk = constants.has("Qmx") || constants.has("QM_X");
@@ -208,13 +243,15 @@ base::Result<json> find_key(const Tokens& contract) {
                             contract.has("store_pair(m, #, #)"),
                             contract.has("mstore(add(p, 128), sub(Q, #))"),
                             is_plonk,
-                            constants.has("C0x") || constants.has("C0_X")};
+                            constants.has("C0x") || constants.has("C0_X"),
+                            contract.has(kPackedKey)};
   const auto count = std::ranges::count(forms, true);
   if (count != 1) return no_key(count == 0 ? "has no key where they put it" : "has several keys");
   if (forms[0]) return groth16_key_in_constants(constants);
   if (forms[1]) return groth16_key_in_function(contract);
   if (forms[2]) return groth16_key_of_release_1(contract);
   if (forms[3]) return groth16_key_of_release_3(contract);
+  if (forms.back()) return bls12_381_key_in(contract, constants);
   return plonkish_key_in(contract, constants, is_plonk);
 }
 

@@ -41,6 +41,8 @@ Words split(std::string_view text) {
           1, static_cast<std::size_t>(std::ranges::find_if_not(text, is_word_character) -
                                       text.begin()));
       tokens.push_back(text.substr(0, size));
+    } else if (!tokens.empty() && tokens.back() == "hex" && (text[0] == '"' || text[0] == '\'')) {
+      tokens.push_back(text.substr(0, size));
     }
     text.remove_prefix(size);
     const std::size_t count = tokens.size();
@@ -106,6 +108,17 @@ std::vector<Tokens::Match> Tokens::find_all_of(const Words& patterns) const {
     }
   }
   return matches;
+}
+
+Words Tokens::hex_literals_after(std::string_view pattern) const {
+  const Words words = split(pattern);
+  std::span<const std::string_view> rest = tokens_;
+  while (!rest.empty() && !match(rest, words)) rest = rest.subspan(1);
+  Words digits;
+  for (std::size_t at = words.size(); at + 1 < rest.size() && rest[at] == "hex"; at += 2) {
+    digits.push_back(rest[at + 1].substr(1, rest[at + 1].size() - 2));
+  }
+  return digits;
 }
 
 bool Tokens::has_code_of(const Tokens& other) const {

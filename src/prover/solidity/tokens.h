@@ -7,7 +7,7 @@
 namespace zkp::prover::solidity {
 
 // The tokens of a Solidity source: its words, numbers and punctuation, without comments and
-// strings. `uint256(NUMBER)` counts as the number alone. The source must outlive this object.
+// strings. The string of a literal hex"..." is a token, with its quotes. `uint256(NUMBER)` counts as the number alone. The source must outlive this object.
 class Tokens {
  public:
   explicit Tokens(std::string_view source);
@@ -20,6 +20,9 @@ class Tokens {
   // Returns the matches of any of these patterns, in the order of the text.
   [[nodiscard]] std::vector<Match> find_all_of(const std::vector<std::string_view>& patterns) const;
   [[nodiscard]] bool has(std::string_view pattern) const { return !find_all(pattern).empty(); }
+
+  // Returns the digits of the literals hex"..." that directly follow the first match of a pattern.
+  [[nodiscard]] std::vector<std::string_view> hex_literals_after(std::string_view pattern) const;
 
   // Returns whether both sources have the same code, apart from pragmas and the names of contracts.
   [[nodiscard]] bool has_code_of(const Tokens& other) const;

@@ -101,6 +101,10 @@ class ProofSystem {
   [[nodiscard]] virtual std::string_view name() const = 0;
   [[nodiscard]] virtual std::uint32_t zkey_protocol() const = 0;
 
+  // Returns false if the system is not defined over its curve, as FFLONK over BLS12-381. It then
+  // refuses all files.
+  [[nodiscard]] virtual bool is_available() const { return true; }
+
   // Checks a key and loads it. A key whose proofs would not hide the witness is refused.
   // REQUIRES: `zkey` outlives the result.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;

@@ -7,6 +7,7 @@
 #include "base/result.h"
 #include "prover/digest/digest.h"
 #include "prover/values/witness.h"
+#include "statement/input_signal.h"
 
 namespace zkp::prover {
 
@@ -41,6 +42,8 @@ class WitnessProgram {
   // Returns the digest of the .wasm.
   [[nodiscard]] virtual const Digest& digest() const = 0;
   [[nodiscard]] virtual std::uint32_t wire_count() const = 0;
+  // Returns the inputs, without their names. The result is empty if they are not known.
+  [[nodiscard]] virtual statement::InputSignals input_signals() const = 0;
   [[nodiscard]] virtual std::uint64_t memory_bytes() const = 0;
   [[nodiscard]] virtual Mode mode() const = 0;
 

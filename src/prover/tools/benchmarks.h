@@ -39,14 +39,15 @@ class Benchmarks {
   virtual base::Result<Report> msm(const Options& options, const Job& job) const = 0;
   virtual base::Result<Report> witness(base::ByteView wasm, const witness::Inputs& inputs,
                                        const Options& options, const Job& job) const = 0;
-  // Makes a Groth16 key and a witness for a request to a built-in circuit, or without a request
-  // for a synthetic circuit with this many constraints.
-  virtual base::Result<Example> make_example(std::optional<std::string_view> request_json,
-                                             std::size_t constraints, const Job& job) const = 0;
+  // Makes a Groth16 key and a witness for a synthetic circuit with this many constraints.
+  virtual base::Result<Example> make_example(std::size_t constraints, const Job& job) const = 0;
   // Measures proofs. `cache` is the key's part of its cache. The key's points are not checked.
   virtual base::Result<Report> groth16(base::ByteView zkey, const circuit::Witness& witness,
                                        std::optional<base::ArrayReader> cache,
                                        const Options& options, const Job& job) const = 0;
 };
+
+// Makes a Groth16 key and a witness for a request to a built-in circuit, on the first curve.
+base::Result<Benchmarks::Example> example_of_request(std::string_view request_json, const Job& job);
 
 }  // namespace zkp::prover

@@ -19,6 +19,12 @@ namespace zkp::prover::circuit {
 // value is 1.
 using Witness = base::SecretVector<field::Uint256>;
 
+// The beginning of a witness.
+struct FirstValues {
+  Witness values;
+  std::uint64_t value_count = 0;  // The whole witness has this many values.
+};
+
 }  // namespace zkp::prover::circuit
 
 namespace zkp::prover::witness {

@@ -412,8 +412,8 @@ TEST_F(Hostile, AnotherPrimeIsRefused) {
   const Error error = read_error(module.assemble());
   EXPECT_EQ(error.code, ErrorCode::invalid_argument);
   EXPECT_EQ(error.message,
-            "wasm: it has an unknown prime of 254 bits, want that of BN254: compile the circuit "
-            "without --prime");
+            "wasm: it has an unknown prime of 254 bits: compile the circuit without --prime, or "
+            "with --prime bls12381");
   module.prime = {0, 0, 0, 0xffffffff00000001};
   module.function("getFieldNumLen32").code = {TestModule::kConst, 2};
   EXPECT_THAT(read_error(module.assemble()).message, HasSubstr("the prime of Goldilocks"));

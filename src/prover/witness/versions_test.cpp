@@ -77,7 +77,7 @@ TEST_P(OldVersion, PublicInputsAreKnown) {
   ASSERT_EQ(signals.size(), 2U);
   EXPECT_EQ(signals[0].name, "b");
   EXPECT_THAT(known_public_signals(parse(kGood), signals, 3),
-              ElementsAre(std::nullopt, std::nullopt, field::Fr::from_standard({7})));
+              ElementsAre(std::nullopt, std::nullopt, field::Uint256{7}));
   EXPECT_EQ(wire(program_, 3, kGood), "7");
 }
 

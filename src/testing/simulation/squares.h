@@ -73,14 +73,13 @@ class SquareChecker final : public prover::Checker {
                                                    const nlohmann::json&) const override {
     ZKP_ASSERT(false);
   }
-  [[nodiscard]] std::string_view proof_system_of(base::ByteView) const override {
-    ZKP_ASSERT(false);
-  }
+  [[nodiscard]] std::string proof_system_of(base::ByteView) const override { ZKP_ASSERT(false); }
+  [[nodiscard]] std::string proof_system_of(std::string_view) const override { ZKP_ASSERT(false); }
   base::Result<statement::InputSignals> inputs_of(base::ByteView) const override {
     ZKP_ASSERT(false);
   }
-  base::Result<prover::CheckedInputs> check_inputs(base::ByteView,
-                                                   const statement::InputSignals&) const override {
+  base::Result<prover::CheckedInputs> check_inputs(base::ByteView, const statement::InputSignals&,
+                                                   std::string_view) const override {
     ZKP_ASSERT(false);
   }
   base::Result<statement::ExpectedSignals> expected_signals(

@@ -24,12 +24,21 @@ export const BN254: CurveParameters = {
   coordinateBytes: 32,
 };
 
-export const CURVES = [BN254];
+export const BLS12_381: CurveParameters = {
+  name: "bls12381",
+  aliases: /^bls12381$/i,
+  title: "bls12-381",
+  r: 0x73eda753299d7d483339d80809a1d80553bda402fffe5bfeffffffff00000001n,
+  q: 0x1a0111ea397fe69a4b1ba7b6434bacd764774b84f38512bf6730d2a0f6b0f6241eabfffeb153ffffb9feffffffffaaabn,
+  coordinateBytes: 48,
+};
 
-/** Keys with coordinates of this size are on BLS12-381, so snarkjs makes their proofs. */
-export const BLS12_381_COORDINATE_BYTES = 48;
+export const CURVES = [BN254, BLS12_381];
 
 export const curveNamed = (name: unknown): CurveParameters | undefined =>
   CURVES.find(({ aliases }) => aliases.test(String(name).replace(/\W|_/g, "")));
 
 export const curveWithOrder = (order?: bigint): CurveParameters | undefined => CURVES.find(({ r }) => r === order);
+
+/** Returns the curve of a proof or a verification key. BN254 also gets unknown curves, and its reader refuses them. */
+export const curveOf = (json?: { curve?: unknown } | null): CurveParameters => curveNamed(json?.curve) ?? BN254;

@@ -98,8 +98,10 @@ export function needsSnarkjs(what: string, blame?: Blame): ZkpError {
   return new ZkpError("no_prover", `${what} needs snarkjs: ${INSTALL_SNARKJS}`, blame);
 }
 
-export const needsOtherCurve = (what: string, subject?: Subject): ZkpError =>
-  needsSnarkjs(what, { reason: "unsupported_curve", subject });
+export function unknownCurve(what: string, subject?: Subject): ZkpError {
+  const message = `only the curves BN254 (bn128) and BLS12-381 (bls12381) are supported, not ${what}`;
+  return new ZkpError("no_prover", message, { reason: "unsupported_curve", subject });
+}
 
 /** The reason and the subject of any error. Node's errors about files get them from their codes. */
 export function blameOf(error: unknown): Blame {

@@ -1,4 +1,5 @@
 import type { Receipt, Settings, SignedProof } from "./connection.js";
+import type { CurveParameters } from "./curves.js";
 import { ZkpError, type Blame, type Reason } from "./errors.js";
 import type { Log } from "./log.js";
 import type { System } from "./systems.js";
@@ -60,12 +61,15 @@ export interface NativeProver {
 export type LibraryFunction =
   `zkp_js_${"verification_key" | "calldata" | "check_proof" | "judge_key" | "judge_zkey" | "split" | "combine"}`;
 
-/** The short calls of libzkp, in this process. What the library refuses fails with the code `native`. */
+/**
+ * The short calls of libzkp, in this process. What the library refuses fails with the code `native`. `curve` is that of the
+ * arguments, and chooses the WebAssembly module.
+ */
 export interface Library {
   /** Takes JSON texts. False for a proof that is invalid or malformed; throws if the key is malformed. */
-  verify(key: string, publicSignals: string, proof: string): Promise<boolean>;
+  verify(key: string, publicSignals: string, proof: string, curve: CurveParameters): Promise<boolean>;
   /** Works on copies of the inputs, and wipes them. */
-  call(name: LibraryFunction, inputs: Uint8Array[]): Promise<Uint8Array>;
+  call(name: LibraryFunction, inputs: Uint8Array[], curve: CurveParameters): Promise<Uint8Array>;
   /** As that of NativeProver. */
   release(): Promise<void>;
 }

@@ -1,6 +1,7 @@
 // The WebAssembly module in pages and their workers.
 import { workerScript } from "#dist/built.js";
 
+import { BN254, type CurveParameters } from "../base/curves.js";
 import { ZkpError } from "../base/errors.js";
 import { WorkerRefused, type StartWorker } from "../provers/wasm/host.js";
 import { notLoaded, whyNoModule, type ModuleHost } from "../provers/wasm/module.js";
@@ -89,13 +90,20 @@ function compile(packed: string): Promise<WebAssembly.Module> {
 }
 
 // Service workers have no import(). Vite and webpack copy the files that are named like this, and pages never ask for them.
-async function fetchModule(isRelaxed: boolean, whyNotImported: Error): Promise<string> {
+function urlOfModule(curve: CurveParameters, isRelaxed: boolean): URL {
+  if (curve === BN254) {
+    return isRelaxed
+      ? new URL("./zkp-wasm-relaxed.txt?no-inline", import.meta.url)
+      : new URL("./zkp-wasm.txt?no-inline", import.meta.url);
+  }
+  return isRelaxed
+    ? new URL("./zkp-wasm-bls12381-relaxed.txt?no-inline", import.meta.url)
+    : new URL("./zkp-wasm-bls12381.txt?no-inline", import.meta.url);
+}
+
+async function fetchModule(curve: CurveParameters, isRelaxed: boolean, whyNotImported: Error): Promise<string> {
   try {
-    const response = await fetch(
-      isRelaxed
-        ? new URL("./zkp-wasm-relaxed.txt?no-inline", import.meta.url)
-        : new URL("./zkp-wasm.txt?no-inline", import.meta.url),
-    );
+    const response = await fetch(urlOfModule(curve, isRelaxed));
     const packed = await response.text();
     if (response.ok && packed.startsWith(GZIP_IN_BASE64)) return packed;
     throw new Error(`${response.url} is not the module (status ${response.status})`);

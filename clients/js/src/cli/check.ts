@@ -17,7 +17,7 @@ interface Report extends Survey {
   project: string;
   manager: string;
   proofs: Place & { why: string };
-  /** NAME@VERSION of the real snarkjs, which gets the files of other curves. */
+  /** NAME@VERSION of the real snarkjs, which gets what this package lacks. */
   fallback: string | null;
   /** Whose command `snarkjs` the scripts of the project run. Unknown without node_modules/.bin. */
   command: "zkp-network" | "snarkjs" | null;
@@ -83,7 +83,7 @@ function describe(report: Report, requests: string[]): string {
   return [
     `Project: ${relative(".", report.project) || "."}, with ${report.manager}`,
     `Proofs are made ${report.proofs.why}`,
-    `BLS12-381: ${report.fallback ?? `not available. For it, install ${ORIGINAL}@npm:snarkjs@0.7`}`,
+    `Groups of BLS12-381, and commands for other primes: ${report.fallback ?? `not available. For them, install ${ORIGINAL}@npm:snarkjs@0.7`}`,
     ...(report.command ? [`The command snarkjs is that of ${report.command}`] : []),
     ...section("Packages that depend on snarkjs:", importers),
     ...section("Packages that asked for another snarkjs:", requests),

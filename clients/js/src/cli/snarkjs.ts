@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `snarkjs`: zkp, and the real snarkjs for other curves.
+// The command `snarkjs`: zkp, and the real snarkjs for other primes than those of BN254 and BLS12-381.
 import { join } from "node:path";
 
 import { locateSnarkjs, ORIGINAL } from "../node/snarkjs.js";

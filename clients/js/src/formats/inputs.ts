@@ -1,6 +1,5 @@
 // Reads a circuit's inputs. The rules are those of src/prover/witness/circom/inputs.h. Errors and warnings contain no
 // values, because inputs are private.
-import { BN254 } from "../base/curves.js";
 import { blamed } from "../base/errors.js";
 import { warnOnConsole } from "../base/log.js";
 import type { CircuitInputs, InputValue } from "../base/types.js";
@@ -24,19 +23,25 @@ export function isBus(value: unknown): value is Record<string, unknown> {
   return value.valueOf() === value && String(value).startsWith("[object ");
 }
 
-/** Reads all values, and keeps their shape. Without a prime, they are not reduced. */
-class InputReader {
+/** Reads all values, and keeps their shape. They are not reduced, because only the circuit knows its prime. */
+export class InputReader {
   /** The values by the names that circom gives their signals, such as `tiles[0].size`. */
   readonly signals = new Map<string, bigint[]>();
+  /** The inputs in their own shape, as decimal texts, which JSON can hold. */
   readonly decimals: CircuitInputs;
 
   constructor(
     inputs: CircuitInputs,
-    private readonly prime: bigint | undefined,
     private readonly warn: Warn,
   ) {
     if (typeof inputs !== "object" || inputs === null) throw wrongInput("want an object with the inputs");
     this.decimals = this.fields("", inputs);
+  }
+
+  /** Returns a warning for each signal that has a value outside the field of this prime. */
+  reducedBy(prime: bigint): string[] {
+    const reduced = Array.from(this.signals).filter(([, values]) => values.some((value) => value / prime !== 0n));
+    return reduced.map(([name]) => `the input '${name}' has ${REDUCED}`);
   }
 
   private fields(prefix: string, bus: Record<string, unknown>): CircuitInputs {
@@ -54,21 +59,20 @@ class InputReader {
   private signal(name: string, nested: unknown): InputValue {
     if (this.signals.has(name)) throw wrongInput(`the input '${name}' is given twice`);
     const values: bigint[] = [];
-    const warnings = new Set<string>();
+    let isUnsafe = false;
     const read = (value: unknown): InputValue => {
       if (Array.isArray(value)) return Array.from(value, read);
       const integer = typeof value === "boolean" ? BigInt(value) : integerOf(value);
       if (typeof integer === "string") {
         throw wrongInput(`the input '${name}' has a value that is not an integer, but ${integer}`);
       }
-      if (typeof value === "number" && !Number.isSafeInteger(value)) warnings.add(UNSAFE);
-      if (this.prime && integer / this.prime !== 0n) warnings.add(REDUCED);
-      values.push(this.prime ? reduce(integer, this.prime) : integer);
-      return String(values.at(-1));
+      isUnsafe ||= typeof value === "number" && !Number.isSafeInteger(value);
+      values.push(integer);
+      return String(integer);
     };
     const decimals = read(nested);
     this.signals.set(name, values);
-    for (const warning of warnings) this.warn(`the input '${name}' has ${warning}`);
+    if (isUnsafe) this.warn(`the input '${name}' has ${UNSAFE}`);
     return decimals;
   }
 }
@@ -85,10 +89,13 @@ export function copyOf(inputs: CircuitInputs): CircuitInputs {
 
 /** The values of each signal in row-major order, reduced if there is a prime. Each field of a bus is a signal. */
 export function signalsOf(inputs: CircuitInputs, prime?: bigint, warn = warnOnConsole): Map<string, bigint[]> {
-  return new InputReader(inputs, prime, warn).signals;
+  const reader = new InputReader(inputs, warn);
+  if (!prime) return reader.signals;
+  for (const warning of reader.reducedBy(prime)) warn(warning);
+  return new Map(Array.from(reader.signals, ([name, values]) => [name, values.map((value) => reduce(value, prime))]));
 }
 
-/** The inputs in their own shape, as decimal numbers below r, which JSON can hold. */
+/** The inputs in their own shape, as decimal texts, which JSON can hold. */
 export function toDecimals(inputs: CircuitInputs, warn = warnOnConsole): CircuitInputs {
-  return new InputReader(inputs, BN254.r, warn).decimals;
+  return new InputReader(inputs, warn).decimals;
 }

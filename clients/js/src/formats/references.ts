@@ -1,10 +1,11 @@
 // The references of a prepared key, as users bring them: inputs, or files with inputs or a witness.
+import { BLS12_381 } from "../base/curves.js";
 import { blamed, blameOf, ZkpError } from "../base/errors.js";
 import { warnOnConsole } from "../base/log.js";
 import type { CircuitInputs, ZKArtifact } from "../base/types.js";
 import { bytesOf } from "./artifact.js";
 import { artifactOf, classOf, isFile } from "./files.js";
-import { toDecimals } from "./inputs.js";
+import { InputReader } from "./inputs.js";
 
 const nameOf = (index: number): string => `references[${index}]`;
 
@@ -14,7 +15,9 @@ function fileOf(reference: unknown, name: string): ZKArtifact {
     throw new TypeError(`expected an object with inputs, or a file, got ${classOf(reference)}`);
   }
   const warn = (warning: string) => warnOnConsole(`${name}: ${warning}`);
-  return new TextEncoder().encode(JSON.stringify(toDecimals(reference as CircuitInputs, warn)));
+  const reader = new InputReader(reference as CircuitInputs, warn);
+  reader.reducedBy(BLS12_381.r).forEach(warn); // The curve is not known yet, and this is the larger prime.
+  return new TextEncoder().encode(JSON.stringify(reader.decimals));
 }
 
 /** Turns inputs into files in memory at once, because the caller may change them afterwards. */

@@ -1,6 +1,6 @@
 // What the first sections of a .zkey say.
-import { BLS12_381_COORDINATE_BYTES, CURVES } from "../base/curves.js";
-import { faultIn } from "../base/errors.js";
+import { CURVES, type CurveParameters } from "../base/curves.js";
+import { faultIn, unknownCurve } from "../base/errors.js";
 import type { Ranges } from "../base/platform.js";
 import { SYSTEMS, type System } from "../base/systems.js";
 import { Sections } from "./sections.js";
@@ -10,16 +10,13 @@ const systemOf = (number: number): System | undefined =>
 
 export interface KeyKind {
   system?: System;
-  /** snarkjs' other curve. */
-  isBls12381?: boolean;
 }
 
 /** Says nothing of other files: provers say what is wrong with them. */
 export async function kindOf(zkey: Ranges): Promise<KeyKind> {
   try {
     const file = await Sections.open(zkey, "zkey");
-    const firstOf = async (section: number) => (await file.reader(section)).uint32();
-    return { system: systemOf(await firstOf(1)), isBls12381: (await firstOf(2)) === BLS12_381_COORDINATE_BYTES };
+    return { system: systemOf((await file.reader(1)).uint32()) };
   } catch {
     return {};
   }
@@ -27,12 +24,13 @@ export async function kindOf(zkey: Ranges): Promise<KeyKind> {
 
 /** The parts of a .zkey from which the library gets its verification key and its flaws. */
 export interface KeyExcerpt {
+  curve: CurveParameters;
   sections: Uint8Array;
   contributions: Uint8Array;
 }
 
-/** Reads only a small part of the file. Returns nothing if the library does not support the key's curve. */
-export async function excerptOf(zkey: Ranges): Promise<KeyExcerpt | undefined> {
+/** Reads only a small part of the file. */
+export async function excerptOf(zkey: Ranges): Promise<KeyExcerpt> {
   const file = await Sections.open(zkey, "zkey");
   const number = (await file.reader(1)).uint32();
   const system = systemOf(number);
@@ -44,8 +42,9 @@ export async function excerptOf(zkey: Ranges): Promise<KeyExcerpt | undefined> {
   const header = await file.reader(2);
   const size = header.uint32();
   const prime = CURVES.some(({ coordinateBytes }) => coordinateBytes === size) && header.integer(size);
-  if (!CURVES.some(({ q }) => q === prime)) return undefined;
+  const curve = CURVES.find(({ q }) => q === prime);
+  if (!curve) throw unknownCurve("the prime of the .zkey file", "zkey");
   const { keySections, contributionsSection: section } = SYSTEMS[system];
   const contributions = new Uint8Array(section && file.has(section) ? await file.section(section) : []);
-  return { sections: await file.excerpt(keySections), contributions };
+  return { curve, sections: await file.excerpt(keySections), contributions };
 }

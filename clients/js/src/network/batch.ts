@@ -15,7 +15,7 @@ import {
   taskOptions,
   taskPath,
   waitForEnd,
-  warnOfKeyOf,
+  passOnWarnings,
   type ProveOptions,
   type Task,
   type TaskOptions,
@@ -149,7 +149,7 @@ class Batch {
     });
     let noRoom;
     for (const [i, { task, problem }] of results.entries()) {
-      if (task) warnOfKeyOf(task, this.options.onWarning);
+      if (task) passOnWarnings(task, this.options.onWarning);
       if (task) group[i].taskId = task.task_id;
       else if (problem!.status === 429) noRoom = errorOfProblem(problem!);
       else this.end(group[i], rejected(errorOfProblem(forOneTask(problem!))));

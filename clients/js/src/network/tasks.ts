@@ -43,9 +43,9 @@ export interface Task {
   warnings?: { pointer: string; detail: string }[];
 }
 
-/** Passes on the flaws of the task's key. The client has given the warnings about inputs itself. */
-export function warnOfKeyOf({ warnings = [] }: Task, onWarning = warnOnce): void {
-  for (const { pointer, detail } of warnings) if (pointer.endsWith("/circuit_type")) onWarning(detail);
+/** Passes on the flaws of the task's key, and the warnings about its inputs. */
+export function passOnWarnings({ warnings = [] }: Task, onWarning = warnOnce): void {
+  for (const { pointer, detail } of warnings) onWarning(pointer.endsWith("/circuit_type") ? detail : `${pointer}: ${detail}`);
 }
 
 export const taskPath = (id: string): string => `/api/v1/proof/${id}`;
@@ -103,7 +103,7 @@ export async function runTask(
     submitted = findOrBegin();
     const accepted = await orAborted(submitted, signal);
     await pending?.setTask(accepted.task_id);
-    warnOfKeyOf(accepted, options.onWarning);
+    passOnWarnings(accepted, options.onWarning);
     const task = await waitForEnd(gateway, accepted, options);
     await pending?.forget();
     if (!task.result) throw failureOf(task);

@@ -1,4 +1,5 @@
 // Warnings about unsafe keys. libzkp finds their flaws: see src/prover/safety/flaws.h.
+import { curveOf, type CurveParameters } from "../base/curves.js";
 import { warnOnce } from "../base/log.js";
 import { library, platform } from "../base/platform.js";
 import type { Logger, Untyped } from "../base/types.js";
@@ -28,12 +29,12 @@ export function warnOfUnjudgedKey(logger?: Logger | null): void {
  * `key` is a verification key as JSON. For a .zkey, `contributions` is its section 10, which is empty except for Groth16. Returns
  * nothing if there is no library, or if that cannot read the key. The caller's own use of the key then says what is wrong with it.
  */
-async function judge(key: string, contributions?: Uint8Array): Promise<Flaw[] | undefined> {
+async function judge(key: string, curve: CurveParameters, contributions?: Uint8Array): Promise<Flaw[] | undefined> {
   const library = await platform().findLibrary();
   const json = new TextEncoder().encode(key);
   const call = contributions
-    ? library?.call("zkp_js_judge_zkey", [json, contributions])
-    : library?.call("zkp_js_judge_key", [json]);
+    ? library?.call("zkp_js_judge_zkey", [json, contributions], curve)
+    : library?.call("zkp_js_judge_key", [json], curve);
   const lines = await call?.catch(() => undefined);
   if (!lines) return undefined;
   const found = new TextDecoder().decode(lines).matchAll(/^(\w+) (.*)$/gm);
@@ -41,16 +42,16 @@ async function judge(key: string, contributions?: Uint8Array): Promise<Flaw[] | 
 }
 
 /** Returns the verification key of a .zkey as JSON, and the key's flaws unless the library cannot tell them. */
-export async function inspectKey({ sections, contributions }: KeyExcerpt): Promise<{ json: string; flaws?: Flaw[] }> {
-  const json = new TextDecoder().decode(await (await library()).call("zkp_js_verification_key", [sections]));
-  return { json, flaws: await judge(json, contributions) };
+export async function inspectKey(excerpt: KeyExcerpt): Promise<{ json: string; flaws?: Flaw[] }> {
+  const { curve, sections, contributions } = excerpt;
+  const json = new TextDecoder().decode(await (await library()).call("zkp_js_verification_key", [sections], curve));
+  return { json, flaws: await judge(json, curve, contributions) };
 }
 
 /** Returns the flaws that a prover warns about. It finds none in a damaged file, which the prover itself refuses. */
 export const publicFlawsOf = oncePerFile(async (zkey): Promise<string[]> => {
   try {
-    const excerpt = await excerptOf(zkey);
-    const flaws = (excerpt && (await inspectKey(excerpt)).flaws) ?? [];
+    const { flaws = [] } = await inspectKey(await excerptOf(zkey));
     return flaws.filter(({ isDevelopment }) => !isDevelopment).map(({ text }) => text);
   } catch {
     return [];
@@ -61,10 +62,10 @@ const ofVerificationKeys = new Map<string, Promise<Flaw[] | undefined>>();
 
 /** Judges each key once, because a server verifies many proofs with it. Returns undefined if it cannot judge the key. */
 export async function flawsOfVerificationKey(given: Untyped): Promise<string[] | undefined> {
-  const key = JSON.stringify(given);
+  const [key, curve] = [JSON.stringify(given), curveOf(given)];
   // Groth16 accepts a damaged point in IC as long as its signal is 0. The other points can still be judged.
-  const withoutSignals = () => judge(JSON.stringify({ ...given, nPublic: 0, IC: given.IC?.slice(0, 1) }));
-  const flaws = ofVerificationKeys.get(key) ?? judge(key).then((found) => found ?? withoutSignals());
+  const withoutSignals = () => judge(JSON.stringify({ ...given, nPublic: 0, IC: given.IC?.slice(0, 1) }), curve);
+  const flaws = ofVerificationKeys.get(key) ?? judge(key, curve).then((found) => found ?? withoutSignals());
   ofVerificationKeys.delete(key);
   ofVerificationKeys.set(key, flaws);
   if (ofVerificationKeys.size > MAX_REMEMBERED_KEYS) ofVerificationKeys.delete(ofVerificationKeys.keys().next().value!);

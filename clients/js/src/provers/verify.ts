@@ -1,6 +1,6 @@
 // Verification, always on this machine.
-import { BN254, curveNamed } from "../base/curves.js";
-import { blamed, blameOf, needsOtherCurve } from "../base/errors.js";
+import { BN254, curveNamed, curveOf, type CurveParameters } from "../base/curves.js";
+import { blamed, blameOf, unknownCurve } from "../base/errors.js";
 import { platform } from "../base/platform.js";
 import { expectSystem, type ProofOf, type System } from "../base/systems.js";
 import type { Groth16Proof, Logger, PublicSignals, Untyped, VerificationKey } from "../base/types.js";
@@ -17,10 +17,12 @@ const falseIfClaimIsWrong = (error: unknown): false | Promise<never> =>
 
 /** The verdict of the addon or the WebAssembly module, or else of the program. All take numbers as decimal texts. */
 async function isValid(protocol: System, key: object, publicSignals: unknown, proof: object): Promise<boolean> {
-  const parts = [{ ...key, protocol }, publicSignals, { ...proof, protocol }];
+  const curve = curveOf(key);
+  // As in snarkjs, the key alone says which curve the proof has.
+  const parts = [{ ...key, protocol }, publicSignals, { ...proof, protocol, curve: curve.name }];
   const [keyText, signalsText, proofText] = parts.map((part) => JSON.stringify(part));
   const library = await platform().findLibrary();
-  if (library) return library.verify(keyText, signalsText, proofText);
+  if (library) return library.verify(keyText, signalsText, proofText, curve);
 
   const file = (name: string, text: string) => ({ input: new TextEncoder().encode(text), name });
   const files = [file("the verification key", keyText), file("the signals", signalsText), file("the proof", proofText)];
@@ -28,10 +30,10 @@ async function isValid(protocol: System, key: object, publicSignals: unknown, pr
 }
 
 /** Whether the proof and its signals are well-formed for Groth16. Without the library, that is not known. */
-async function isWellFormed(publicSignals: unknown, proof: object): Promise<boolean> {
-  const texts = [proof, publicSignals].map((part) => new TextEncoder().encode(JSON.stringify(part)));
+async function isWellFormed(publicSignals: unknown, proof: object, curve: CurveParameters): Promise<boolean> {
+  const texts = [{ ...proof, curve: curve.name }, publicSignals].map((part) => new TextEncoder().encode(JSON.stringify(part)));
   const library = await platform().findLibrary();
-  return library?.call("zkp_js_check_proof", texts).then(() => true, falseIfClaimIsWrong) ?? true;
+  return library?.call("zkp_js_check_proof", texts, curve).then(() => true, falseIfClaimIsWrong) ?? true;
 }
 
 /** A copy of lists that are `depth` deep, with decimal texts in them. What is something else becomes null. */
@@ -48,6 +50,7 @@ const INFINITY = ["0", "0"];
 
 const pointsOf = (key: VerificationKey): VerificationKey =>
   ({
+    curve: curveOf(key).name,
     vk_alpha_1: decimals(key.vk_alpha_1 ?? (key as Untyped).vk_alfa_1, 1), // the name of snarkjs 0.1
     vk_beta_2: decimals(key.vk_beta_2, 2),
     vk_gamma_2: decimals(key.vk_gamma_2, 2),
@@ -76,7 +79,7 @@ async function isValidGroth16(given: VerificationKey, publicSignals: PublicSigna
   } catch (error) {
     if (!isAboutKey(error)) throw error;
   }
-  return (await isWellFormed(signals, proof)) && withKey(usedPartOf(key, signals));
+  return (await isWellFormed(signals, proof, curveOf(key))) && withKey(usedPartOf(key, signals));
 }
 
 /** A copy in which all numbers are decimal texts. */
@@ -92,8 +95,8 @@ function isValidPlonkish(system: System, key: Untyped, publicSignals: unknown, p
   return isValid(system, { ...withDecimals(key), ...sizes }, withDecimals(publicSignals), withDecimals(proof));
 }
 
-/** Its result is false for a proof that is invalid or malformed. */
-export function verifierOf<Name extends System>(system: Name) {
+/** Its result is false for a proof that is invalid or malformed. `onCurve` learns the curve of each key. */
+export function verifierOf<Name extends System>(system: Name, onCurve: (curve: CurveParameters) => void) {
   return async (
     key: Untyped,
     publicSignals: PublicSignals,
@@ -101,7 +104,8 @@ export function verifierOf<Name extends System>(system: Name) {
     logger?: Logger | null,
   ): Promise<boolean> => {
     expectSystem(system, key.protocol, "verification_key");
-    if (!curveNamed(key.curve ?? BN254.name)) throw needsOtherCurve(`a proof on ${key.curve}`, "verification_key");
+    if (!curveNamed(key.curve ?? BN254.name)) throw unknownCurve(`"${key.curve}"`, "verification_key");
+    onCurve(curveOf(key));
     const valid = await (system === "groth16"
       ? isValidGroth16(key, publicSignals, proof as Groth16Proof)
       : isValidPlonkish(system, key, publicSignals, proof));

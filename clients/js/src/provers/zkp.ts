@@ -3,7 +3,7 @@
 import { hexToBytes } from "@noble/hashes/utils.js";
 
 import { curveNamed } from "../base/curves.js";
-import { INSTALL_SNARKJS, ZkpError, blameOf, needsOtherCurve, type Reason } from "../base/errors.js";
+import { INSTALL_SNARKJS, ZkpError, blameOf, unknownCurve, type Reason } from "../base/errors.js";
 import { logging, warnOnce, warnOnConsole, type Log } from "../base/log.js";
 import { checkReport, platform, textOfWarning, type Command, type Report, type Word } from "../base/platform.js";
 import type { InputFile, Logger, OutputFile, Untyped } from "../base/types.js";
@@ -22,7 +22,7 @@ export function curveName(curve: Untyped): Word {
   const name = curve?.name ?? curve;
   if (typeof name !== "string") throw new TypeError('want a curve, such as await curves.getCurveFromName("bn128")');
   const known = curveNamed(name);
-  if (!known) throw needsOtherCurve(`the curve ${name}`);
+  if (!known) throw unknownCurve(`"${name}"`);
   return known.name;
 }
 
@@ -45,8 +45,7 @@ export async function reportOf(words: Word[], logger?: Logger | null, { onFlaw, 
       `package @zkp-network/linux-CPU, or put zkp on the PATH or its path into ZKP_PROGRAM. Or install snarkjs: ${INSTALL_SNARKJS}`;
     throw new ZkpError("no_prover", message);
   }
-  const { error, warnings, messages } = report;
-  if (error?.reason === "unsupported_curve") throw needsOtherCurve(`zkp: ${error.message}\nThis call`, error.subject);
+  const { warnings, messages } = report;
   for (const warning of warnings) {
     if (onFlaw && warning.reason === "unsafe_key") onFlaw(warning.message);
     else (logger?.warn?.bind(logger) ?? warnOnce)(textOfWarning(warning));

@@ -1,5 +1,5 @@
 // The real snarkjs, for what this package lacks. It is loaded when it is first needed.
-import { ZkpError, needsOtherCurve, type Subject } from "../base/errors.js";
+import { ZkpError } from "../base/errors.js";
 import { platform } from "../base/platform.js";
 import { keepingRealCurve, offerCurve } from "./curve/global_curve.js";
 
@@ -11,13 +11,6 @@ export function findSnarkjs(): Promise<Snarkjs | undefined> {
   // An alias can make this package its own snarkjs.
   found ??= keepingRealCurve(platform().findSnarkjs).then((module) => (module?.zkpNetwork ? undefined : module));
   return found;
-}
-
-/** Returns snarkjs for another curve than BN254. Without it, the error says that `what` needs it. */
-export async function loadSnarkjs(what: string, subject?: Subject): Promise<Snarkjs> {
-  const module = await findSnarkjs();
-  if (module) return module;
-  throw needsOtherCurve(what, subject);
 }
 
 type Functions = Record<string, (...args: never[]) => Promise<unknown>>;

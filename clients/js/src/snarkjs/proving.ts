@@ -1,24 +1,25 @@
 // prove() and fullProve() of all proof systems, in all places.
 import { orAborted } from "../base/abort.js";
-import { curveNamed } from "../base/curves.js";
-import { blameOf, reading } from "../base/errors.js";
+import { curveOf, type CurveParameters } from "../base/curves.js";
+import { reading } from "../base/errors.js";
 import { logging, warnOnConsole } from "../base/log.js";
 import type { NativeProof, NativeProver } from "../base/platform.js";
 import { expectSystem, type ProofOf, type System } from "../base/systems.js";
 import type { CircuitInputs, InputFile, Logger, ProofResult, ProverOptions, ZKArtifact } from "../base/types.js";
 import { bytesOf, forSnarkjs, oncePerFile, plainFileOf } from "../formats/artifact.js";
 import { artifactOf } from "../formats/files.js";
-import { copyOf, signalsOf, toDecimals } from "../formats/inputs.js";
+import { copyOf, InputReader } from "../formats/inputs.js";
 import { kindOf, type KeyKind } from "../formats/zkey.js";
 import type { Client } from "../network/client.js";
 import { describeKey, withCircuit } from "../network/registration.js";
 import { publicFlawsOf, warnOfKey, warnOfUnjudgedKey } from "../provers/flaws.js";
 import { asErrorOfSnarkjs } from "../provers/witness/calculate.js";
 import { offerCurve } from "./curve/global_curve.js";
+import { offerSecondCurve } from "./curve/second_curve.js";
 import { namingMissing } from "./explain.js";
-import { loadSnarkjs, type Snarkjs } from "./original.js";
+import type { Snarkjs } from "./original.js";
 import { chooseProver } from "./place.js";
-import { isTraced, printLog, witnessOf, type WitnessOptions } from "./wtns.js";
+import { isTraced, printLog, reducedInputs, witnessOf, type WitnessOptions } from "./wtns.js";
 
 type Result = ProofResult<ProofOf[System]>;
 
@@ -28,7 +29,7 @@ interface Job {
   wasm?: InputFile;
   natively(native: NativeProver, zkey: ZKArtifact, options: ProverOptions): Promise<NativeProof>;
   onServer(client: Client, circuit: string, options: ProverOptions): Promise<Result>;
-  withSnarkjs(snarkjs: Snarkjs | Promise<Snarkjs>): Promise<Result>;
+  withSnarkjs(snarkjs: Snarkjs): Promise<Result>;
 }
 
 const kindOfKey = oncePerFile(kindOf);
@@ -42,7 +43,6 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
     return job.withSnarkjs(prover.snarkjs);
   }
   const zkey = artifactOf(job.zkey);
-  const onOtherCurve = () => job.withSnarkjs(loadSnarkjs("a key on BLS12-381", "zkey"));
 
   if (prover.place === "native") {
     try {
@@ -50,11 +50,10 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
       warnOfKey(flaws?.split("\n") ?? [], logger);
       return { proof: JSON.parse(proof), publicSignals: JSON.parse(publicSignals) };
     } catch (error) {
-      // Only now, so that other keys are not read for it. For a page, that is another download.
-      if (options.signal?.aborted || (isWasm && blameOf(error).reason !== "unsupported_curve")) throw error;
+      // The key is read only now, and not in a page, where that would be another download.
+      if (options.signal?.aborted || isWasm) throw error;
       const kind = await kindOfKey(zkey).catch((): KeyKind => ({}));
       expectSystem(system, kind.system);
-      if (kind.isBls12381) return onOtherCurve();
       throw error;
     }
   }
@@ -67,7 +66,6 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
   if (named) return onServer(named);
   const kind = await reading("zkey", describeKey(zkey));
   expectSystem(system, kind.system);
-  if (kind.isBls12381) return onOtherCurve();
   const [result] = await Promise.all([
     withCircuit(prover.client, { zkey, wasm: job.wasm && artifactOf(job.wasm) }, options, onServer),
     publicFlawsOf(zkey).then((flaws) => warnOfKey(flaws, logger)),
@@ -88,6 +86,7 @@ async function run(system: System, job: Job, given: unknown, logger?: Logger | n
     return made;
   });
   expectSystem(system, result.proof.protocol); // the addon and servers go by the key
+  offerSecondCurve(curveOf(result.proof));
   return result;
 }
 
@@ -105,31 +104,33 @@ async function fullProve(
   // They wait for the end, because it depends on the curve which values are reduced.
   const warnings = new Set<string>();
   const warn = (warning: string) => void warnings.add(warning);
+  let reader: InputReader | undefined; // A server warns about the inputs itself.
   const job: Job = {
     zkey: zkeyFileName,
     wasm: wasmFile,
     async natively(native, zkey, control) {
       const wasm = artifactOf(wasmFile);
       if (isTraced(options)) return native.prove(await witnessOf(inputs, wasm, options), zkey, system, control);
-      const json = JSON.stringify(toDecimals(inputs, warn));
+      const json = JSON.stringify((reader = new InputReader(inputs, warn)).decimals);
       return native.fullProve(json, wasm, zkey, printLog, system, control).catch(namingMissing(inputs, wasm));
     },
     onServer: (client, circuit, control) => client.prove(circuit, inputs, { ...control, onWarning: warn }),
     async withSnarkjs(snarkjs) {
-      warnings.clear();
-      const functions = (await snarkjs)[system];
-      const signals = Object.fromEntries(signalsOf(inputs, undefined, warn));
+      const functions = snarkjs[system];
+      const signals = Object.fromEntries((reader = new InputReader(inputs, warn)).signals);
       const files = await Promise.all([wasmFile, zkeyFileName].map(forSnarkjs));
-      const result = await functions.fullProve<Result>(signals, ...files, logger, options, proverOptions);
-      const curve = curveNamed(result.proof.curve);
-      if (curve) signalsOf(inputs, curve.r, warn);
-      return result;
+      return functions.fullProve<Result>(signals, ...files, logger, options, proverOptions);
     },
   };
-  const result = run(system, job, proverOptions, logger).catch(asErrorOfSnarkjs);
-  return result.finally(() => {
+  let curve: CurveParameters | undefined;
+  try {
+    const result = await run(system, job, proverOptions, logger).catch(asErrorOfSnarkjs);
+    curve = curveOf(result.proof);
+    return result;
+  } finally {
+    if (reader) (await reducedInputs(reader, wasmFile, curve)).forEach(warn);
     for (const warning of warnings) (logger?.warn?.bind(logger) ?? warnOnConsole)(warning);
-  });
+  }
 }
 
 async function prove(
@@ -146,7 +147,7 @@ async function prove(
     onServer: async (client, circuit, control) =>
       client.proveWitness(circuit, await reading("wtns", plainFileOf(witness)), control),
     async withSnarkjs(snarkjs) {
-      const functions = (await snarkjs)[system];
+      const functions = snarkjs[system];
       return functions.prove(...(await Promise.all([zkeyFileName, witness].map(forSnarkjs))), logger, options);
     },
   };

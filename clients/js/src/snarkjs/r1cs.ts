@@ -1,6 +1,6 @@
 // Constraint systems as objects: https://github.com/iden3/r1csfile/blob/master/doc/r1cs_bin_format.md
 import { curveWithOrder } from "../base/curves.js";
-import { faultIn, needsOtherCurve, reading } from "../base/errors.js";
+import { faultIn, reading, unknownCurve } from "../base/errors.js";
 import type { InputFile, Logger, R1CSInfoType, Untyped } from "../base/types.js";
 import { rangesOf } from "../formats/artifact.js";
 import { Sections, type Reader } from "../formats/sections.js";
@@ -51,7 +51,7 @@ async function readCustomGates(file: Sections, areUsed: boolean, number: ReadNum
 export async function info(r1csName: InputFile, logger?: Logger | null): Promise<R1CSInfoType> {
   const { file, header } = await open(r1csName);
   const parameters = curveWithOrder(header.prime);
-  if (!parameters) throw needsOtherCurve("a circuit on another curve than BN254", "r1cs");
+  if (!parameters) throw unknownCurve("the prime of the .r1cs file", "r1cs");
   const curve = await curves.getCurveFromR(header.prime);
   const element: ReadNumber = (reader) => curve.Fr.e(reader.integer(header.n8));
   const reader = await file.reader(CONSTRAINTS);

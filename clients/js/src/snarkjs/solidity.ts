@@ -1,6 +1,6 @@
 // Contracts that verify proofs, and the arguments of their `verifyProof`, character for character as snarkjs writes them.
-import { BN254, curveNamed } from "../base/curves.js";
-import { ZkpError, needsOtherCurve } from "../base/errors.js";
+import { BN254, curveNamed, curveOf } from "../base/curves.js";
+import { unknownCurve, ZkpError } from "../base/errors.js";
 import { platform, type Report } from "../base/platform.js";
 import type { ProofOf, System } from "../base/systems.js";
 import type { FflonkProof, Groth16Proof, InputFile, Logger, PlonkProof, PublicSignals, Untyped } from "../base/types.js";
@@ -16,24 +16,25 @@ export function callDataOf<Name extends System>(protocol: Name) {
     const parts = [{ ...withDecimals(proof), protocol }, withDecimals(pub)];
     const texts = parts.map((part) => new TextEncoder().encode(JSON.stringify(part)));
     const library = await platform().findLibrary();
-    if (library) return new TextDecoder().decode(await library.call("zkp_js_calldata", texts));
+    if (library) return new TextDecoder().decode(await library.call("zkp_js_calldata", texts, curveOf(proof)));
     const files = [{ input: texts[1], name: "the signals" }, { input: texts[0], name: "the proof" }];
     return ((await zkp(["zkey", "export", "soliditycalldata", ...files])) as Report & { calldata: string }).calldata;
   };
 }
 
-// Affine points, which all provers write, and the point at infinity only have to be printed. The functions below do that
-// themselves, so that it works for any curve, and a page that proves on a server need not download WebAssembly.
+// On BN254, affine points, which all provers write, and the point at infinity only have to be printed. The functions below
+// do that themselves, so that a page that proves on a server need not download WebAssembly.
 const isInfinity = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part) => String(part) === "0");
 const isAffine = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part, i) => Number(part) === 1 - i);
-const isPrintable = (point: unknown[]): boolean => isAffine(point) || isInfinity(point);
+const arePrintable = (proof: object, points: unknown[][]): boolean =>
+  curveOf(proof) === BN254 && points.every((point) => isAffine(point) || isInfinity(point));
 const word = (number: string): string => `0x${BigInt(number).toString(16).padStart(64, "0")}`;
 const quoted = (number: string): string => `"${word(number)}"`;
 const xy = (point: string[]): string[] => (isInfinity(point) ? ["0", "0"] : point.slice(0, 2));
 const listOf = ([first, ...rest]: string[]): string => `[${first}, ${rest.join(",")}]`;
 
 export async function groth16CallData(proof: Groth16Proof, pub: PublicSignals): Promise<string> {
-  if (![proof.pi_a, proof.pi_b, proof.pi_c].every(isPrintable)) return callDataOf("groth16")(proof, pub);
+  if (!arePrintable(proof, [proof.pi_a, proof.pi_b, proof.pi_c])) return callDataOf("groth16")(proof, pub);
   const [x, y] = proof.pi_b.slice(0, 2).map(([real, imaginary]) => (isInfinity(proof.pi_b) ? ["0", "0"] : [imaginary, real]));
   const [a, bx, by, c] = [xy(proof.pi_a), x, y, xy(proof.pi_c)].map((pair) => listOf(pair.map(quoted)));
   return `${a},[${bx},${by}],${c},[${pub.map(quoted)}]`;
@@ -42,7 +43,7 @@ export async function groth16CallData(proof: Groth16Proof, pub: PublicSignals): 
 export async function plonkCallData(proof: PlonkProof, pub: PublicSignals): Promise<string> {
   const { A, B, C, Z, T1, T2, T3, Wxi, Wxiw, eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw } = proof;
   const points = [A, B, C, Z, T1, T2, T3, Wxi, Wxiw];
-  if (!points.every(isPrintable)) return callDataOf("plonk")(proof, pub);
+  if (!arePrintable(proof, points)) return callDataOf("plonk")(proof, pub);
   const evaluations = [eval_a, eval_b, eval_c, eval_s1, eval_s2, eval_zw];
   return `${listOf([...points.flatMap(xy), ...evaluations].map(quoted))}[${pub.map(quoted)}]`;
 }
@@ -50,7 +51,7 @@ export async function plonkCallData(proof: PlonkProof, pub: PublicSignals): Prom
 /** Here the public signals come first. */
 export async function fflonkCallData(pub: PublicSignals, proof: FflonkProof): Promise<string> {
   const { C1, C2, W1, W2 } = proof.polynomials;
-  if (![C1, C2, W1, W2].every(isPrintable)) return callDataOf("fflonk")(proof, pub);
+  if (!arePrintable(proof, [C1, C2, W1, W2])) return callDataOf("fflonk")(proof, pub);
   const { ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w, inv } = proof.evaluations;
   const evaluations = [ql, qr, qm, qo, qc, s1, s2, s3, a, b, c, z, zw, t1w, t2w, inv];
   return `${listOf([...[C1, C2, W1, W2].flatMap(xy), ...evaluations].map(word))},[${pub.map(word)}]`;
@@ -66,7 +67,7 @@ export interface Templates {
 // Templates for FFLONK also get powers of the roots of unity: w4_3 is w4^3.
 function powersOfRoots(key: Untyped): Record<string, string> {
   const curve = curveNamed(key.curve ?? BN254.name);
-  if (!curve) throw needsOtherCurve(`a contract for FFLONK on ${key.curve}`, "zkey");
+  if (!curve) throw unknownCurve(`"${key.curve}"`, "zkey");
   const Fr = new Field(curve.r);
   const powers: Record<string, string> = {};
   for (const order of [3, 4, 8]) {

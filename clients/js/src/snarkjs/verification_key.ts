@@ -7,7 +7,8 @@ import { excerptOf, type KeyExcerpt } from "../formats/zkey.js";
 import { inspectKey, warnOfKey, warnOfUnjudgedKey } from "../provers/flaws.js";
 import { input, jsonFrom } from "../provers/zkp.js";
 import { offerCurve } from "./curve/global_curve.js";
-import { findSnarkjs, loadSnarkjs } from "./original.js";
+import { offerSecondCurve } from "./curve/second_curve.js";
+import { findSnarkjs } from "./original.js";
 
 interface ExportedKey {
   key: Untyped;
@@ -38,10 +39,7 @@ async function exportWithoutLibrary(zkey: InputFile, logger?: Logger | null, why
 /** Reads only what the verification key needs, and warns about the flaws that it returns. */
 export async function exportKey(zkey: InputFile, logger?: Logger | null): Promise<ExportedKey> {
   const excerpt = await excerptOf(await reading("zkey", rangesOf(zkey)));
-  if (!excerpt) {
-    const snarkjs = await loadSnarkjs("a key on another curve than BN254", "zkey");
-    return { key: await snarkjs.zKey.exportVerificationKey(await forSnarkjs(zkey), logger), flaws: [] };
-  }
+  offerSecondCurve(excerpt.curve);
   await offerCurve();
   const ifNotLoaded = (error: ZkpError) =>
     error.code === "no_prover" ? exportWithoutLibrary(zkey, logger, error) : Promise.reject(error);

@@ -1,11 +1,13 @@
+import { BN254, type CurveParameters } from "../base/curves.js";
 import { blameOf, faultIn, reading } from "../base/errors.js";
 import { warnOnConsole } from "../base/log.js";
 import { checkReport, platform } from "../base/platform.js";
 import type { CircuitInputs, InputFile, Logger, OutputFile, Untyped, WitnessTrace, ZKArtifact } from "../base/types.js";
 import { blobOf, bytesOf } from "../formats/artifact.js";
+import { curveInHead, curveOfProgram } from "../formats/curve_of_file.js";
 import { fromWords } from "../formats/field.js";
 import { artifactOf, writerOf } from "../formats/files.js";
-import { copyOf, toDecimals } from "../formats/inputs.js";
+import { copyOf, InputReader } from "../formats/inputs.js";
 import { Sections } from "../formats/sections.js";
 import { asErrorOfSnarkjs, calculateWitness, toWtns } from "../provers/witness/calculate.js";
 import { verdictOf } from "../provers/zkp.js";
@@ -24,26 +26,32 @@ export const printLog = (line: string): void => console.log(line);
 export const isTraced = (options?: WitnessOptions): boolean =>
   Boolean(options?.logGetSignal || options?.logSetSignal || options?.logStartComponent || options?.logFinishComponent);
 
-// Returns nothing if it fails, except for an assertion. JavaScript's calculator then knows the other primes, for which
-// other inputs are right, and says the same everywhere.
+/** Returns the warnings about inputs outside the field. Unless the curve is known, it may read the program to find it. */
+export async function reducedInputs(inputs: InputReader, wasm: InputFile, known?: CurveParameters): Promise<string[]> {
+  if (inputs.reducedBy(BN254.r).length === 0) return []; // That is the smaller prime.
+  return inputs.reducedBy((known ?? (await bytesOf(wasm).then(curveOfProgram, () => BN254))).r);
+}
+
+// Returns nothing if it fails, except for an assertion. JavaScript's calculator then knows the other primes, and says the
+// same everywhere.
 async function calculateNatively(inputs: CircuitInputs, wasm: ZKArtifact): Promise<Uint8Array | undefined> {
   const native = await platform().findNative();
   if (!native?.calculateWitness) return undefined;
   const [warnings, lines]: string[][] = [[], []];
-  const printAll = () => {
-    warnings.forEach(warnOnConsole);
+  const reader = new InputReader(inputs, (warning) => warnings.push(warning));
+  const printAll = async (curve?: CurveParameters) => {
+    [...warnings, ...(await reducedInputs(reader, wasm, curve))].forEach(warnOnConsole);
     lines.forEach(printLog);
   };
   let file: Uint8Array;
   try {
-    const json = JSON.stringify(toDecimals(inputs, (warning) => warnings.push(warning)));
-    file = await native.calculateWitness(json, wasm, (line) => lines.push(line));
+    file = await native.calculateWitness(JSON.stringify(reader.decimals), wasm, (line) => lines.push(line));
   } catch (error) {
     if (blameOf(error).reason !== "unsatisfied") return undefined;
-    printAll();
+    await printAll();
     throw error;
   }
-  printAll();
+  await printAll(curveInHead(file));
   return new Uint8Array(file.buffer, file.byteOffset, file.length); // not a Buffer, whose slice() does not copy
 }
 

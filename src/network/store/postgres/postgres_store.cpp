@@ -12,7 +12,7 @@ namespace {
 
 constexpr int kMaxTakeovers = 3;  // The number of tries in one take_leadership().
 
-constexpr Query kTakeLeadership{"begin_term", "SELECT begin_term($1)"};
+constexpr Query kTakeLeadership{"start_term", "SELECT start_term($1)"};
 // Terminates the connections of a previous leader that block a new one.
 constexpr Query kEvictLeaders{"evict_leaders", "SELECT evict_leaders()"};
 constexpr Query kLastTerm{"last_term", "SELECT term FROM leadership"};

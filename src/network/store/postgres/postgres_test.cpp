@@ -348,6 +348,29 @@ TEST_F(PostgresTest, ALeaderOfRelease2GetsTasksOfGroth16Only) {
   EXPECT_EQ(ok(store->tasks().find(plonk_task.id)).failures, 0);
 }
 
+TEST_F(PostgresTest, ALeaderOfRelease3GetsTasksOfBn254Only) {
+  const auto store = open();
+  ok(store->circuits().publish_circuit(kOld, circuit()));
+  Circuit bls = circuit();
+  bls.proof_system = "groth16/bls12-381";
+  Submission bls_task = submission();
+  bls_task.statement.circuit =
+      ok(store->circuits().register_circuit({bls_task.project, "vote"}, bls, {})).id;
+  ok(store->tasks().submit(bls_task, kNoLimit));
+  const TaskId running = ok(store->tasks().submit(submission(), kNoLimit)).task.id;
+  ASSERT_EQ(ok(claim_first(*store, kOld, 10, now_)).size(), 2U);
+  ok(store->tasks().submit(submission(), kNoLimit));
+
+  ok(store->take_leadership({99}));
+  EXPECT_EQ(ok(store->tasks().find(bls_task.id)).status, task::Status::assigned);
+  run(*outsider_, "SELECT begin_term(100)");
+  EXPECT_EQ(ok(store->tasks().find(running)).status, task::Status::assigned);
+  EXPECT_EQ(ok(store->tasks().find(bls_task.id)).status, task::Status::pending);
+  EXPECT_EQ(ok(store->tasks().find(bls_task.id)).failures, 0);
+  EXPECT_EQ(number("SELECT count(*) FROM queue_heads(10, 'infinity')"), 1);
+  EXPECT_EQ(number("SELECT count(*) FROM runnable_heads(10, 'infinity', NULL, NULL)"), 2);
+}
+
 TEST_F(PostgresTest, OlderReleasesRegisterVersionsAndLogThemThemselves) {
   const auto register_key = [&](const char* key, const char* more) {
     const std::string sql = fmt::format(

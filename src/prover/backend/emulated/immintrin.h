@@ -47,6 +47,14 @@ ZKP_EMULATED __m512i _mm512_loadu_si512(const void* from) {
 ZKP_EMULATED void _mm512_storeu_si512(void* to, __m512i value) {
   std::memcpy(to, &value, sizeof value);
 }
+ZKP_EMULATED __m512i _mm512_maskz_loadu_epi64(__mmask8 mask, const std::uint64_t* from) {
+  return lanes_of([&](std::size_t i) { return mask >> i & 1 ? from[i] : 0; });
+}
+ZKP_EMULATED void _mm512_mask_storeu_epi64(std::uint64_t* to, __mmask8 mask, __m512i value) {
+  for (std::size_t i = 0; i < 8; ++i) {
+    if (mask >> i & 1) to[i] = value[i];
+  }
+}
 ZKP_EMULATED __m512i _mm512_load_si512(const void* from) {
   return *static_cast<const __m512i*>(from);
 }

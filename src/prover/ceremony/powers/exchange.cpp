@@ -9,7 +9,7 @@
 #include "prover/ceremony/first_challenge.h"
 #include "prover/ceremony/point_sign.h"
 #include "prover/ceremony/powers_sections.h"
-#include "prover/curve/msm.h"
+#include "prover/curve/subgroup.h"
 #include "prover/parallel/loops.h"
 
 namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
@@ -40,22 +40,6 @@ const char* decode_point(const std::uint8_t* bytes, Form form, AffinePoint<Param
   const auto found = point_with_x<Params>(point.x, (bytes[0] & kNegativeFlag) != 0);
   if (found) point = *found;
   return found ? nullptr : kOffCurve;
-}
-
-// Returns the index of the first point of the curve that is not in its subgroup.
-std::optional<std::size_t> find_outside_subgroup(std::span<const G1Affine> /*points*/,
-                                                 const Job& /*job*/) {
-  return std::nullopt;
-}
-std::optional<std::size_t> find_outside_subgroup(std::span<const G2Affine> points, const Job& job) {
-  constexpr std::size_t kMany = 64;
-  if (points.size() >= kMany && curve::all_in_subgroup(points, job.random, job.kernels).value()) {
-    return std::nullopt;
-  }
-  for (std::size_t i = 0; i < points.size(); ++i) {
-    if (!curve::is_in_subgroup(points[i])) return i;
-  }
-  return std::nullopt;
 }
 
 TranscriptHash first_hash_of(base::ByteView file) {
@@ -119,7 +103,7 @@ base::Result<std::vector<AffinePoint<Params>>> decode(base::ByteView bytes, Form
   for (std::size_t i = 0; i < faults.size(); ++i) {
     if (faults[i] != nullptr) return error(i, faults[i]);
   }
-  if (const auto index = find_outside_subgroup(points, job))
+  if (const auto index = curve::find_outside_subgroup<Params>(points, job.random, job.kernels))
     return error(*index, "is not in its subgroup");
   return points;
 }
@@ -131,8 +115,9 @@ base::Result<Challenge> Challenge::parse(base::ByteView file) {
   }
   return fault_in(
       base::Subject::challenge, base::Reason::wrong_file,
-      fmt::format("file has {} bytes, want 384 * 2^power + 128 for a power of 1 to {}: {}",
-                  file.size(), kMaxPower, guess_kind(file)));
+      fmt::format("file has {} bytes, want {} * 2^power + {} for a power of 1 to {}: {}",
+                  file.size(), kPowersBytesPerRow, challenge_bytes(0) - kPowersBytesPerRow,
+                  kMaxPower, guess_kind(file)));
 }
 
 base::Result<Response> Response::parse(base::ByteView file, std::uint32_t power, const Job& job) {

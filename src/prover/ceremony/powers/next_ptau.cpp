@@ -27,7 +27,7 @@ base::Status NextPtau::add(const PowersSection<Params>& section, std::size_t fir
   for (std::size_t i = 0; i < points.size() && first + i < 2; ++i) {
     keep_start(section.id, first + i, points[i]);
   }
-  if (section.id == ptau_section::kBetaTauG1) keep_leftover(first, compressed);
+  keep_leftover(section, first, compressed);
   if (!has_points()) return {};
   if (first == 0) ZKP_CHECK(out_.append(section_head(section.id, section.size_bytes())));
   return out_.append(formats::bytes_of(points));
@@ -44,18 +44,31 @@ void NextPtau::keep_start(std::uint32_t section, std::size_t index, const G2Affi
   if (section == ptau_section::kBetaG2) contribution_.beta_g2 = point;
 }
 
-// The saved hash uses 96 bytes of its block. The other 32 mean nothing, but snarkjs stores what its
-// hash function has left there: the third point of the last chunk in which it hashed section 5.
-void NextPtau::keep_leftover(std::size_t first, base::ByteView compressed) {
-  // For each Source, the base-2 logarithm of the number of points in one of snarkjs' chunks.
-  constexpr std::size_t kChunkLogs[] = {14, 18, 19};
-  constexpr std::size_t kPointBytes = encoded_bytes<curve::G1Params>(Form::compressed);
-  const std::size_t count = std::size_t{1} << history_.power;
-  const std::size_t chunk = std::size_t{1} << kChunkLogs[static_cast<std::size_t>(source_)];
-  const std::size_t index = (count - std::min(count, chunk) + 2) % count;
-  if (index < first || index >= first + compressed.size() / kPointBytes) return;
-  const base::ByteView point = compressed.subspan((index - first) * kPointBytes, kPointBytes);
-  leftover_.assign(point.begin(), point.end());
+// The saved hash uses only a part of its block. The rest means nothing, but snarkjs stores what its
+// hash function has left there. That function gets each section in chunks. It copies the start of a
+// chunk to its buffer if the buffer is partly filled, and it always copies the chunk's last block.
+template <class Params>
+void NextPtau::keep_leftover(const PowersSection<Params>& section, std::size_t first,
+                             base::ByteView compressed) {
+  constexpr std::size_t kSize = encoded_bytes<Params>(Form::compressed);
+  // The number of points in a chunk, for each Source.
+  constexpr std::size_t kChunks[] = {(1 << 19) / kSize, (1 << 23) / kSize, (1 << 24) / kSize};
+  const std::uint64_t chunk_bytes = kChunks[static_cast<std::size_t>(source_)] * kSize;
+  const std::uint64_t start = hashed_bytes_, end = start + compressed.size();
+  const auto copy = [&](std::uint64_t from, std::uint64_t to) {
+    for (std::uint64_t at = std::max(from, start); at < std::min(to, end); ++at) {
+      leftover_[at % kHashBlockBytes] = compressed[base::to_size(at - start)];
+    }
+  };
+  const std::uint64_t offset = std::uint64_t{first} * kSize;
+  const std::uint64_t section_end = start - offset + std::uint64_t{section.count} * kSize;
+  for (std::uint64_t chunk = start - offset % chunk_bytes; chunk < end; chunk += chunk_bytes) {
+    const std::uint64_t chunk_end = std::min(chunk + chunk_bytes, section_end);
+    copy(chunk,
+         std::min(chunk_end, (chunk + kHashBlockBytes - 1) / kHashBlockBytes * kHashBlockBytes));
+    copy(std::max(chunk, (chunk_end - 1) / kHashBlockBytes * kHashBlockBytes), chunk_end);
+  }
+  hashed_bytes_ = end;
 }
 
 // Computes the next challenge. It hashes the response hash first, so the points must be read again.
@@ -85,8 +98,7 @@ base::Result<TranscriptHash> NextPtau::hash_points(const Job& job, const Pieces&
 base::Result<PowersContribution> NextPtau::finish(const KnowledgeProofs& proofs,
                                                   const ContributionInfo& parameters,
                                                   const Job& job, const Pieces& pieces) {
-  constexpr std::size_t kUsedBytes = 96;
-  std::ranges::copy(leftover_, contribution_.before_proofs.begin() + kUsedBytes);
+  std::ranges::copy(leftover_, contribution_.before_proofs.begin());
   contribution_.proofs = proofs;
   contribution_.parameters = parameters;
   contribution_.response = resume_hash(contribution_.before_proofs, uncompressed_proofs(proofs));

@@ -43,14 +43,18 @@ class NextPtau {
   [[nodiscard]] bool has_points() const { return source_ != Source::response_without_points; }
   void keep_start(std::uint32_t section, std::size_t index, const G1Affine& point);
   void keep_start(std::uint32_t section, std::size_t index, const G2Affine& point);
-  void keep_leftover(std::size_t first, base::ByteView compressed);
+  template <class Params>
+  void keep_leftover(const PowersSection<Params>& section, std::size_t first,
+                     base::ByteView compressed);
   base::Result<TranscriptHash> hash_points(const Job& job, const Pieces& pieces) const;
 
   History history_;
   Source source_;
   base::NewFile& out_;
   PowersContribution contribution_;
-  base::Bytes leftover_;  // Unused bytes of snarkjs' saved hash, kept so that the files match.
+  // The buffer of snarkjs' hash function, and the number of bytes that it has hashed.
+  std::array<std::uint8_t, kHashBlockBytes> leftover_{};
+  std::uint64_t hashed_bytes_ = sizeof(TranscriptHash);
 };
 
 }  // namespace zkp::prover::ceremony::powers::inline ZKP_CURVE

@@ -25,7 +25,7 @@ std::optional<field::Uint256> number_of_text(std::string_view text) {
   const std::uint64_t radix = text.starts_with("0x") ? 16 : 10;
   if (radix == 16) text.remove_prefix(2);
   const auto integer = field::integer_of_digits(text, radix);
-  return integer ? std::optional(integer->magnitude) : std::nullopt;
+  return integer ? std::optional<field::Uint256>(integer->magnitude) : std::nullopt;
 }
 
 base::Result<Fr> field_element_of_text(std::string_view text) {

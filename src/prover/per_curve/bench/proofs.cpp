@@ -4,8 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "base/json/json_text.h"
-#include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/curves/all_curves.h"
 #include "prover/formats/points.h"
 #include "prover/parallel/scaling.h"
@@ -22,15 +20,6 @@
 namespace zkp::prover::inline ZKP_CURVE {
 namespace {
 
-base::Result<groth16::SyntheticCircuit> circuit_of_request(std::string_view request_json) {
-  ZKP_TRY(const auto request, base::parse_json(request_json));
-  ZKP_TRY(const auto inputs, circuit::read_inputs(request));
-  ZKP_TRY(const auto shape, circuit::shape_of(request.value("circuit_type", ""), inputs));
-  ZKP_TRY(auto witness, circuit::solve(shape, inputs));
-  ZKP_TRY(auto system, circuit::build(shape));
-  return groth16::SyntheticCircuit{std::move(system), std::move(witness)};
-}
-
 Benchmarks::Report describe_scaling(const parallel::Scaling& scaling) {
   Benchmarks::Report report = {{"cpu_seconds", scaling.work},
                                {"longest_sequence_seconds", scaling.span}};
@@ -43,10 +32,9 @@ Benchmarks::Report describe_scaling(const parallel::Scaling& scaling) {
 
 }  // namespace
 
-base::Result<Benchmarks::Example> ThisCurveBenchmarks::make_example(
-    std::optional<std::string_view> request_json, std::size_t constraints, const Job& job) const {
-  ZKP_TRY(auto example, request_json ? circuit_of_request(*request_json)
-                                     : groth16::synthetic_circuit(constraints, 1));
+base::Result<Benchmarks::Example> ThisCurveBenchmarks::make_example(std::size_t constraints,
+                                                                    const Job& job) const {
+  auto example = groth16::synthetic_circuit(constraints, 1);
   ZKP_TRY(const auto key, groth16::setup(example.system, job));
   return Example{groth16::write_zkey(key), std::move(example.witness)};
 }

@@ -12,8 +12,7 @@ class ThisCurveBenchmarks final : public Benchmarks {
   base::Result<Report> msm(const Options& options, const Job& job) const override;
   base::Result<Report> witness(base::ByteView wasm, const witness::Inputs& inputs,
                                const Options& options, const Job& job) const override;
-  base::Result<Example> make_example(std::optional<std::string_view> request_json,
-                                     std::size_t constraints, const Job& job) const override;
+  base::Result<Example> make_example(std::size_t constraints, const Job& job) const override;
   base::Result<Report> groth16(base::ByteView zkey, const circuit::Witness& witness,
                                std::optional<base::ArrayReader> cache, const Options& options,
                                const Job& job) const override;

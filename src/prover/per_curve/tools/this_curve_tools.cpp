@@ -8,6 +8,7 @@
 #include "prover/explain/explain.h"
 #include "prover/explain/fit.h"
 #include "prover/explain/source_lines.h"
+#include "prover/field/prime_name.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/r1cs_export.h"
 #include "prover/formats/wtns.h"
@@ -49,6 +50,10 @@ class LoadedConstraints final : public Constraints {
     return circuit::unsatisfied(system_, constraint);
   }
   base::Status check_fit(const WitnessProgram& program) const override {
+    if (&program.curve() != &this_curve()) {
+      return fault_in(base::Subject::r1cs, base::Reason::unsupported_curve,
+                      field::mixed_curves_message(this_curve().title(), program.curve().title()));
+    }
     return explain::check_fit(system_, code_of(program).image());
   }
   base::Status fit_symbols(std::span<formats::Symbol> symbols) const override {

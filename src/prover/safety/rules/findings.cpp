@@ -87,7 +87,7 @@ base::Status Findings::check_ptau(base::ByteView ptau, bool needs_alpha_and_beta
   const auto take = [&]<class Point>(base::ByteView bytes, const char* name,
                                      Point point) -> base::Status {
     ZKP_TRY(point,
-            formats::take_point<Point>(layout.file, bytes, formats::PointChecks::curve, name));
+            formats::take_point<Point>(layout.file, bytes, formats::PointChecks::subgroup, name));
     guess_secret(Phase::powers_of_tau, name, point);
     return {};
   };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "prover/curve/endomorphism.h"
 #include "prover/curve/msm.h"
 #include "prover/poly/roots.h"
 
@@ -51,10 +52,7 @@ std::vector<AffinePoint<Params>> walk(JacobianPoint<Params> first, const AffineP
 }
 
 // Returns a root of unity whose order is 3 * 2^log.
-Fr root_of_order_3_times(unsigned log) {
-  return poly::root_of_order(log) *
-         Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();
-}
+Fr root_of_order_3_times(unsigned log) { return poly::root_of_order(log) * curve::kLambda; }
 
 // Returns point, factor * point, factor^2 * point, and so on.
 template <class Point>

@@ -40,6 +40,7 @@ constexpr std::uint32_t kC0Section = 17;
 constexpr plonkish::Dialect kDialect = {
     .name = "fflonk",
     .title = "FFLONK",
+    .has_this_curve = curve_constants::kHasFflonk,
     .zkey_protocol = formats::kFflonkKey,
     .section_count = 17,
     .begins_with_protocol = true,

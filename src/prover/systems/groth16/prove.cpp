@@ -168,12 +168,13 @@ base::Result<std::shared_ptr<const QuotientValues>> Prover::quotient_of(RowValue
 }
 
 // The paper's blinding needs B in G1 too, which takes another MSM. Rerandomizing gives the same
-// distribution without it. But it would not hide an A that is infinity, and it could conceal that B
-// is outside of G2. Only somebody who knows the key's secrets, or has forged it, can cause either.
+// distribution without it. But it would not hide an A that is infinity, and it could conceal that A or B
+// is outside its group. Only somebody who knows the key's secrets, or has forged it, can cause either.
 base::Result<Proof> Prover::blinded_proof() {
   const Unblinded& proof = sums_.reveal();
   const Blinding* const fixed = options_.fixed_blinding;
-  if (fixed == nullptr && !proof.a.is_infinity() && curve::is_in_subgroup(proof.b.to_affine())) {
+  if (fixed == nullptr && !proof.a.is_infinity() && curve::is_in_subgroup(proof.a.to_affine()) &&
+      curve::is_in_subgroup(proof.b.to_affine())) {
     return rerandomize(proof, key_.verifying.delta2, options_.random);
   }
   const Secret<Blinding> blinding(

@@ -12,7 +12,7 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 base::Result<ProvingKey> setup(const circuit::ConstraintSystem& system, const Job& options);
 
 // Returns log2 of ProvingKey::domain_size(), or invalid_argument if there are at least
-// 2^(kTwoAdicity - 1) constraints and public signals together, which is 2^27 on BN254.
+// 2^27 constraints and public signals together.
 base::Result<std::uint32_t> domain_log2_of(std::uint64_t constraint_count,
                                            std::uint32_t public_count);
 base::Result<std::uint32_t> domain_log2_of(const circuit::ConstraintSystem& system);

@@ -41,9 +41,9 @@ std::string fault_of(const VerifyingKey& key, std::span<const Fr> public_signals
   const auto fault = [](const char* name, const char* what) {
     return fmt::format("point {} of the proof {}", name, what);
   };
-  if (const char* what = fault_on_curve(proof.a)) return fault("A", what);
+  if (const char* what = fault_of(proof.a)) return fault("A", what);
   if (const char* what = fault_on_curve(proof.b)) return fault("B", what);
-  if (const char* what = fault_on_curve(proof.c)) return fault("C", what);
+  if (const char* what = fault_of(proof.c)) return fault("C", what);
   return {};
 }
 

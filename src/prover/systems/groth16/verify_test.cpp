@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "prover/curve/testing_points.h"
 #include "prover/systems/groth16/prove.h"
 #include "prover/systems/groth16/test_circuits.h"
 
@@ -12,13 +13,10 @@ namespace {
 
 using testing::Test;
 
-// Returns the point with x = 1, which is on the twist but not in G2. ffjavascript gave y as
-// F2.sqrt(1 + G2.b), and confirmed that G2.timesScalar(point, r) is not zero.
+// Returns a point that is on the twist, but not in G2.
 G2Affine outside_of_subgroup() {
-  const auto fq = [](const char* text) { return *curve::Fq::from_decimal(text); };
-  return {curve::Fq2::one(),
-          {fq("18278151005453108793778860132295291098363647455926340152056652516292830556603"),
-           fq("5912654199736721486680175016176231956195085055698687135131307249486702594212")}};
+  base::SeededRandom random(1);
+  return curve::curve_point(random);
 }
 
 G1Affine off_curve(G1Affine point) {
@@ -104,6 +102,21 @@ TEST_F(VerifyTest, RefusesPointsOutsideOfTheirGroups) {
             "point C of the proof is not on its curve");
   EXPECT_EQ(reason({good.a, outside_of_subgroup(), good.c}),
             "point B of the proof is not in its group");
+}
+
+// On BLS12-381, the point with x = 0 has order 3, and adding it changes no pairing.
+TEST_F(VerifyTest, RefusesAPartOfSmallOrderInG1) {
+  const auto changed = [](const G1Affine& point) {
+    return (curve::G1::from_affine(point) + curve::point_at_or_after({})).to_affine();
+  };
+  const Proof& good = proofs[0];
+  const auto with_cofactor = [](const char* point) {
+    return curve::G1Params::kHasCofactor
+               ? std::string("point ") + point + " of the proof is not in its group"
+               : "the pairing equation does not hold";
+  };
+  EXPECT_EQ(reason({changed(good.a), good.b, good.c}), with_cofactor("A"));
+  EXPECT_EQ(reason({good.a, good.b, changed(good.c)}), with_cofactor("C"));
 }
 
 TEST_F(VerifyTest, RefusesInfinity) {

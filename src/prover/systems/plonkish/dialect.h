@@ -45,6 +45,7 @@ struct Dialect {
   };
 
   std::string_view name, title;  // Files use the name, and messages use the title.
+  bool has_this_curve = true;    // Whether snarkjs defines the system over this curve.
 
   // These members describe the .zkey; see key.h.
   std::uint32_t zkey_protocol, section_count;
@@ -68,6 +69,13 @@ struct Dialect {
   // The prover's peak memory, in field elements per row. It includes the scalars of a commitment.
   std::size_t peak_elements;
 
+  // Refuses a file of this curve unless `has_this_curve` is set.
+  base::Status check_curve(base::Subject subject) const {
+    if (has_this_curve) return {};
+    return fault_in(subject, base::Reason::unsupported_curve,
+                    std::string(title) + " exists only for the curve BN254, but this file is for " +
+                        curve_constants::kTitle + ". Use Groth16 or PLONK");
+  }
   [[nodiscard]] std::size_t polynomials_in(std::uint32_t section) const {
     return static_cast<std::size_t>(std::ranges::count(places, section, &Place::section));
   }

@@ -6,6 +6,7 @@ namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 base::Result<FixedValues> FixedValues::from_constraints(
     const circuit::ConstraintSystem& constraints, const Dialect& dialect) {
+  ZKP_CHECK(dialect.check_curve(base::Subject::r1cs));
   Gates gates = gates_of(constraints, dialect.zero_terms);
   Table table{.public_count = gates.public_count};
   while (table.size() < gates.rows.size() + dialect.blinding_rows) ++table.domain_log2;

@@ -25,6 +25,7 @@ std::uint32_t read_count(const json& document, const std::string& pointer, JsonR
 
 base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialect) {
   constexpr auto kSubject = base::Subject::proof;
+  ZKP_CHECK(dialect.check_curve(kSubject));
   ZKP_TRY(const json document,
           formats::parse_document(text, {kSubject, dialect.proof_member, dialect.name}));
   JsonReader reader;
@@ -37,9 +38,11 @@ base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialec
   }
   proof.is_before_snarkjs_0_7 = document.contains("eval_r");
   const base::Status status = reader.status(kSubject);
-  if (status.ok()) return proof;
-  ZKP_CHECK(formats::check_curve(document, kSubject));
-  return status.error();
+  // As in snarkjs, the member "curve" of a proof counts only if it explains a wrong point.
+  if (!status.ok() || !proof.commitments.front().is_on_curve())
+    ZKP_CHECK(formats::check_curve(document, kSubject));
+  ZKP_CHECK(status);
+  return proof;
 }
 
 std::string write_proof_json(const Proof& proof, const Dialect& dialect) {
@@ -60,6 +63,7 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
                                                       const Dialect& dialect) {
   constexpr auto kSubject = base::Subject::verification_key;
   constexpr auto kCheck = JsonReader::Check::group;
+  ZKP_CHECK(dialect.check_curve(kSubject));
   const KeyMember& telling =
       *std::ranges::find(dialect.key_members, KeyMember::Kind::commitment, &KeyMember::kind);
   ZKP_TRY(const json document,
@@ -112,13 +116,18 @@ std::string write_verification_key_json(const VerifyingKey& key, const Dialect& 
 // snarkjs prints only one space, which follows the first word.
 std::string write_calldata(const Proof& proof, std::span<const Fr> public_signals,
                            const Dialect& dialect) {
-  const auto word = [&](const auto& value) {
-    return fmt::format("{0}{1}{0}", dialect.calldata_quote, formats::hex_word(value.to_standard()));
+  const auto append = [&](std::vector<std::string>& list, const auto& value) {
+    for (const std::string& word : formats::hex_words(value.to_standard())) {
+      list.push_back(fmt::format("{0}{1}{0}", dialect.calldata_quote, word));
+    }
   };
   std::vector<std::string> words, signals;
-  for (const auto& [x, y] : proof.commitments) words.insert(words.end(), {word(x), word(y)});
-  for (const Fr& value : proof.values) words.push_back(word(value));
-  for (const Fr& signal : public_signals) signals.push_back(word(signal));
+  for (const auto& [x, y] : proof.commitments) {
+    append(words, x);
+    append(words, y);
+  }
+  for (const Fr& value : proof.values) append(words, value);
+  for (const Fr& signal : public_signals) append(signals, signal);
   return fmt::format("[{}, {}]{}[{}]", words[0], fmt::join(words.begin() + 1, words.end(), ","),
                      dialect.calldata_separator, fmt::join(signals, ","));
 }

@@ -66,6 +66,7 @@ base::Status parse_members(base::ByteView bytes, const Dialect& dialect, Key& ke
 }
 
 base::Result<HeaderNumbers> parse_header(const Dialect& dialect, Key& key) {
+  ZKP_CHECK(dialect.check_curve(base::Subject::zkey));
   const formats::Container& file = key.file;
   ZKP_TRY(const base::ByteView header,
           formats::header_section<field::Fq>(file, kHeaderSection, header_bytes(dialect)));

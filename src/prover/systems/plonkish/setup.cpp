@@ -36,7 +36,7 @@ base::Result<ReferenceString> read_reference_string(base::ByteView ptau, std::si
   ZKP_TRY(srs.tau, formats::take_point<G2Affine>(layout.file, tau, formats::PointChecks::subgroup,
                                                  "section 3[1]"));
   ZKP_CHECK(
-      formats::check_points(layout.file, srs.powers, formats::PointChecks::curve, "section 2"));
+      formats::check_points(layout.file, srs.powers, formats::PointChecks::subgroup, "section 2"));
   ZKP_TRY(const bool are_powers, are_powers_of_tau(srs, job));
   if (!are_powers || srs.tau.is_infinity()) {
     return layout.file.error("sections 2 and 3 do not have the powers of one tau");
@@ -99,10 +99,10 @@ base::Bytes header_of(const Gates& gates, const VerifyingKey& key, const Dialect
   const auto append = [&](const auto& value) {
     std::ranges::copy(bytes_of_value(value), std::back_inserter(header));
   };
-  for (const field::Uint256& prime : {field::Fq::kModulus, Fr::kModulus}) {
-    append(std::uint32_t{sizeof prime});
-    append(prime);
-  }
+  append(std::uint32_t{field::Fq::kBytes});
+  append(field::Fq::kModulus);
+  append(std::uint32_t{Fr::kBytes});
+  append(Fr::kModulus);
   const auto additions = static_cast<std::uint32_t>(gates.additions.size());
   append(HeaderNumbers{.all_wires = gates.wire_count + additions,
                        .public_count = gates.public_count,

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "prover/formats/json_values.h"
+#include "prover/formats/points.h"
 #include "prover/systems/plonkish/json.h"
 #include "prover/systems/stepwise.h"
 
@@ -36,6 +37,9 @@ class RoundByRound final : public ProofInProgress {
     ZKP_TRY(const std::optional<Proof> proof, rounds_->run(++step_, *committer_));
     if (!proof) return {std::nullopt};
     if (!system_.verify(key_.verifying, signals_, *proof).ok()) {
+      // Loading a key leaves out this check, which takes as long as a commitment.
+      ZKP_CHECK(formats::as_damage(formats::check_points(
+          key_.file, key_.powers, formats::PointChecks::subgroup, "powers of tau")));
       return fault_in(base::Subject::zkey, base::Reason::malformed,
                       "the key is damaged: its parts do not fit together", ErrorCode::data_loss);
     }
@@ -139,10 +143,12 @@ base::Status System::verify(const VerifyingKey& key, std::span<const Fr> public_
   // tau = 1, honest proofs contain infinity, and the contract of such a key accepts it.
   for (std::size_t i = 0; i < proof.commitments.size(); ++i) {
     const G1Affine& point = proof.commitments[i];
-    if (point.is_infinity() ? has_unit_tau(key) : point.is_on_curve()) continue;
+    if (point.is_infinity() ? has_unit_tau(key) : curve::is_in_subgroup(point)) continue;
     return Error{ErrorCode::failed_precondition,
                  fmt::format("{} is {}", dialect_.commitment_pointers[i] + 1,
-                             point.is_infinity() ? "infinity" : "not on the curve")};
+                             point.is_infinity()   ? "infinity"
+                             : point.is_on_curve() ? "not in its group"
+                                                   : "not on the curve")};
   }
   base::Status verdict = check_equation(key, public_signals, proof);
   if (verdict.ok() || !proof.is_before_snarkjs_0_7) return verdict;
@@ -202,7 +208,8 @@ Result<std::shared_ptr<const ProofVerifier>> System::verifier(
 
 base::Status System::check_proof_points(std::string_view proof_json) const {
   ZKP_TRY(const Proof proof, read_proof_json(proof_json, dialect_));
-  if (is_on_curve(proof)) return {};
+  const auto is_in_group = [](const G1Affine& point) { return curve::is_in_subgroup(point); };
+  if (std::ranges::all_of(proof.commitments, is_in_group)) return {};
   return fault_in(base::Subject::proof, base::Reason::malformed, "a point is not in its group");
 }
 

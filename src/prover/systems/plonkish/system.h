@@ -34,6 +34,7 @@ class System : public ProofSystem {
                                     const Proof& proof) const;
 
   [[nodiscard]] std::string_view name() const final { return dialect_.name; }
+  [[nodiscard]] bool is_available() const final { return dialect_.has_this_curve; }
   [[nodiscard]] std::uint32_t zkey_protocol() const final { return dialect_.zkey_protocol; }
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const final;
   base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const final;

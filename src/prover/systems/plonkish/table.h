@@ -5,6 +5,7 @@
 #include <span>
 #include <string>
 
+#include "prover/poly/domain.h"
 #include "prover/systems/plonkish/gates.h"
 
 // This header treats the table of gates as polynomials: row i is at w^i for a root of unity w of
@@ -12,8 +13,8 @@
 namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 inline constexpr std::uint32_t kMinDomainLog2 = 3;
-// Keys have values at the 4n-th roots of unity, and BN254 has no root of an order above 2^28.
-inline constexpr std::uint32_t kMaxDomainLog2 = curve_constants::FrParams::kTwoAdicity - 2;
+// Keys have values at the 4n-th roots of unity.
+inline constexpr std::uint32_t kMaxDomainLog2 = poly::Domain::kMaxLog - 2;
 
 // The values at a point x that a verifier computes by itself.
 struct TableAt {

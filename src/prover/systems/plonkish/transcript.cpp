@@ -49,7 +49,8 @@ void keccak_permutation(KeccakState& lanes) {
   }
 }
 
-void append_word(base::Bytes& message, const field::Uint256& number) {
+template <std::size_t N>
+void append_word(base::Bytes& message, const field::Limbs<N>& number) {
   for (std::size_t i = sizeof number; i-- > 0;) {
     message.push_back(static_cast<std::uint8_t>(number[i / 8] >> (i % 8 * 8)));
   }

@@ -12,7 +12,7 @@ namespace zkp::prover::plonkish::inline ZKP_CURVE {
 // Computes Ethereum's hash, which is SHA3-256 (FIPS 202) with the padding of the original Keccak.
 std::array<std::uint8_t, 32> keccak256(base::ByteView message);
 
-// Appends 32-byte big-endian words, as the EVM uses. A point takes two, and infinity is all zeros.
+// Appends big-endian numbers without padding. A point has two, and infinity is all zeros.
 void append_words(base::Bytes& message, const field::Fr& value);
 void append_words(base::Bytes& message, const curve::G1Affine& point);
 template <class Value>

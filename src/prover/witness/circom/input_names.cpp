@@ -10,7 +10,7 @@
 #include "prover/witness/circom/declared_inputs.h"
 #include "prover/witness/circom/name_hash.h"
 
-namespace zkp::prover::witness::inline ZKP_CURVE {
+namespace zkp::prover::witness {
 namespace {
 
 using base::Error;
@@ -186,10 +186,9 @@ base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signa
   return error;
 }
 
-std::vector<std::optional<field::Fr>> known_public_signals(const Inputs& inputs,
-                                                           std::span<const InputSignal> signals,
-                                                           std::size_t count) {
-  std::vector<std::optional<field::Fr>> known(count);
+std::vector<std::optional<field::Uint256>> known_public_signals(
+    const Inputs& inputs, std::span<const InputSignal> signals, std::size_t count) {
+  std::vector<std::optional<field::Uint256>> known(count);
   const SignalIndex signal_index(signals);
   for (const Input& input : inputs) {
     const auto place = signal_index.find(input.name);
@@ -197,7 +196,7 @@ std::vector<std::optional<field::Fr>> known_public_signals(const Inputs& inputs,
     std::size_t index = signals[*place].number - 1;
     for (const field::Uint256& value : input.values.reveal()) {
       if (index >= count) break;
-      known[index++] = field::Fr::from_standard(value);
+      known[index++] = value;
     }
   }
   return known;
@@ -239,4 +238,4 @@ base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals sign
                   "its signals are not the inputs of the witness program");
 }
 
-}  // namespace zkp::prover::witness::inline ZKP_CURVE
+}  // namespace zkp::prover::witness

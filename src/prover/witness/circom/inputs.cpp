@@ -153,7 +153,9 @@ class Reader final : public nlohmann::json_sax<json> {
     if (path_.empty()) return stop("want an object, got a single value");
     if (!name_) return stop(kMixedListError);
     if (value.ok()) {
-      if (!field::less_than(value->magnitude, Fr::kModulus)) warn(kReducedWarning);
+      if (!field::less_than(value->magnitude, field::resized<field::Fq::kWords>(Fr::kModulus))) {
+        warn(kReducedWarning);
+      }
       values_.append({&value->residue, 1});
     } else {
       add_error(value.error().message);

@@ -55,9 +55,13 @@ base::Status check_prime(const Module& module, std::uint32_t address, std::uint3
     const auto limbs = base::load_le<Uint256>(prime.data());
     if (limbs == field::Fr::kModulus || limbs == Uint256{}) return {};
   }
+  const std::string for_other_curve = field::wrong_curve_message(curve_constants::kTitle, prime);
   return invalid_module(
-             fmt::format("it has {}, want that of {}: compile the circuit without --prime",
-                         field::describe_prime(prime), curve_constants::kTitle))
+             for_other_curve.ends_with(field::kOneCurveOnly)
+                 ? for_other_curve
+                 : fmt::format(
+                       "it has {}: compile the circuit without --prime, or with --prime bls12381",
+                       field::describe_prime(prime)))
       .with(base::Reason::unsupported_curve);
 }
 

@@ -18,7 +18,8 @@ nlohmann::ordered_json circuit_json(const network::store::Circuit& circuit,
   }
   if (!circuit.failure.empty()) json["failure"] = circuit.failure;
   if (!circuit.ready) return json;
-  json["proof_system"] = circuit.proof_system;
+  json["proof_system"] = statement::protocol_of(circuit.proof_system);
+  json["curve"] = statement::curve_of(circuit.proof_system);
   json["constraint_count"] = circuit.constraint_count;
   if (circuit.circuit_digest.empty()) {
     json["not_checked"] =

@@ -83,22 +83,22 @@ bool has_files_of(const CircuitUpload& upload, const Circuit& version) {
          version.program_digest == upload.wasm->digest();
 }
 
-base::Status check_takes_references(std::string_view proof_system) {
-  if (proof_system == statement::kGroth16) return {};
+base::Status check_takes_references(std::string_view protocol) {
+  if (protocol == statement::kGroth16) return {};
   return in_member("/reference",
                    {ErrorCode::invalid_argument,
                     fmt::format("only Groth16 keys can be prepared with references, and this "
                                 "key is for {}: leave them out",
-                                proof_system)});
+                                protocol)});
 }
 
 // Checks the references like the inputs of a task, without running the witness program.
 base::Status check_references(const CircuitUpload& upload, const statement::InputSignals& signals,
-                              const prover::Checker& checker,
+                              std::string_view proof_system, const prover::Checker& checker,
                               std::vector<base::ErrorDetail>& warnings) {
   for (std::size_t i = 0; i < upload.references.size(); ++i) {
     ZKP_TRY(const MappedFile reference, upload.references[i]->map());
-    const auto checked = checker.check_inputs(reference.bytes(), signals);
+    const auto checked = checker.check_inputs(reference.bytes(), signals, proof_system);
     if (!checked.ok()) return in_reference(i, checked.error());
     for (const auto& [pointer, detail] : checked->warnings) {
       if (warnings.size() == base::InputErrors::kMaxDetails) break;
@@ -173,11 +173,12 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
                                       std::vector<base::ErrorDetail>& warnings,
                                       const std::stop_token& stop) const {
   ZKP_TRY(const Files files, files_of(upload));
+  const std::string system = deps_.checker.proof_system_of(files.zkey.bytes());
   if (!upload.references.empty()) {
-    ZKP_CHECK(check_takes_references(deps_.checker.proof_system_of(files.zkey.bytes())));
+    ZKP_CHECK(check_takes_references(statement::protocol_of(system)));
   }
   const auto on_inputs = [&](const statement::InputSignals& signals) {
-    return check_references(upload, signals, deps_.checker, warnings);
+    return check_references(upload, signals, system, deps_.checker, warnings);
   };
   Circuit circuit{.circuit_digest = upload.r1cs ? upload.r1cs->digest() : "",
                   .key_digest = upload.zkey->digest(),

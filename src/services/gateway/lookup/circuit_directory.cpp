@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "base/similar_name.h"
 
@@ -130,9 +129,7 @@ Result<Circuit> CircuitDirectory::find_for_proofs(const ProjectId& project,
   }
   auto deleted = store_.deleted_circuit(project, wanted);
   if (!deleted.ok()) return deleted.error().code == ErrorCode::not_found ? live : deleted;
-  const auto key = nlohmann::json::parse(deleted->verification_key_json, nullptr, false);
-  if (key.contains("protocol") && key["protocol"].is_string())
-    deleted->proof_system = key["protocol"];
+  deleted->proof_system = checker_.proof_system_of(deleted->verification_key_json);
   return deleted;
 }
 

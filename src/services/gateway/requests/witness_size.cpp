@@ -13,7 +13,7 @@ base::Result<Circuit> built_in_circuit(const statement::Shape& shape,
 }
 
 prover::RegisteredKey key_of(const Circuit& circuit) {
-  return {circuit.verification_key_json, circuit.inputs, circuit.wire_count};
+  return {circuit.verification_key_json, circuit.inputs, circuit.wire_count, circuit.proof_system};
 }
 
 // If the wire count is unknown, the memory of a proof serves as an upper bound for the witness.

@@ -95,7 +95,7 @@ base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit
                  {{"/inputs", "want an object of the circuit's input signals"}}};
   }
   base::SecretBytes signals = base::write_json(*inputs);
-  auto checked = checker.check_inputs(signals.reveal(), circuit.inputs);
+  auto checked = checker.check_inputs(signals.reveal(), circuit.inputs, circuit.proof_system);
   if (!checked.ok()) return in_member("/inputs", std::move(checked).error());
   ZKP_TRY(ProofRequest request,
           make_request(circuit, InputKind::signals, std::move(signals), checker));
@@ -181,11 +181,12 @@ base::Result<Circuit> find_for_witness(const std::string& name, InputKind kind,
     return built_in_circuit(*shape, circuits.checker);
   }
   ZKP_TRY(Circuit circuit, find_registered(name, circuits));
-  if (kind != InputKind::share || circuit.proof_system == statement::kGroth16) return circuit;
+  const std::string_view protocol = statement::protocol_of(circuit.proof_system);
+  if (kind != InputKind::share || protocol == statement::kGroth16) return circuit;
   return in_member("/share",
                    {ErrorCode::invalid_argument,
                     fmt::format("private proving needs a key for groth16, but that of {} is for {}",
-                                circuit.id.id_in_project(), circuit.proof_system)});
+                                circuit.id.id_in_project(), protocol)});
 }
 
 base::Result<WitnessTask> parse_witness_task(std::string_view text, InputKind kind,

@@ -53,7 +53,8 @@ base::Result<http::Response> verify_proof(const http::Request& request, std::str
   nlohmann::ordered_json verdict{
       {"verified", verified.ok()},
       {"circuit", circuit->id.id_in_project()},
-      {"proof_system", circuit->proof_system},
+      {"proof_system", statement::protocol_of(circuit->proof_system)},
+      {"curve", statement::curve_of(circuit->proof_system)},
       {"reason", verified.ok() ? "the pairing equation holds" : verified.error().message}};
   ZKP_TRY(const auto warnings,
           checker.key_warnings(circuit->verification_key_json, circuit->setup_kind));

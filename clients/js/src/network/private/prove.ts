@@ -1,5 +1,6 @@
 import type { Connection } from "../../base/connection.js";
-import { reading, ZkpError } from "../../base/errors.js";
+import { curveOf } from "../../base/curves.js";
+import { faultIn, reading, ZkpError } from "../../base/errors.js";
 import { titleOf } from "../../base/systems.js";
 import type { CircuitInputs, ProofResult, UploadProgress, VerificationKey } from "../../base/types.js";
 import { bytesOf, jsonOf } from "../../formats/artifact.js";
@@ -117,7 +118,12 @@ export async function provePrivately(
   }
   warnOfKey((await flawsOfVerificationKey(key)) ?? []);
   const witness = await calculateWitness(inputs, program);
-  const plainShares = await split(constraints, toWtns(witness));
+  const curve = curveOf(key);
+  if (witness.prime !== curve.r) {
+    const message = `the witness program of '${circuit}' is not for ${curve.name}, the curve of its verification key`;
+    throw faultIn("wasm", "unsupported_curve", message);
+  }
+  const plainShares = await split(constraints, toWtns(witness), curve);
 
   options.signal?.throwIfAborted();
   const seconds = options.deadlineSeconds ?? 600;

@@ -1,3 +1,4 @@
+import { curveNamed, type CurveParameters } from "../../base/curves.js";
 import { ZkpError } from "../../base/errors.js";
 import type { Log } from "../../base/log.js";
 import type { NativeFile } from "../../base/platform.js";
@@ -13,6 +14,7 @@ import {
 } from "../in_process.js";
 import { sourceOf, type CacheSource, type Host, type Source } from "./host.js";
 import { megabytes, type Held, type RemoteFile } from "./messages.js";
+import { peek } from "./peek.js";
 import type { Team } from "./team.js";
 import type { CallOptions, Thread } from "./thread.js";
 
@@ -27,6 +29,8 @@ const CALLS = {
 export interface LoadedFile extends Loaded {
   thread: Thread;
   held: Held;
+  /** A key has none if it does not begin with its header. */
+  curve?: CurveParameters;
   /** The file from which a key has its cache. */
   cacheName?: string;
   /** Identifies the references of that cache, if they are known. */
@@ -34,6 +38,8 @@ export interface LoadedFile extends Loaded {
   /** Its cache has given an invalid proof. */
   isRefuted?: boolean;
 }
+
+type Arrived = Pick<LoadedFile, "held" | "curve">;
 
 /** Where to load a file, and who wants to know of it. */
 export interface Request {
@@ -43,6 +49,8 @@ export interface Request {
   /** As soon as something is known. */
   onSize?: Log<number>;
   onProgress?: Log<number>;
+  /** Gets LoadedFile.curve. The loading may not end before the team's curve is chosen. */
+  onCurve?: Log<CurveParameters | undefined>;
 }
 
 export function tooLarge(name: string, sizeBytes: number | undefined, why: string): ZkpError {
@@ -126,7 +134,8 @@ export class Files {
     };
   }
 
-  private async load({ kind, file, thread, onSize, onProgress }: Request): Promise<LoadedFile> {
+  private async load(request: Request): Promise<LoadedFile> {
+    const { kind, file, thread, onSize } = request;
     const { host, maxBytes } = this;
     const reading = new AbortController();
     const stop = () => reading.abort();
@@ -137,12 +146,11 @@ export class Files {
       const { name, sizeBytes = 0 } = source;
       if (sizeBytes > maxBytes) throw tooLarge(name, sizeBytes, `the limit is ${megabytes(maxBytes)}`);
       onSize?.(sizeBytes);
-      const held = await thread.offer({ ...source, pieces: counted(source, onProgress) }, (remote) =>
-        kind === "key" ? thread.run("loadKey", [remote, maxBytes]) : thread.run("loadProgram", [remote]),
-      );
+      const { held, curve } = await (kind === "key" ? this.loadKey(source, request) : this.loadProgram(source, request));
       const loaded: LoadedFile = {
         thread,
         held,
+        curve,
         sizeBytes: () => held.memoryBytes,
         free: () => {
           this.witnesses.delete(held);
@@ -158,6 +166,26 @@ export class Files {
     } finally {
       this.team.signal.removeEventListener("abort", stop);
     }
+  }
+
+  private async loadKey(given: Source, { thread, onProgress, onCurve }: Request): Promise<Arrived> {
+    const { source, curve } = await peek({ ...given, pieces: counted(given, onProgress) });
+    onCurve?.(curve);
+    const load = (remote: RemoteFile) => thread.run("loadKey", [remote, this.maxBytes]);
+    return { held: await thread.offer(source, load), curve };
+  }
+
+  private async loadProgram(source: Source, { thread, onCurve }: Request): Promise<Arrived> {
+    const held = await thread.offer(source, (remote) => thread.run("loadProgram", [remote]));
+    const curve = curveNamed(held.curve);
+    onCurve?.(curve);
+    try {
+      if (!held.isCompiled) await thread.run("handleOfProgram", [held.id]);
+    } catch (error) {
+      await thread.run("freeProgram", [held.id]).catch(() => {}); // The team has ended.
+      throw error;
+    }
+    return { held, curve };
   }
 
   private async findCache(key: LoadedFile, keyPath: string): Promise<void> {

@@ -1,3 +1,4 @@
+import type { CurveParameters } from "../../base/curves.js";
 import { ZkpError } from "../../base/errors.js";
 import type { Library, LibraryFunction } from "../../base/platform.js";
 import { Queue } from "../../base/queue.js";
@@ -10,15 +11,15 @@ import { inThisThread, type Thread } from "./thread.js";
 
 type Verifiers = Cache<Loaded & { handle: number }>;
 
-/** The module's short calls. They have a worker of their own, so they neither wait for proofs nor end with them. */
+/** The module's short calls. They have a worker for each curve, so they neither wait for proofs nor end with them. */
 export class WasmLibrary implements Library {
   private readonly calls = new Queue("verifications", 1);
-  private current?: { team: Team; verifiers: Verifiers };
+  private readonly current = new Map<CurveParameters, { team: Team; verifiers: Verifiers }>();
 
   constructor(private readonly host: Host) {}
 
-  verify(key: string, publicSignals: string, proof: string): Promise<boolean> {
-    return this.run((thread, verifiers) =>
+  verify(key: string, publicSignals: string, proof: string, curve: CurveParameters): Promise<boolean> {
+    return this.run(curve, (thread, verifiers) =>
       about("the verification key", async () => {
         const load = async () => {
           const handle = await thread.run("loadVerifier", [key]);
@@ -30,23 +31,25 @@ export class WasmLibrary implements Library {
     );
   }
 
-  call(name: LibraryFunction, inputs: Uint8Array[]): Promise<Uint8Array> {
-    return this.run((thread) => {
+  call(name: LibraryFunction, inputs: Uint8Array[], curve: CurveParameters): Promise<Uint8Array> {
+    return this.run(curve, (thread) => {
       const copies = inputs.map((input) => new Uint8Array(input));
       return thread.run("call", [name, copies], { transfer: copies.flatMap(transferOf) });
     });
   }
 
   release(): Promise<void> {
-    return this.calls.run(async () => this.current?.team.end());
+    return this.calls.run(async () => void (await Promise.all(Array.from(this.current.values(), ({ team }) => team.end()))));
   }
 
-  private run<Result>(work: (thread: Thread, verifiers: Verifiers) => Promise<Result>): Promise<Result> {
+  private run<Result>(curve: CurveParameters, work: (thread: Thread, verifiers: Verifiers) => Promise<Result>): Promise<Result> {
     const attempt = async (replacement?: Team) => {
-      if (replacement || !this.current?.team.isAlive) {
-        this.current = { team: replacement ?? new Team(this.host), verifiers: new Cache(MAX_VERIFIERS) };
+      if (replacement || !this.current.get(curve)?.team.isAlive) {
+        const team = (replacement ?? new Team(this.host)).choose(curve);
+        this.current.set(curve, { team, verifiers: new Cache(MAX_VERIFIERS) });
       }
-      return work(this.current.team.leader(), this.current.verifiers);
+      const { team, verifiers } = this.current.get(curve)!;
+      return work(team.leader(), verifiers);
     };
     return this.calls.run(() =>
       attempt().catch((error: unknown) => {

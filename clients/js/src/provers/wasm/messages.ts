@@ -17,6 +17,13 @@ export interface Held {
   memoryBytes: number;
 }
 
+export interface HeldProgram extends Held {
+  /** The name of its curve. */
+  curve: string;
+  /** If the engine has refused it, only the library can run it, or say what is wrong with it. */
+  isCompiled: boolean;
+}
+
 /** A ZkpError. Anything else has the code `crashed`. */
 export interface Failure extends Blame {
   code: string;

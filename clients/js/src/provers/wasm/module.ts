@@ -1,6 +1,7 @@
-// Chooses, loads and compiles the module. Each is in a file of JavaScript, for which bundlers need no settings.
+// Chooses, loads and compiles the module of a curve. Each is in a file of JavaScript, for which bundlers need no settings.
 import { whyMissing } from "#dist/built.js";
 
+import { BN254, type CurveParameters } from "../../base/curves.js";
 import { ZkpError } from "../../base/errors.js";
 import type { Host } from "./host.js";
 import { refusalOf } from "./messages.js";
@@ -43,13 +44,13 @@ export function whyNoModule(): string | undefined {
 
 export interface ModuleHost extends Host {
   /** Gets a packed module where import() fails, as it does in service workers. Its error says what to do. */
-  fetchModule?(isRelaxed: boolean, cause: Error): Promise<string>;
+  fetchModule?(curve: CurveParameters, isRelaxed: boolean, cause: Error): Promise<string>;
 }
 
-async function importModule(isRelaxed: boolean): Promise<string> {
-  // snarkjs.min.js contains the plain one.
-  const file = isRelaxed ? import("#dist/zkp-wasm-relaxed.js") : import("#dist/zkp-wasm.js");
-  return (await file).packed;
+// Bundlers find only literal names. snarkjs.min.js contains the plain module of BN254.
+async function importModule(curve: CurveParameters, isRelaxed: boolean): Promise<{ packed: string }> {
+  if (curve === BN254) return isRelaxed ? import("#dist/zkp-wasm-relaxed.js") : import("#dist/zkp-wasm.js");
+  return isRelaxed ? import("#dist/zkp-wasm-bls12381-relaxed.js") : import("#dist/zkp-wasm-bls12381.js");
 }
 
 export const notLoaded = (cause: Error, remedy: string): ZkpError =>
@@ -60,14 +61,15 @@ let whyNotRelaxed: string | undefined;
 /** Why the slower module was loaded, although this engine could run the faster one. Loads nothing. */
 export const whySlowerModule = (): string | undefined => whyNotRelaxed;
 
-async function load(host: ModuleHost): Promise<WebAssembly.Module> {
+async function load(host: ModuleHost, curve: CurveParameters): Promise<WebAssembly.Module> {
   const get = (isRelaxed: boolean): Promise<string> =>
-    importModule(isRelaxed).catch((cause: Error) => {
-      if (host.fetchModule) return host.fetchModule(isRelaxed, cause);
+    importModule(curve, isRelaxed).then(({ packed }) => packed, (cause: Error) => {
+      if (host.fetchModule) return host.fetchModule(curve, isRelaxed, cause);
       throw notLoaded(cause, "Without a bundler, serve the files zkp-wasm*.js beside the script, and allow them in script-src");
     });
   const fallBack = ({ message }: Error): Promise<string> => {
-    whyNotRelaxed = `the slower of two modules is used, because zkp-wasm-relaxed is missing or blocked. ${message}`;
+    const file = curve === BN254 ? "zkp-wasm-relaxed" : `zkp-wasm-${curve.name}-relaxed`;
+    whyNotRelaxed = `the slower of two modules is used, because ${file} is missing or blocked. ${message}`;
     return get(false);
   };
   whyNotRelaxed = undefined;
@@ -79,13 +81,15 @@ async function load(host: ModuleHost): Promise<WebAssembly.Module> {
   }
 }
 
-let compiled: Promise<WebAssembly.Module> | undefined;
+const compiled = new Map<CurveParameters, Promise<WebAssembly.Module>>();
 
-/** All workers share one module, and so the code that the engine has optimised. A failure is forgotten. */
-export function compile(host: Host): Promise<WebAssembly.Module> {
-  compiled ??= load(host).catch((error: unknown) => {
-    compiled = undefined;
+/** All workers of a curve share one module, and so the code that the engine has optimised. A failure is forgotten. */
+export function compile(host: Host, curve: CurveParameters): Promise<WebAssembly.Module> {
+  const forget = (error: unknown): never => {
+    compiled.delete(curve);
     throw error;
-  });
-  return compiled;
+  };
+  const module = compiled.get(curve) ?? load(host, curve).catch(forget);
+  compiled.set(curve, module);
+  return module;
 }

@@ -1,5 +1,6 @@
 import { orAborted } from "../../base/abort.js";
-import { ZkpError } from "../../base/errors.js";
+import { BN254, CURVES, type CurveParameters } from "../../base/curves.js";
+import { blameOf, ZkpError } from "../../base/errors.js";
 import { logging, type Log } from "../../base/log.js";
 import {
   platform,
@@ -17,6 +18,7 @@ import { Files, MAX_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "
 import { sourceOf, type Host, type Source } from "./host.js";
 import { WasmLibrary } from "./library.js";
 import { NO_RANDOMNESS, transferOf, type RemoteFile } from "./messages.js";
+import { peek } from "./peek.js";
 import { Team } from "./team.js";
 
 const MAX_HELPERS = 16;
@@ -29,8 +31,20 @@ const IDLE_AFTER_MS = 200;
 interface Turn {
   team: Team;
   files: Files;
-  /** The file stays loaded until the turn ends. */
-  load(request: Request): Promise<LoadedFile>;
+  /** The file stays loaded until the turn ends. `isAlone` says that no other file will show the curve. */
+  load(request: Request & { isAlone?: boolean }): Promise<LoadedFile>;
+  /** Notes the curve of one of the call's files, and chooses it for a new team. */
+  noteCurve(curve?: CurveParameters): void;
+}
+
+/** One try of a call. */
+interface Attempt {
+  signal?: AbortSignal;
+  onSize: Log<number>;
+  /** Gets the curves that the call's files show. */
+  curves: Set<CurveParameters>;
+  /** If this is set, the call starts a team for this curve. */
+  curve?: CurveParameters;
 }
 
 /** Like Promise.all(), but leaves nothing running, and so has the same error each time. */
@@ -56,7 +70,7 @@ function sourceOfOwn(bytes: Uint8Array, name: string): Source {
 
 /**
  * Proves with the WebAssembly module. Proofs, witnesses and preparations take turns on one team. To cancel one is to
- * end the team, and the next call starts another.
+ * end the team, and the next call starts another. A call for the other curve also replaces the team.
  */
 export class WasmProver implements NativeProver {
   readonly program = "WebAssembly";
@@ -90,7 +104,8 @@ export class WasmProver implements NativeProver {
       sourceOfOwn(await this.witness(turn, helpers, inputs, program, log), "the witness"),
     ).catch((error: ZkpError) => {
       // The caller has given no witness, so its program or its inputs are at fault.
-      if (error?.subject === "wtns") Reflect.set(error, "subject", error.reason === "mismatch" ? "wasm" : "inputs");
+      const isOfProgram = error?.reason === "mismatch" || error?.reason === "unsupported_curve";
+      if (error?.subject === "wtns") Reflect.set(error, "subject", isOfProgram ? "wasm" : "inputs");
       throw error;
     });
   }
@@ -98,7 +113,11 @@ export class WasmProver implements NativeProver {
   prove(witness: Uint8Array, zkey: NativeFile, _system: System, options: ProverOptions = {}): Promise<NativeProof> {
     const key = this.absolutePath(zkey);
     const name = `the witness for ${nameOf("key", key)}`;
-    return this.proveWith(key, name, options, async () => sourceOf(witness, name));
+    return this.proveWith(key, name, options, async (turn) => {
+      const { source, curve } = await peek(sourceOf(witness, name));
+      turn.noteCurve(curve);
+      return source;
+    });
   }
 
   calculateWitness(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array> {
@@ -151,7 +170,7 @@ export class WasmProver implements NativeProver {
       const ofCache = (fraction: number) => {
         if (fraction < 1) report(SHARE_OF_LOADING + (1 - SHARE_OF_LOADING) * fraction);
       };
-      const key = await load({ kind: "key", file, thread: team.leader(), onProgress: ofKey });
+      const key = await load({ kind: "key", file, thread: team.leader(), onProgress: ofKey, isAlone: true });
       await files.useCache(key, cache, ofCache);
       if (typeof file === "string" && typeof cache === "string") this.namedCaches.set(file, cache);
       report(1);
@@ -172,7 +191,7 @@ export class WasmProver implements NativeProver {
     const { onProgress = () => {}, memoryBytes = host.cacheBytes } = preparation;
     const save = saveTo === undefined ? undefined : await about(saveTo, () => host.saverOf(saveTo));
     const thread = team.leader();
-    const key = await load({ kind: "key", file, thread });
+    const key = await load({ kind: "key", file, thread, isAlone: true });
     // A page asks on each visit, since it cannot know what was kept.
     const digest = host.keepCache && (await digestOf(references));
     const suits = !key.isRefuted && digest === key.referencesDigest;
@@ -246,7 +265,9 @@ export class WasmProver implements NativeProver {
       const loading = turn.load({ kind: "key", file, thread, onProgress: whileLoading });
       // The witness of such a key would take long, and much memory.
       loading.catch((error: ZkpError) => (error.code === "too_large" ? turn.team.end(error) : undefined));
-      const [key, witness] = await both(loading, makeWitness(turn, helpers));
+      // If no file shows its curve, the module of BN254 says what is wrong with them.
+      const made = makeWitness(turn, helpers).finally(() => turn.team.choose(BN254));
+      const [key, witness] = await both(loading, made);
       whileLoading(1);
       const prove = (remote: RemoteFile) =>
         thread.run("prove", [key.held.id, remote, helpers], { onProgress: whileProving });
@@ -266,24 +287,30 @@ export class WasmProver implements NativeProver {
     signal?.throwIfAborted();
     let sizeBytes = 0;
     const onSize = (bytes: number) => (sizeBytes = Math.max(sizeBytes, bytes));
-    const attempt = async (): Promise<Result> => {
+    const curves = new Set<CurveParameters>();
+    const attempt = async (curve?: CurveParameters): Promise<Result> => {
       signal?.throwIfAborted();
       const isFresh = !this.current?.team.isAlive;
       try {
-        return await this.onTeam(signal, onSize, work);
+        return await this.onTeam({ signal, onSize, curves, curve }, work);
       } catch (error) {
+        const { team } = this.current!;
+        const other = CURVES.find((candidate) => candidate !== team.curve)!;
+        if (!curve && blameOf(error).reason === "unsupported_curve" && (curves.size === 0 || curves.has(other))) {
+          await team.end();
+          return attempt(other);
+        }
         if (!(error instanceof ZkpError && error.code === "out_of_memory")) throw error;
         if (isFresh) throw tooLarge(name, sizeBytes, error.message);
-        return attempt(); // without the files of earlier calls
+        return attempt(curve); // without the files of earlier calls
       }
     };
-    const result = this.turns.run(attempt).finally(() => this.whenIdle());
+    const result = this.turns.run(() => attempt()).finally(() => this.whenIdle());
     return orAborted(result, signal);
   }
 
   private async onTeam<Result>(
-    signal: AbortSignal | undefined,
-    onSize: Log<number>,
+    { signal, onSize, curves, curve }: Attempt,
     work: (turn: Turn) => Promise<Result>,
   ): Promise<Result> {
     clearTimeout(this.idleTimer);
@@ -293,8 +320,19 @@ export class WasmProver implements NativeProver {
     }
     const { team, files } = this.current;
     const leases: Lease<LoadedFile>[] = [];
-    const load = async (request: Request) => {
-      const lease = await files.lease({ ...request, onSize });
+    const noteCurve = (shown?: CurveParameters) => {
+      if (!shown) return;
+      curves.add(shown);
+      team.choose(shown);
+    };
+    if (curve) team.choose(curve);
+    const load: Turn["load"] = async (request) => {
+      const onCurve = (shown?: CurveParameters) => {
+        noteCurve(shown);
+        if (request.isAlone) team.choose(BN254);
+      };
+      const lease = await files.lease({ ...request, onSize, onCurve });
+      noteCurve(lease.value.curve);
       leases.push(lease);
       onSize(lease.value.held.fileBytes);
       return lease.value;
@@ -302,7 +340,7 @@ export class WasmProver implements NativeProver {
     const cancel = () => void team.end(new ZkpError("cancelled", "the call was cancelled"));
     signal?.addEventListener("abort", cancel);
     try {
-      return await orAborted(work({ team, files, load }), team.signal);
+      return await orAborted(work({ team, files, load, noteCurve }), team.signal);
     } finally {
       signal?.removeEventListener("abort", cancel);
       await files.cache.trim();

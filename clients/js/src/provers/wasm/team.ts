@@ -1,21 +1,29 @@
+import type { CurveParameters } from "../../base/curves.js";
 import type { Host, StartWorker } from "./host.js";
 import { compile } from "./module.js";
 import { inThisThread, Thread } from "./thread.js";
 
 /**
  * A leader and its helpers, each started when it is first needed. They end together, and if one fails, all do: helpers
- * keep tables of the leader's keys.
+ * keep tables of the leader's keys. All have the module of one curve. Until that is chosen, they can only load and run
+ * witness programs, and other calls wait.
  */
 export class Team {
   private readonly life = new AbortController();
   private readonly threads = new Map<"leader" | number, Thread>();
   private connected = 0;
   private terminated?: Promise<unknown>;
+  private chosen?: CurveParameters;
+  private onChoice!: (curve: CurveParameters) => void;
+  private readonly module = new Promise<CurveParameters>((resolve) => (this.onChoice = resolve)).then((curve) =>
+    compile(this.host, curve),
+  );
 
   constructor(
     private readonly host: Host,
     private readonly startWorker: StartWorker = host.startWorker ?? inThisThread,
   ) {
+    this.module.catch(() => {}); // Each thread waits for it, but there may be none.
     this.signal.addEventListener("abort", () => {
       this.terminated = Promise.all(Array.from(this.threads.values(), (thread) => thread.terminate()));
     });
@@ -28,6 +36,16 @@ export class Team {
 
   get isAlive(): boolean {
     return !this.signal.aborted;
+  }
+
+  get curve(): CurveParameters | undefined {
+    return this.chosen;
+  }
+
+  /** Only the first choice counts. */
+  choose(curve: CurveParameters): this {
+    this.onChoice((this.chosen ??= curve));
+    return this;
   }
 
   leader(): Thread {
@@ -58,7 +76,7 @@ export class Team {
 
   private thread(role: "leader" | number): Thread {
     this.signal.throwIfAborted();
-    const thread = this.threads.get(role) ?? new Thread(this.startWorker, compile(this.host), this.life);
+    const thread = this.threads.get(role) ?? new Thread(this.startWorker, this.module, this.life);
     this.threads.set(role, thread);
     return thread;
   }

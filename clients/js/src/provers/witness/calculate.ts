@@ -1,6 +1,6 @@
 import { blamed, ZkpError } from "../../base/errors.js";
 import type { CircuitInputs } from "../../base/types.js";
-import { signalsOf } from "../../formats/inputs.js";
+import { signalsOf, type Warn } from "../../formats/inputs.js";
 import { startCircom05 } from "./circom05.js";
 import { startCircom2 } from "./circom2.js";
 import { noProgram, wrongInput, type Program, type ProgramOptions } from "./program.js";
@@ -65,13 +65,13 @@ export function asErrorOfSnarkjs(error: unknown): never {
 export async function calculateWitness(
   inputs: CircuitInputs,
   code: Uint8Array | WebAssembly.Module,
-  options: ProgramOptions = {},
+  options: ProgramOptions & { warn?: Warn } = {},
 ): Promise<Witness> {
   const module = code instanceof WebAssembly.Module ? code : await compile(code);
   const importsMemory = WebAssembly.Module.imports(module).some(({ kind }) => kind === "memory");
   const program = await (importsMemory ? startCircom05 : startCircom2)(module, options);
   const { prime, words, witnessSize } = program;
-  const signals = signalsOf(inputs, prime);
+  const signals = signalsOf(inputs, prime, options.warn);
   checkInputs(program, signals);
   try {
     for (const [name, values] of signals) program.setInput(name, values);

@@ -51,7 +51,7 @@ base::Status scale_by_powers(std::span<G1Affine> points, const Fr& first, const 
 // x^k (x^n - 1), for k < n - 1.
 base::Result<std::vector<G1Affine>> monomial_h(const ZkeyLayout& key, const Job& job) {
   ZKP_TRY(auto points,
-          formats::read_points<G1Affine>(key.file, key.h, formats::PointChecks::curve, "H"));
+          formats::read_points<G1Affine>(key.file, key.h, formats::PointChecks::subgroup, "H"));
   const auto options =
       counting_options(job, points.size() * (key.domain_log2 + 2) / 2, "points of H");
   ZKP_CHECK(poly::forward_points<curve::G1Params>(points, options));
@@ -100,7 +100,7 @@ class BellmanWriter {
     const auto all = base::UnalignedSpan<Point>::from_bytes(bytes);
     for (std::size_t first = 0; first < all.size(); first += kBellmanPiece) {
       const auto some = all.subspan(first, std::min(kBellmanPiece, all.size() - first));
-      ZKP_CHECK(formats::check_points(key.file, some, formats::PointChecks::curve, name, first));
+      ZKP_CHECK(formats::check_points(key.file, some, formats::PointChecks::subgroup, name, first));
       ZKP_CHECK(points(some.copy()));
     }
     return {};

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "base/size.h"
+#include "prover/formats/points.h"
 
 namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
@@ -17,7 +18,7 @@ base::Error invalid_parameters(std::string_view message) {
   return fault_in(base::Subject::mpcparams, base::Reason::malformed, message);
 }
 
-// Returns nothing for a point outside its group. bellman marks infinity with a flag, snarkjs with
+// Returns nothing for a point that is not on its curve. bellman marks infinity with a flag, snarkjs with
 // zeros.
 template <class Point>
 std::optional<Point> decode_bellman_point(ByteView bytes) {
@@ -25,8 +26,7 @@ std::optional<Point> decode_bellman_point(ByteView bytes) {
   if ((bytes[0] & kInfinityFlag) != 0) return Point::infinity();
   Point point;
   const bool is_valid = read_coordinate(bytes.data(), point.x) &&
-                        read_coordinate(&bytes[sizeof point.x], point.y) &&
-                        curve::is_in_subgroup(point);
+                        read_coordinate(&bytes[sizeof point.x], point.y) && point.is_on_curve();
   return is_valid ? std::optional(point) : std::nullopt;
 }
 
@@ -61,7 +61,8 @@ class BellmanReader {
   base::Status take_point(Point& point, std::string_view name) {
     ZKP_TRY(const ByteView bytes, take(sizeof(Point), name));
     const auto decoded = decode_bellman_point<Point>(bytes);
-    if (!decoded) return invalid_parameters(fmt::format("{} is not a point of its group", name));
+    if (!decoded || !curve::is_in_subgroup(*decoded))
+      return invalid_parameters(fmt::format("{} is not a point of its group", name));
     point = *decoded;
     return {};
   }
@@ -142,6 +143,9 @@ base::Result<std::vector<G1Affine>> read_bellman_points(ByteView list, std::size
         decode_bellman_point<G1Affine>(list.subspan(i * sizeof(G1Affine), sizeof(G1Affine)));
     if (!point) return invalid_parameters(fmt::format("{}[{}] is not on its curve", name, i));
     points.push_back(*point);
+  }
+  if (const auto index = formats::find_outside_subgroup<G1Affine>(points)) {
+    return invalid_parameters(fmt::format("{}[{}] is not in its subgroup", name, first + *index));
   }
   return points;
 }

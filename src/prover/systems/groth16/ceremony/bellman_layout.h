@@ -29,7 +29,7 @@ struct BellmanLayout {
 // Decodes the verification key, and checks that its points are in their groups.
 base::Result<groth16::VerifyingKey> read_bellman_key(const BellmanLayout& layout);
 
-// Decodes `count` points of a list of G1 from `first` on, and checks that they are on the curve.
+// Decodes `count` points of a list of G1 from `first` on, and checks that they are in G1.
 base::Result<std::vector<G1Affine>> read_bellman_points(base::ByteView list, std::size_t first,
                                                         std::size_t count, std::string_view name);
 

@@ -14,18 +14,17 @@ namespace {
 
 using curve::Fq;
 using curve::G1;
-using field::Uint256;
 
 const std::uint8_t* power_at(base::ByteView powers, std::size_t exponent) {
   return &powers[exponent * formats::kPointBytes<G1Affine>];
 }
-RawPoint load_raw(const std::uint8_t* from) {
-  return {formats::load_limbs(from), formats::load_limbs(from + sizeof(Uint256))};
-}
+RawPoint load_raw(const std::uint8_t* from) { return base::load_le<RawPoint>(from); }
 // Reduces the coordinates, because field arithmetic requires it. The
 // point itself is not checked here.
 G1Affine load_point(const std::uint8_t* from) {
-  const auto reduced = [](const Uint256& any) { return Fq{Fq::montgomery_multiply(Fq::kR, any)}; };
+  const auto reduced = [](const Fq::Integer& any) {
+    return Fq{Fq::montgomery_multiply(Fq::kR, any)};
+  };
   const RawPoint raw = load_raw(from);
   return {reduced(raw.x), reduced(raw.y)};
 }
@@ -92,7 +91,7 @@ base::Result<ceremony::TranscriptHash> circuit_hash_of(const ZkeyLayout& first, 
   const std::size_t domain_size = std::size_t{1} << first.domain_log2;
   ZKP_TRY(const auto layout, formats::PtauLayout::parse_powers(ptau));
   ZKP_TRY(const base::ByteView powers, hashed_powers(ptau, layout, domain_size));
-  ZKP_TRY(const ProvingKeyHeader header, first.read_header(formats::PointChecks::curve));
+  ZKP_TRY(const ProvingKeyHeader header, first.read_header(formats::PointChecks::subgroup));
   ceremony::Transcript hash;
   add_header_points(hash, header);
   ZKP_CHECK(add_list<G1Affine>(hash, first, first.ic, infinity));

@@ -17,7 +17,7 @@ void add_header_points(ceremony::Transcript& hash, const ProvingKeyHeader& key);
 // bytes that follow section 2 instead.
 std::size_t hashed_h_count(std::size_t domain_size);
 
-// Adds `count` of these points, from i = `first` on. `powers` are the 2n * 64 bytes from the start
+// Adds `count` of these points, from i = `first` on. `powers` are the bytes of 2n points from the start
 // of section 2 of a .ptau. They are not checked.
 void add_monomial_h(ceremony::Transcript& hash, base::ByteView powers, std::size_t first,
                     std::size_t count);

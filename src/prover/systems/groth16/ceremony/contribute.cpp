@@ -15,7 +15,8 @@ namespace zkey_section = groth16::zkey_section;
 
 constexpr std::size_t kPointsPerChunk = std::size_t{1} << 16;
 
-// Writes the sections C and H, with their points multiplied by `factor`.
+// Writes the sections C and H, with their points multiplied by `factor`. The multiple of a point
+// outside G1 could reveal some bits of that secret.
 base::Status write_scaled(const groth16::ZkeyLayout& layout, const curve::Fr& factor,
                           formats::ContainerStream& file, const Job& job) {
   ProgressMeter meter(job.progress, static_cast<double>(layout.c.size() + layout.h.size()));
@@ -26,7 +27,7 @@ base::Status write_scaled(const groth16::ZkeyLayout& layout, const curve::Fr& fa
           points.first(std::min(points.size(), kPointsPerChunk * sizeof(G1Affine)));
       ZKP_TRY(
           std::vector<G1Affine> chunk,
-          formats::read_points<G1Affine>(layout.file, bytes, formats::PointChecks::curve, name));
+          formats::read_points<G1Affine>(layout.file, bytes, formats::PointChecks::subgroup, name));
       ZKP_CHECK(curve::scale(chunk, factor, job.kernels, job.stop));
       ZKP_CHECK(file.write(formats::bytes_of(std::span<const G1Affine>(chunk))));
       points = points.subspan(bytes.size());

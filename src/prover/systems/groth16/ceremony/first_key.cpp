@@ -194,7 +194,7 @@ class FirstKeyWriter {
       const std::size_t count = std::min(piece, row_count() - first);
       ZKP_CHECK(formats::read_points<Point>(
           ptau_.file, basis.subspan(first * sizeof(Point), count * sizeof(Point)),
-          formats::PointChecks::subgroup, fmt::format("section {}", id), job_.kernels, first));
+          formats::PointChecks::subgroup, fmt::format("section {}", id), first));
       trail.reach((first + count) * sizeof(Point));
       meter_.add(kCheckFraction / 4 * share(count, row_count()), "powers of tau");
       ZKP_CHECK(check_stop());
@@ -237,7 +237,9 @@ class FirstKeyWriter {
         basis_in<G1Affine>(ptau_.lagrange_tau_g1, domain_log2 + 1));
     Trail trail(basis.bytes(), files_);
     ZKP_CHECK(file_.begin_section(zkey_section::kH, size * sizeof(G1Affine)));
-    std::vector<G1Affine> piece(std::min(size, kListPiece));
+    // The subgroup check is faster for many points.
+    std::vector<G1Affine> piece(
+        std::min(size, curve::G1Params::kHasCofactor ? 4 * kListPiece : kListPiece));
     for (std::size_t first = 0; first < size; first += piece.size()) {
       for (std::size_t i = 0; i < piece.size(); ++i) piece[i] = basis[2 * (first + i) + 1];
       ZKP_CHECK(formats::check_points<G1Affine>(ptau_.file, piece, formats::PointChecks::subgroup,

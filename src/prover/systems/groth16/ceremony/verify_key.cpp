@@ -94,7 +94,7 @@ base::Status check_c(const ZkeyLayout& key, const ZkeyLayout& initial, const G2A
   const auto msm_of = [&](const ZkeyLayout& layout,
                           std::span<const Uint256> weights) -> base::Result<G1Affine> {
     ZKP_TRY(const auto points,
-            formats::read_points<G1Affine>(layout.file, layout.c, PointChecks::curve, "C"));
+            formats::read_points<G1Affine>(layout.file, layout.c, PointChecks::subgroup, "C"));
     return affine_msm<curve::G1Params>(points, weights, job);
   };
   const auto weights = random_weights(key.c.size() / sizeof(G1Affine), job.random);
@@ -113,7 +113,7 @@ base::Result<G1Affine> msm_of_powers(const formats::PtauLayout& ptau,
   const std::size_t n = weights.size() + 1;
   ZKP_TRY(const auto powers, formats::read_points<G1Affine>(
                                  ptau.file, ptau.tau_g1.first((2 * n - 1) * sizeof(G1Affine)),
-                                 PointChecks::curve, "section 2"));
+                                 PointChecks::subgroup, "section 2"));
   std::vector<Uint256> scalars(2 * n - 1);
   for (std::size_t i = 0; i < weights.size(); ++i) {
     scalars[i] = (-Fr::from_standard(weights[i])).to_standard();
@@ -146,7 +146,7 @@ base::Status check_h(const ZkeyLayout& key, const formats::PtauLayout& ptau, con
   ZKP_TRY(const G1Affine initial, msm_of_powers(ptau, weights, job));
   ZKP_TRY(const std::vector<Uint256> values, coset_values(weights, key.domain_log2, job));
   ZKP_TRY(const auto points,
-          formats::read_points<G1Affine>(key.file, key.h, PointChecks::curve, "H"));
+          formats::read_points<G1Affine>(key.file, key.h, PointChecks::subgroup, "H"));
   ZKP_TRY(const G1Affine in_key, affine_msm<curve::G1Params>(points, values, job));
   if (!is_divided(in_key, initial, delta2)) {
     return invalid_key("a point of H does not match the powers of tau, divided by delta");

@@ -4,63 +4,65 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using curve::Fq;
-using field::Uint256;
+using Number = Fq::Integer;
+constexpr std::size_t kWords = Fq::kWords;
 
-// Returns (value + carry * 2^256) mod 2^256, minus q if it is at least q.
-Uint256 less_modulus(const Uint256& value, std::uint64_t carry) {
+// Returns (value + carry * R) mod R, minus q if it is at least q.
+Number less_modulus(const Number& value, std::uint64_t carry) {
   if (carry == 0 && field::less_than(value, Fq::kModulus)) return value;
-  Uint256 reduced{};
+  Number reduced{};
   std::uint64_t borrow = 0;
-  for (std::size_t i = 0; i < 4; ++i) {
+  for (std::size_t i = 0; i < kWords; ++i) {
     reduced[i] = field::subtract_borrow(value[i], Fq::kModulus[i], borrow);
   }
   return reduced;
 }
 
-// A 256-bit coordinate that may be larger than the modulus q.
+// A coordinate that may be larger than the modulus q. R is the number of its possible values.
 struct Raw {
-  Uint256 value;
+  Number value;
 
   friend Raw operator+(const Raw& a, const Raw& b) {
-    Uint256 sum{};
+    Number sum{};
     std::uint64_t carry = 0;
-    for (std::size_t i = 0; i < 4; ++i) sum[i] = field::add_carry(a.value[i], b.value[i], carry);
+    for (std::size_t i = 0; i < kWords; ++i)
+      sum[i] = field::add_carry(a.value[i], b.value[i], carry);
     return {less_modulus(sum, carry)};
   }
-  // Returns a - b, plus q if the difference is negative, modulo 2^256.
+  // Returns a - b, plus q if the difference is negative, modulo R.
   friend Raw operator-(const Raw& a, const Raw& b) {
-    Uint256 difference{};
+    Number difference{};
     std::uint64_t borrow = 0, carry = 0;
-    for (std::size_t i = 0; i < 4; ++i) {
+    for (std::size_t i = 0; i < kWords; ++i) {
       difference[i] = field::subtract_borrow(a.value[i], b.value[i], borrow);
     }
-    for (std::size_t i = 0; borrow != 0 && i < 4; ++i) {
+    for (std::size_t i = 0; borrow != 0 && i < kWords; ++i) {
       difference[i] = field::add_carry(difference[i], Fq::kModulus[i], carry);
     }
     return {difference};
   }
-  // Multiplies in Montgomery form (CIOS). Fq's own version has no carry word `t[5]`, because its
+  // Multiplies in Montgomery form (CIOS). Fq's own version has no second carry word, because its
   // inputs are reduced.
   friend Raw operator*(const Raw& a, const Raw& b) {
-    std::uint64_t t[6] = {};
-    for (std::size_t i = 0; i < 4; ++i) {
+    field::Limbs<kWords + 2> t{};
+    for (std::size_t i = 0; i < kWords; ++i) {
       std::uint64_t carry = 0, upper = 0;
-      for (std::size_t j = 0; j < 4; ++j) {
+      for (std::size_t j = 0; j < kWords; ++j) {
         t[j] = field::multiply_add(t[j], a.value[j], b.value[i], carry);
       }
-      t[4] = field::add_carry(t[4], carry, upper);
-      t[5] = upper;
+      t[kWords] = field::add_carry(t[kWords], carry, upper);
+      t[kWords + 1] = upper;
       const std::uint64_t m = t[0] * Fq::kInverse;
       carry = 0;
       upper = 0;
       field::multiply_add(t[0], m, Fq::kModulus[0], carry);
-      for (std::size_t j = 1; j < 4; ++j) {
+      for (std::size_t j = 1; j < kWords; ++j) {
         t[j - 1] = field::multiply_add(t[j], m, Fq::kModulus[j], carry);
       }
-      t[3] = field::add_carry(t[4], carry, upper);
-      t[4] = t[5] + upper;
+      t[kWords - 1] = field::add_carry(t[kWords], carry, upper);
+      t[kWords] = t[kWords + 1] + upper;
     }
-    return {less_modulus({t[0], t[1], t[2], t[3]}, t[4])};
+    return {less_modulus(field::resized<kWords>(t), t[kWords])};
   }
 
   // Returns the residue of this number modulo q.

@@ -5,9 +5,9 @@
 
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 
-// 64 arbitrary bytes interpreted as a point of G1. Coordinates may be unreduced and off the curve.
+// Arbitrary bytes interpreted as a point of G1. Coordinates may be unreduced and off the curve.
 struct RawPoint {
-  field::Uint256 x, y;
+  field::Fq::Integer x, y;
 };
 
 // Computes from - point with the same result as the WebAssembly code of ffjavascript, bit for bit.

@@ -8,25 +8,30 @@
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
-// Formats a field element as snarkjs does, as a quoted hexadecimal number of 256 bits.
+// Formats field elements as snarkjs does: as a list of quoted words, with a space after each comma.
 template <class Field>
-std::string word(const Field& value) {
-  return fmt::format("\"{}\"", formats::hex_word(value.to_standard()));
+std::string list_of(const std::vector<Field>& values, std::string_view comma = ", ") {
+  std::vector<std::string> words;
+  for (const Field& value : values) {
+    for (const std::string& word : formats::hex_words(value.to_standard()))
+      words.push_back('"' + word + '"');
+  }
+  return fmt::format("[{}]", fmt::join(words, comma));
 }
 
-std::string pair(const field::Fq& first, const field::Fq& second) {
-  return fmt::format("[{}, {}]", word(first), word(second));
+// The precompiled contracts for BN254 take the coefficient of u first, and those of EIP-2537 last.
+std::string list_of(const field::Fq2& value) {
+  constexpr bool kIsBn = curve_constants::kFamily == curves::Family::bn;
+  return list_of<field::Fq>({kIsBn ? value.c1 : value.c0, kIsBn ? value.c0 : value.c1});
 }
 
 }  // namespace
 
-// snarkjs puts a space after each comma.
 std::string write_solidity_calldata(const Proof& proof, std::span<const field::Fr> public_signals) {
-  std::vector<std::string> signals;
-  for (const field::Fr& signal : public_signals) signals.push_back(word(signal));
-  return fmt::format("{},[{},{}],{},[{}]", pair(proof.a.x, proof.a.y),
-                     pair(proof.b.x.c1, proof.b.x.c0), pair(proof.b.y.c1, proof.b.y.c0),
-                     pair(proof.c.x, proof.c.y), fmt::join(signals, ","));
+  return fmt::format("{},[{},{}],{},{}", list_of<field::Fq>({proof.a.x, proof.a.y}),
+                     list_of(proof.b.x), list_of(proof.b.y),
+                     list_of<field::Fq>({proof.c.x, proof.c.y}),
+                     list_of<field::Fr>({public_signals.begin(), public_signals.end()}, ","));
 }
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

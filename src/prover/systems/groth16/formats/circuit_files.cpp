@@ -192,8 +192,8 @@ class Checker {
     ZKP_CHECK(pause());
     const base::ByteView left = section.subspan(begin * sizeof(Point));
     const base::ByteView piece = left.first(std::min(left.size(), kPointsAtOnce * sizeof(Point)));
-    auto points = formats::read_points<Point>(zkey_.file, piece, formats::PointChecks::subgroup,
-                                              name, options_.kernels, begin);
+    auto points =
+        formats::read_points<Point>(zkey_.file, piece, formats::PointChecks::subgroup, name, begin);
     evict(piece);
     return points;
   }

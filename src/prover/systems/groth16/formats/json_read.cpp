@@ -22,9 +22,10 @@ base::Result<Proof> read_proof_json(std::string_view text) {
                        reader.at<G2Affine>(document, "/pi_b", kCheck),
                        reader.at<G1Affine>(document, "/pi_c", kCheck)};
   const base::Status status = reader.status(kSubject);
-  if (status.ok()) return proof;
-  ZKP_CHECK(formats::check_curve(document, kSubject));
-  return status.error();
+  // As in snarkjs, the member "curve" of a proof counts only if it explains a wrong point.
+  if (!status.ok() || !proof.a.is_on_curve()) ZKP_CHECK(formats::check_curve(document, kSubject));
+  ZKP_CHECK(status);
+  return proof;
 }
 
 base::Result<VerifyingKey> read_verification_key_json(std::string_view text) {

@@ -177,12 +177,14 @@ TEST(Zkey, RefusesOtherProtocolsAndFields) {
   file = formats::test_file("product.zkey");
   file[kHeader + 4] ^= 1;
   EXPECT_EQ(error_of(file),
-            "zkey: only the curve BN254 (bn128) is supported, but this file has an unknown prime "
+            "zkey: only the curves BN254 (bn128) and BLS12-381 (bls12381) are supported, but this "
+            "file has an unknown prime "
             "of 254 bits");
   file = formats::test_file("product.zkey");
   file[kHeader + 40] ^= 1;
   EXPECT_EQ(error_of(file),
-            "zkey: only the curve BN254 (bn128) is supported, but this file has an unknown prime "
+            "zkey: only the curves BN254 (bn128) and BLS12-381 (bls12381) are supported, but this "
+            "file has an unknown prime "
             "of 254 bits");
 }
 

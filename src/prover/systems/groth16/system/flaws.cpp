@@ -76,7 +76,7 @@ base::Status inspect_key(const safety::Evidence& evidence, Findings& findings) {
     return inspect_verification_key(key, evidence.contributions, findings);
   }
   ZKP_TRY(const auto layout, ZkeyLayout::parse(evidence.zkey));
-  ZKP_TRY(const auto header, layout.read_header(formats::PointChecks::curve));
+  ZKP_TRY(const auto header, layout.read_header(formats::PointChecks::subgroup));
   ZKP_CHECK(inspect_verification_key(header.verifying, layout.contributions, findings));
   // H holds Lagrange polynomials at tau. They are zero if tau is another point of their domain.
   const auto h = base::UnalignedSpan<G1Affine>::from_bytes(layout.h);

@@ -3,6 +3,7 @@
 #include "prover/formats/r1cs.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/preparation/prepare.h"
 #include "prover/systems/groth16/private_proving/encoding.h"
 
@@ -48,6 +49,11 @@ bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof
   return verify(key, public_signals, proof).valid;
 }
 
+base::Status Groth16Key::check_subgroups() const {
+  ZKP_CHECK(view_zkey(file_, formats::PointChecks::subgroup));
+  return {};
+}
+
 // Runs the prover's two steps, and verifies the result. If a proof with the cache is invalid, a
 // second attempt without the cache shows whether the cache or the witness is at fault.
 class Groth16Key::VerifiedProof final : public ProofInProgress {
@@ -69,6 +75,7 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
                                .public_signals_json = write_public_json(signals)}};
     }
     if (!cache_ || is_second_attempt_) {
+      if (!has_valid_points(proof)) ZKP_CHECK(formats::as_damage(key_.check_subgroups()));
       return base::Error{base::ErrorCode::failed_precondition,
                          "the witness does not satisfy the circuit"};
     }
@@ -113,6 +120,7 @@ base::Result<double> Groth16Key::prepare(const KeyPreparation& preparation, cons
   for (const circuit::Witness& reference : references) {  // Each value must be less than r.
     ZKP_CHECK(about(base::Subject::wtns, public_signals_of(key_, reference)));
   }
+  if constexpr (curve::G1Params::kHasCofactor) ZKP_CHECK(check_subgroups());
   std::optional<circuit::SparseMatrix> c;
   if (constraints) ZKP_CHECK(check_constraints(*constraints, file_, job));
   // Reading the matrix and deriving data from it can take three times the size of the file.

@@ -38,6 +38,7 @@ class Groth16Key final : public StepwiseKey {
   [[nodiscard]] std::shared_ptr<const Cached> cached() const;
   void discard_cache(const std::shared_ptr<const Cached>& wrong) const;
   [[nodiscard]] bool is_valid(std::span<const Fr> public_signals, const Proof& proof) const;
+  base::Status check_subgroups() const;
 
   const ProvingKeyView key_;
   const base::ByteView file_;

@@ -89,7 +89,8 @@ class Groth16System final : public ProofSystem {
   [[nodiscard]] std::string_view name() const override { return "groth16"; }
   [[nodiscard]] std::uint32_t zkey_protocol() const override { return formats::kGroth16Key; }
 
-  // The subgroup of the points in section B2 needs no check, because each proof is verified.
+  // The subgroups of the points in the lists are not checked, which would take about as long as a proof.
+  // Each proof is verified instead, and that includes the subgroups of its points.
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const override {
     return load(zkey, formats::PointChecks::curve);
   }

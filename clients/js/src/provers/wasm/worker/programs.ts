@@ -1,7 +1,8 @@
 import { curveWithOrder } from "../../../base/curves.js";
 import type { Log } from "../../../base/log.js";
+import { curveOfProgram } from "../../../formats/curve_of_file.js";
 import { calculateWitness, toWtns } from "../../witness/calculate.js";
-import type { Held, RemoteFile } from "../messages.js";
+import type { HeldProgram, RemoteFile } from "../messages.js";
 import { discard } from "./discard.js";
 import type { Instance } from "./instance.js";
 import { isSame, type Read } from "./pieces.js";
@@ -27,7 +28,7 @@ export class Programs {
     private readonly log: Log,
   ) {}
 
-  async loadProgram(file: RemoteFile): Promise<Held> {
+  async loadProgram(file: RemoteFile): Promise<HeldProgram> {
     const pieces: Uint8Array[] = [];
     for await (const piece of this.read(file)) pieces.push(piece);
     const bytes = new Uint8Array(pieces.reduce((size, piece) => size + piece.length, 0));
@@ -38,9 +39,9 @@ export class Programs {
       discard(piece);
     }
     const program: Program = { bytes, compiled: await WebAssembly.compile(bytes).catch(() => undefined) };
-    if (!program.compiled) await this.handleOf(program);
     this.programs.set(file.id, program);
-    return { id: file.id, fileBytes: bytes.length, memoryBytes: 2 * bytes.length };
+    const sizes = { fileBytes: bytes.length, memoryBytes: 2 * bytes.length };
+    return { id: file.id, ...sizes, curve: curveOfProgram(bytes).name, isCompiled: program.compiled !== undefined };
   }
 
   holdsProgram(id: number, file: RemoteFile): Promise<boolean> {
@@ -58,7 +59,8 @@ export class Programs {
     const program = this.programs.get(id)!;
     const { compiled } = program;
     if (compiled) {
-      const witness = await calculateWitness(JSON.parse(inputs), compiled, { log: this.log }).catch(() => {});
+      const options = { log: this.log, warn() {} }; // The caller warns about its inputs.
+      const witness = await calculateWitness(JSON.parse(inputs), compiled, options).catch(() => {});
       if (witness && curveWithOrder(witness.prime)) {
         const file = toWtns(witness);
         discard(witness.values);

@@ -2,34 +2,32 @@
 
 #include <algorithm>
 
-#include "prover/curve/frobenius.h"
-
-// This file implements the splitting of scalars in curve/endomorphism.h for BN254.
 namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
-// The lattice of all (a, b) with a + b * lambda = 0 mod r has the reduced basis (kShort, -kLong)
-// and (kLong + kShort, kShort), by the extended Euclidean algorithm for r and lambda.
-constexpr field::Wide kLong = field::Wide{0x6f4d8248eeb859fc} << 64 | 0x8211bbeb7d4f1128;
-constexpr field::Wide kShort = 0x89d3256894d213e3;
-// The quotients 2^256 kShort / r and 2^256 kLong / r, rounded down.
-constexpr field::Uint256 kShortOverR = {0xd91d232ec7e0b3d7, 2, 0, 0};
-constexpr field::Uint256 kLongOverR = {0x7a7bd9d4391eb18d, 0x4ccef014a773d2cf, 2, 0};
+// The curve's constants.h explains the lattices. Their entries count modulo 2^128 here.
+constexpr field::Wide kLong =
+    field::Wide{curve_constants::kLong[1]} << 64 | curve_constants::kLong[0];
+constexpr field::Wide kShort = curve_constants::kShort;
+constexpr field::Uint256 kShortOverR = std::to_array(curve_constants::kShortOverR);
+constexpr field::Uint256 kLongOverR = std::to_array(curve_constants::kLongOverR);
 
-// kBasisOfFour is an LLL-reduced basis of the lattice of all (a, b, c, d) that represent 0 in
-// split_in_four(), with entries mod 2^128. The vectors times weight / 2^256 sum to (1, 0, 0, 0).
 struct BasisVector {
   std::array<field::Wide, 4> entries;
   field::Uint256 weight;
 };
-constexpr field::Wide kX = curve_constants::kParameter;
-constexpr BasisVector kBasisOfFour[] = {
-    {{2 * kX, kX, kX + 1, -kX}, {0x46f4bda995d51bb1, 0x08e5da66fc7184ae, 0x9e80318ab0d92b93, 0}},
-    {{kX, -kX, -kX, -(2 * kX + 1)},
-     {0x2dff291532e42728, 0x55b4ca7ba3e5577f, 0x9e80318ab0d92b95, 0}},
-    {{kX + 1, -kX, kX, 2 * kX}, {0x071c4c43fac4db00, 0x55b4ca7ba3e55782, 0x9e80318ab0d92b95, 0}},
-    {{2 * kX + 1, kX + 1, -kX, kX},
-     {0xc170977dcef3cd3f, 0x55b4ca7ba3e5577d, 0x9e80318ab0d92b95, 0}}};
+constexpr auto kBasisOfFour = [] {
+  std::array<BasisVector, 4> basis{};
+  for (std::size_t i = 0; i < basis.size(); ++i) {
+    std::ranges::transform(
+        curve_constants::kBasisOfFour[i], basis[i].entries.begin(), [](const auto& entry) {
+          return static_cast<field::Wide>(
+              field::SignedWide{entry[0]} * curve_constants::kParameter + entry[1]);
+        });
+    basis[i].weight = std::to_array(curve_constants::kWeightsOfFour[i]);
+  }
+  return basis;
+}();
 
 field::Wide low_bits(const field::Uint256& value) { return field::Wide{value[1]} << 64 | value[0]; }
 
@@ -56,8 +54,7 @@ HalfScalar to_half_scalar(field::Wide value) {
 }  // namespace
 
 // Subtracts a nearby lattice vector from (scalar, 0), which leaves a short difference. Its low 128
-// bits are enough. Each factor is at most 0.69 from its exact value, and 0.69 (kLong + 2 kShort) is
-// less than 2^127.
+// bits are enough. Each factor is at most 0.69 from its exact value on BN254, and 0.6 on BLS12-381. That many times kLong + 2 kShort is less than 2^127.
 HalfScalars split(const field::Uint256& scalar) {
   const field::Wide first = low_bits(upper_half(scalar, kShortOverR));
   const field::Wide second = low_bits(upper_half(scalar, kLongOverR));

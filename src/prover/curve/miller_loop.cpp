@@ -8,7 +8,6 @@
 #include "prover/curve/frobenius.h"
 #include "prover/curve/signed_digits.h"
 
-// This file implements curve/miller_loop.h for BN254.
 namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {
 
@@ -21,15 +20,30 @@ using backend::LanePair;
 using backend::MultipleOf;
 using backend::PointWords;
 
-// The signed digits of 6 x + 2, where x is the parameter of the curve.
-constexpr auto kLoopDigits =
-    non_adjacent_form<66>(field::Wide{6} * curve_constants::kParameter + 2);
+constexpr bool kIsBn = curve_constants::kFamily == curves::Family::bn;
+
+// The signed digits of 6 x + 2 or of |x|, where x is the parameter of the curve. For BLS12-381, the
+// non-adjacent form would only be longer than the binary one.
+constexpr auto kLoopDigits = [] {
+  if constexpr (kIsBn) {
+    return non_adjacent_form<66>(field::Wide{6} * curve_constants::kParameter + 2);
+  } else {
+    std::array<signed char, 64> bits{};
+    for (std::size_t i = 0; i < bits.size(); ++i) {
+      bits[i] = static_cast<signed char>(curve_constants::kParameter >> i & 1);
+    }
+    return bits;
+  }
+}();
 static_assert(kLoopDigits.back() == 1);
 
-// Each step has one line function. The loop doubles for each digit but the last, adds for each of
-// those digits that is not 0, and ends with two more additions.
+// Each step has one line function. The loop doubles for each digit but the last, and adds for each of
+// those digits that is not 0. On a BN curve, it ends with two more additions.
 constexpr std::size_t kLineCount =
-    2 * (kLoopDigits.size() - 1) - std::ranges::count(kLoopDigits, 0) + 2;
+    2 * (kLoopDigits.size() - 1) - std::ranges::count(kLoopDigits, 0) + (kIsBn ? 2 : 0);
+
+// The loop of a BLS12 curve runs over -x. Conjugation corrects that, up to the final exponentiation.
+Fq12 with_sign(const Fq12& value) { return kIsBn ? value : conjugate(value); }
 
 template <class Value, class Steps>
 Value run(Steps& steps) {
@@ -48,12 +62,13 @@ Addends addends_of(const G2Affine& point) {
   return {point, -point, once, -frobenius(once)};
 }
 
-// Q is in G2 if and only if (6 x + 2) Q + psi(Q) - psi^2(Q) = -psi^3(Q). The loop has computed the
-// left side. On G2, psi is multiplication by q, and the relation holds (Vercauteren 2010). For
-// other points of the twist the relation fails; see is_in_subgroup() in subgroup.cpp.
+// On a BN curve, Q is in G2 if and only if (6 x + 2) Q + psi(Q) - psi^2(Q) = -psi^3(Q). On a BLS12
+// curve, the relation is -x Q = -psi(Q). The loop has computed the left side. On G2, psi is
+// multiplication by q, and the relation holds (Vercauteren 2010). For other points of the twist the
+// relation fails; see is_in_subgroup() in the curve's subgroup.cpp.
 bool is_in_subgroup(const MultipleOf<Fq2>& multiple, const Addends& addends) {
-  const G2Affine want =
-      frobenius(addends[static_cast<std::size_t>(Addend::opposite_frobenius_twice)]);
+  const Addend last = kIsBn ? Addend::opposite_frobenius_twice : Addend::opposite;
+  const G2Affine want = frobenius(addends[static_cast<std::size_t>(last)]);
   return !multiple.z.is_zero() && multiple.x == want.x * multiple.z &&
          multiple.y == want.y * multiple.z;
 }
@@ -110,7 +125,8 @@ std::vector<PrecomputedRunner> runners_of(std::span<const PrecomputedPair> pairs
   for (const PrecomputedPair& pair : pairs) inverses.push_back(pair.g1.y);
   field::invert_batch<Fq>(inverses, scratch);
   std::vector<PrecomputedRunner> result;
-  for (const auto& [g1, g2] : pairs) {  // For infinity, both factors are 0, so every line is 1.
+  for (const auto& [g1, g2] :
+       pairs) {  // For infinity, both factors are 0, and the lines have no effect.
     const Fq z_over_y = g1.z * inverses[result.size()];
     result.push_back({g1.x * z_over_y, g1.z.squared() * z_over_y, g2->lines.data()});
   }
@@ -153,7 +169,9 @@ std::vector<LanePair> lane_pairs(std::span<const PointPair> pairs) {
 }
 
 bool is_in_subgroup(const LanePair& pair) {
-  const auto fq2 = [](const std::uint64_t(&words)[8]) { return std::bit_cast<Fq2>(words); };
+  const auto fq2 = [](const std::uint64_t(&words)[backend::kFq2Words]) {
+    return std::bit_cast<Fq2>(words);
+  };
   return is_in_subgroup({fq2(pair.x), fq2(pair.y), fq2(pair.z)},
                         std::bit_cast<Addends>(pair.addends));
 }
@@ -161,7 +179,7 @@ bool is_in_subgroup(const LanePair& pair) {
 }  // namespace
 
 PrecomputedG2 precompute(const G2Affine& point) {
-  if (point.is_infinity()) return {std::vector<MonicLine>(kLineCount)};  // Each line is 1.
+  if (point.is_infinity()) return {std::vector<MonicLine>(kLineCount)};  // They have no effect.
   Recording recording{G2Runner(point), {}};
   run<NoValue>(recording);
   ZKP_ASSERT(recording.lines.size() == kLineCount);
@@ -183,7 +201,7 @@ MillerLoop miller_loop(std::span<const PointPair> pairs,
     if (pair.g1.is_infinity() || pair.g2.is_infinity()) continue;
     steps.fresh.push_back({pair.g1, G2Runner(pair.g2)});
   }
-  const Fq12 value = run<Fq12>(steps);
+  const Fq12 value = with_sign(run<Fq12>(steps));
   return {value, std::ranges::all_of(steps.fresh, [](const FreshRunner& pair) {
             return is_in_subgroup(pair.runner.multiple, pair.runner.addends);
           })};
@@ -194,7 +212,8 @@ MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const backend::
   if (kernel == nullptr) return miller_loop(pairs);
   MillerLoop loop{Fq12::one(), true};
   std::vector<LanePair> all = lane_pairs(pairs);
-  const auto three_b_words = std::bit_cast<std::array<std::uint64_t, 8>>(three_b());
+  const auto three_b_words =
+      std::bit_cast<std::array<std::uint64_t, backend::kFq2Words>>(three_b());
   for (std::size_t i = 0; i < all.size(); i += kMaxPairs) {
     const auto batch = std::span(all).subspan(i, std::min(kMaxPairs, all.size() - i));
     std::array<Fq12Words, kPairingLanes> values;
@@ -202,6 +221,7 @@ MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const backend::
                         batch.size(), values.data());
     for (const Fq12Words& value : values) loop.value = loop.value * std::bit_cast<Fq12>(value);
   }
+  loop.value = with_sign(loop.value);
   loop.g2_in_subgroup =
       std::ranges::all_of(all, [](const LanePair& pair) { return is_in_subgroup(pair); });
   return loop;
