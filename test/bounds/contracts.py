@@ -165,7 +165,7 @@ def wide_square(proof, bound):
 
 def require_columns(proof, columns, product):
     proof.require_multiple("the columns are the product", proof.value(columns) - product, proof.radix**3)
-    proof.require_limbs(columns[:-1], (0, 2**56))
+    proof.require_limbs(columns[:-1], (0, 2**56 * proof.count // 5))
 
 
 def reduced(proof, times, result_bound):

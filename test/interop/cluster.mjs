@@ -123,7 +123,7 @@ async function changeVersion() {
       circuit_type: name, proof: task.result.proof, public_signals: task.result.public_signals,
     })).json;
     const { key_warnings: warnings, ...verdict } = await verify("mimc", before);
-    assert.deepEqual(verdict, { verified: true, circuit: first, proof_system: "groth16", reason: "the pairing equation holds" });
+    assert.deepEqual(verdict, { verified: true, circuit: first, proof_system: "groth16", curve: "bn128", reason: "the pairing equation holds" });
     assert.match(warnings.join(), /development key/);
 
     const changed = zkpJson("circuit", "use", second, "--url", api);

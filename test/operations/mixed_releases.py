@@ -55,7 +55,7 @@ class MixedReleases(Operated):
 
         self.cluster("start", NEW[0])
         self.cluster("add", "worker")
-        everybody = {OLD: {"groth16"}, **{worker: set(SYSTEMS) for worker in NEW}}
+        everybody = {OLD: {"groth16"}, **{worker: {*SYSTEMS, "groth16/bls12-381", "plonk/bls12-381"} for worker in NEW}}
         wait_until("all workers are active", lambda: self.systems_of_workers() == everybody)
         for task in tasks:
             self.completes(task)

@@ -35,7 +35,7 @@ class ProofSystems(Operated):
         claims = []
         for system in UNIVERSAL:
             added = self.succeeds("circuit", "add", system, *files_of(system), "--input", self.inputs)
-            self.assertRegex(added, rf"Proof system +{system}\nKey +contributed")
+            self.assertRegex(added, rf"Proof system +{system}\nCurve +bn128\nKey +contributed")
             self.assertRegex(self.succeeds("circuit", "list"), rf"{system}@1 +available +{system} ")
 
             out = self.folder / system

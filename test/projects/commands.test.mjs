@@ -7,6 +7,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
 
+import ejs from "../interop/node_modules/ejs/lib/ejs.js";
 import { projectWith, SPEC, unpack, zkpNetwork } from "./layout.mjs";
 import { assertSnarkjsAccepts, realSnarkjs, testdata, top } from "./project.mjs";
 
@@ -284,7 +285,14 @@ test("the templates are where tools look for those of snarkjs", (t) => {
   const main = createRequire(project.path("package.json")).resolve("snarkjs");
   for (const name of readdirSync(join(realSnarkjs, "templates"))) {
     for (const folder of [project.path("node_modules/snarkjs"), join(main, "../..")]) {
-      assert.deepEqual(readFileSync(join(folder, "templates", name)), readFileSync(join(top, "api/solidity", name)));
+      const system = /verifier_(\w+)/.exec(name)[1];
+      const keyName = `${system === "groth16" ? "" : `${system}_`}verification_key.json`;
+      for (const curve of system === "fflonk" ? [""] : ["", "bls12381"]) {
+        const key = JSON.parse(readFileSync(join(testdata, curve, keyName), "utf8"));
+        const source = join(top, "api/solidity", `verifier_${system}${curve && `_${curve}`}.sol.ejs`);
+        const [shipped, own] = [join(folder, "templates", name), source].map((path) => ejs.render(readFileSync(path, "utf8"), key));
+        assert.equal(shipped, own);
+      }
     }
   }
 });

@@ -104,7 +104,7 @@ struct Operations {
                                   std::size_t count) {
 #if defined(__wasm__)
     // Only a benchmark needs speed here, and no page should download code for it.
-    __builtin_memmove(out, a, count * sizeof(Field));
+    __builtin_memmove(out, a, count * sizeof(std::uint64_t[kWords]));
     for (std::size_t i = 0; i < times; ++i) multiply(out, out, b, count);
 #else
     multiply_in_registers(out, a, b, times, count);
