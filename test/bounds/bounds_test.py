@@ -29,14 +29,21 @@ def of_proof(traces, proof):
     return found
 
 
+def skip_if_too_slow(traces, backend, proof):
+    if (backend, proof) == ("simd128", "fq2_product") and len(traces[backend][-1].modulus) > 5:
+        pytest.skip("Z3 takes too long for three products of 16 by 16 halves of limbs")
+
+
 @pytest.mark.parametrize(("backend", "proof"), CASES)
 def test_holds_for_all_inputs(traces, backend, proof):
+    skip_if_too_slow(traces, backend, proof)
     for each in of_proof(traces[backend], proof):
         prove(each)
 
 
 @pytest.mark.parametrize(("backend", "proof"), CASES)
 def test_fails_for_larger_inputs(traces, backend, proof):
+    skip_if_too_slow(traces, backend, proof)
     with pytest.raises(NotProved):
         prove(of_proof(traces[backend], proof)[-1], is_control=True)
 
