@@ -23,7 +23,7 @@ function makeFiles(folder) {
   const changed = (name, change) => ((bytes) => (change(bytes), bytes))(read(name));
   mkdirSync(folder, { recursive: true });
   const data = join(top, "src/prover/testdata");
-  for (const name of readdirSync(data)) copyFileSync(join(data, name), path(name));
+  for (const name of readdirSync(data).filter((each) => each.includes("."))) copyFileSync(join(data, name), path(name));
   for (const name of ["weigh.wasm", "weigh.r1cs", "weigh.wtns"]) copyFileSync(join(top, "src/prover/witness/testdata", name), path(name));
   const a = [1, 2, 3, 4, 5, 6];
   const made = {
