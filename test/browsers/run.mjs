@@ -32,4 +32,4 @@ for (const kind of options.browser ? [options.browser] : ["chromium", "firefox"]
   for (const group of groups) await group(inBrowser, browser);
   await browser.close();
 }
-await globalThis.curve_bn128?.terminate();
+for (const curve of [globalThis.curve_bn128, globalThis.curve_bls12381]) await curve?.terminate();

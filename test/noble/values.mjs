@@ -57,7 +57,7 @@ export class Values {
     if (field === Fq12) return { c0: this.element(Fq6), c1: this.element(Fq6) };
     if (field === Fq6) return { c0: this.element(Fq2), c1: this.element(Fq2), c2: this.element(Fq2) };
     if (field === Fq2) return { c0: this.element(Fq), c1: this.element(Fq) };
-    const stored = () => field.mul(this.edge(field.ORDER), MONTGOMERY_INVERSES.get(field));
+    const stored = () => field.mul(this.edge(field.ORDER), MONTGOMERY_INVERSES.get(field.ORDER));
     return this.oneOf([() => this.below(field.ORDER), () => this.edge(field.ORDER), stored, stored])();
   }
 
@@ -88,7 +88,7 @@ export class Values {
   }
 }
 
-const MONTGOMERY_INVERSES = new Map([Fr, Fq].map((field) => [field, field.inv(field.create(1n << BigInt(8 * field.BYTES)))]));
+const MONTGOMERY_INVERSES = new Map([Fr, Fq].map((field) => [field.ORDER, field.inv(field.create(1n << BigInt(8 * field.BYTES)))]));
 
 // Euler's criterion. An element of Fq2 is a square if its norm is one.
 export function isSquare(field, value) {

@@ -2,13 +2,20 @@
 #include <gmock/gmock.h>
 
 #include "bindings/c/test_calls.h"
+#include "prover/engine/systems.h"
 
 namespace zkp::bindings::calls {
 namespace {
 
 const std::string kBls = kProduct + "bls12381/";
 
-TEST(SecondCurve, ProvesAndVerifiesWithBothSystems) {
+class SecondCurve : public testing::Test {
+  void SetUp() override {
+    if (prover::engine::curves().size() < 2) GTEST_SKIP() << "this build has only one curve";
+  }
+};
+
+TEST_F(SecondCurve, ProvesAndVerifiesWithBothSystems) {
   const auto program = open_program(kBls + "product.wasm");
   EXPECT_EQ(calculate(program, kProductInputs).bytes, read(kBls + "product.wtns"));
   for (const auto& [zkey, prefix] : {std::pair("product", ""), {"product_plonk", "plonk_"}}) {
@@ -24,7 +31,7 @@ TEST(SecondCurve, ProvesAndVerifiesWithBothSystems) {
   }
 }
 
-TEST(SecondCurve, ProvesWithACache) {
+TEST_F(SecondCurve, ProvesWithACache) {
   const std::string zkey = read(kBls + "product.zkey");
   const KeyWithCache files(zkey, cache_of(zkey));
   const auto key = open_key(files.key.path());
@@ -32,7 +39,7 @@ TEST(SecondCurve, ProvesWithACache) {
   EXPECT_EQ(finish(zkp_key_check_cache(key)), ZKP_OK);
 }
 
-TEST(SecondCurve, DoesNotMixWithTheFirst) {
+TEST_F(SecondCurve, DoesNotMixWithTheFirst) {
   for (const auto& [one, other] : {std::pair(kBls, kProduct), {kProduct, kBls}}) {
     const auto key = open_key(one + "product.zkey");
     EXPECT_EQ(prove(key, read(other + "product.wtns")).blame, "unsupported_curve wtns");
