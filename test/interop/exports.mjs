@@ -137,7 +137,7 @@ async function checkBellman() {
       [/another ceremony/, "zkib", file("open.zkey"), file("2.mpcparams"), file("no.zkey")],
       [/want parameters .* got a proving key/, "zkbc", "bn128", file("circuit.zkey"), file("no")],
       [/only the curves BN254/, "zkbc", "bls12377", file("0.mpcparams"), file("no")],
-      [/not in the format of bellman/, "zkbc", "bls12381", file("0.mpcparams"), file("no")],
+      [/for another curve than BLS12-381/, "zkbc", "bls12381", file("0.mpcparams"), file("no")],
     ]) {
       assert.match(zkp(...args).stderr, cause);
     }

@@ -34,19 +34,15 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
   assert.match((await project.run(`${snarkjs} groth16 prove product.zkey absent.wtns`, 1)).stdout, /absent\.wtns/);
 
   await project.run(`node ${join(realSnarkjs, "../circom2/cli.js")} product.circom --r1cs --wasm --prime goldilocks`);
-  const lacking = {
-    "powersoftau new bls12377 2 new.ptau": /"bls12377"/,
-    "wtns calculate product_js/product.wasm input.json": /Goldilocks/,
-  };
-  for (const [words, reason] of Object.entries(lacking)) {
-    const { stdout, stderr } = await project.run(`${snarkjs} ${words}`, 1);
-    assert.match(stdout, reason);
-    assert.match(stderr, /install snarkjs-original@npm:snarkjs/, words);
-  }
+  const lacking = await project.run(`${snarkjs} wtns calculate product_js/product.wasm input.json`, 1);
+  assert.match(lacking.stdout, /Goldilocks/);
+  assert.match(lacking.stderr, /install snarkjs-original@npm:snarkjs/);
 
   symlinkSync(realSnarkjs, project.path("node_modules/snarkjs-original"));
   const { stdout, stderr } = await project.run(`${snarkjs} wtns calculate product_js/product.wasm input.json other.wtns`);
   assert.deepEqual([stdout, stderr, project.read("other.wtns").slice(0, 4)], ["", "", "wtns"]);
+  const mixed = await project.run(`${snarkjs} groth16 prove product.zkey ${join(testdata, "bls12381/product.wtns")}`, 1);
+  assert.match(mixed.stdout, /BLS12-381, want BN254/, "snarkjs cannot help with a mixture of curves");
   project.write({ "public.json": ["1"] });
   const refused = await project.run(`${snarkjs} groth16 verify`, 1);
   assert.equal(refused.stdout.match(/Invalid proof/g).length, 1, "a wrong proof is not tried again");

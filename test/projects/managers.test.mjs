@@ -6,7 +6,7 @@ import { appendFileSync, cpSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 
-import { assertSnarkjsAccepts, MANAGERS, packages, Project } from "./project.mjs";
+import { assertSnarkjsAccepts, MANAGERS, packages, Project, realSnarkjs, testdata } from "./project.mjs";
 import { startRegistry } from "./registry.mjs";
 
 const isThorough = process.env.ZKP_MANAGERS === "all";
@@ -106,10 +106,14 @@ async function withWorkspaces(t, manager) {
   for (const command of commands) await assertReplaced(project, command, /needs snarkjs/);
   await project.run(`${exec} snarkjs groth16 prove product.zkey product.wtns`);
   await assertSnarkjsAccepts(project.readProof());
-  assert.match((await project.run(`${exec} snarkjs ptn bls12377 2`, 1)).stderr, /snarkjs-original@npm:snarkjs/);
+  cpSync(join(testdata, "product.circom"), project.path("product.circom"));
+  project.write({ "input.json": { x: 3, y: 5 } });
+  await project.run(`node ${join(realSnarkjs, "../circom2/cli.js")} product.circom --wasm --prime goldilocks`);
+  const ofOtherPrime = `${exec} snarkjs wtns calculate product_js/product.wasm input.json other.wtns`;
+  assert.match((await project.run(ofOtherPrime, 1)).stderr, /snarkjs-original@npm:snarkjs/);
 
   await project.installOriginal();
-  assert.match((await project.run(`${exec} snarkjs ptn bls12377 2`)).stdout, /snarkjs 0\.7\.6/);
+  assert.match((await project.run(ofOtherPrime)).stdout, /snarkjs 0\.7\.6/);
   await project.reinstallElsewhere();
   for (const command of commands) await assertReplaced(project, command, /^snarkjs 0\.7\.6$/);
   const after = await project.check(0);

@@ -42,6 +42,15 @@ test("submits inputs as decimals, which it does not reduce, and waits for the pr
   assert.equal(remembered(), 0);
 });
 
+test("reduces the inputs of a built-in circuit, which would hash a negative number", async () => {
+  const client = await start(() => ({ body: completed }));
+  const r = 21888242871839275222246405745257275088548364400416034343698204186575808495617n;
+  const warnings = [];
+  await client.prove("addition", { a: -1, b: [r + 2n] }, { onWarning: (text) => warnings.push(text) });
+  assert.deepEqual(JSON.parse(server.requests[0].body).inputs, { a: String(r - 1n), b: ["2"] });
+  assert.match(warnings.join(), /^the input 'b' has a value outside the field/);
+});
+
 test("works in pages without HTTPS", async () => {
   const client = await start(() => ({ body: completed }));
   const { randomUUID } = crypto;

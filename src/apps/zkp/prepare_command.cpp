@@ -111,6 +111,8 @@ base::Status prepare_key(const PrepareArguments& arguments, const Environment& e
        .progress = [&](prover::Stage, double fraction) { progress.show(fraction, ""); }});
   progress.end();
   if (!cache.ok()) {
+    if (cache.error().subject == base::Subject::zkey)
+      return about_file(arguments.zkey, cache.error());
     const base::ErrorCode code = cache.error().code;
     const bool is_about_r1cs =
         code == base::ErrorCode::conflict || code == base::ErrorCode::invalid_argument;

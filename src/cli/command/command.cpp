@@ -99,7 +99,8 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
     if (has_report()) end_report(status);
     return 0;
   }
-  if (const auto left = leave_to_snarkjs(status.error())) return *left;
+  const std::string group = app.get_subcommands().at(0)->get_name();
+  if (const auto left = leave_to_snarkjs(group, status.error())) return *left;
   const int usual = report_error("zkp", status.error());
   return chosen.status_of ? chosen.status_of(status.error()) : usual;
 }

@@ -40,9 +40,10 @@ SnarkjsStreams snarkjs_streams_for(const std::vector<std::string>& words) {
           .error = is_taken && !is_calldata ? stderr : stdout};
 }
 
-std::optional<int> leave_to_snarkjs(const base::Error& error) {
+std::optional<int> leave_to_snarkjs(std::string_view group, const base::Error& error) {
   const char* const setting = npm_command_setting();
   if (setting == nullptr || error.reason != base::Reason::unsupported_curve) return std::nullopt;
+  if (group != "wtns" && group != "r1cs") return std::nullopt;
   if (std::string_view(setting) != "fallback") report_error("zkp", error);
   return kNeedsSnarkjs;
 }

@@ -22,7 +22,9 @@ bool is_named_snarkjs(const char* argv0);
 SnarkjsStreams snarkjs_streams_for(const std::vector<std::string>& words);
 
 // Returns kNeedsSnarkjs if the npm package's `snarkjs` started this program and the error is about
-// an unsupported curve. That exit status makes it run the real snarkjs, if that is installed.
-std::optional<int> leave_to_snarkjs(const base::Error& error);
+// a prime that the real snarkjs may know: it takes any prime for witnesses and constraints, but has
+// no further curves. That exit status makes the script run the real snarkjs, if that is installed.
+// `group` is the first word of the command.
+std::optional<int> leave_to_snarkjs(std::string_view group, const base::Error& error);
 
 }  // namespace zkp::apps

@@ -83,6 +83,11 @@ export async function checkSubgroups() {
 export async function checkMixtures() {
   const [out, more] = [file("refused"), file("refused_too")];
   writeFileSync(file("product.json"), '{"x": 5, "y": 7}');
+  await check("an error names the file at fault, if a key is cut off or has a point outside its group", () => {
+    writeFileSync(file("cut.zkey"), readFileSync(testFile("product.zkey")).subarray(0, 3000));
+    assertRefused(/cut\.zkey: .*incomplete/, "groth16", "prove", file("cut.zkey"), testFile("product.wtns"), out, more);
+    assertRefused(/changed_product\.zkey: .*subgroup/, "zkey", "prepare", changed("product.zkey", 9, 0, G1), "--output", out);
+  });
   for (const [one, other] of [[testFile, productData], [productData, testFile]]) {
     await check(`files of two curves get an error that names both, with ${one === testFile ? "BLS12-381" : "BN254"} first`, () => {
       for (const args of [

@@ -87,6 +87,15 @@ export async function checkCurve(alone, withSnarkjs) {
     await run(withSnarkjs[native], "zkp-network", `${curve} assertReal(curve); await end();`);
     await run(alone[native], "zkp-network", `${curve} assert.throws(() => curve.G1, /G1 of a curve needs snarkjs/);`);
   });
+  await check("curves: ffjavascript builds BLS12-381 after a proof over that curve, without snarkjs", async () => {
+    const story = `
+      const { buildBls12381 } = ffjavascript();
+      await zkp().groth16.fullProve({ x: 3, y: 5 }, ...files.map((file) => path.join(file, "../bls12381", path.basename(file))));
+      const { G1 } = await buildBls12381();
+      assert.ok(G1.isValid(G1.g));
+      await globalThis.curve_bls12381.terminate();`;
+    await run(alone[native], "zkp-network", story);
+  });
   await check("curves: loading snarkjs keeps the curve of another copy of ffjavascript", async () => {
     const story = `
       const curve = await ffjavascript("circomlibjs/node_modules").buildBn128();

@@ -6,8 +6,8 @@ import { ZkpError } from "../base/errors.js";
 import { platform } from "../base/platform.js";
 import { forEach } from "../base/queue.js";
 import type { CircuitInputs } from "../base/types.js";
-import { toDecimals } from "../formats/inputs.js";
 import { JSON_HEADERS, errorOfProblem, type Gateway, type Problem } from "./gateway.js";
+import { inputsForTask } from "./inputs.js";
 import { PendingTask } from "./pending.js";
 import {
   failureOf,
@@ -49,7 +49,7 @@ const rejected = (reason: unknown): Outcome => ({ status: "rejected", reason });
 function itemOf(request: ProofRequest, place: number, options: BatchOptions): Item {
   try {
     const { circuit, priority = options.priority, deadlineSeconds = options.deadlineSeconds } = request;
-    const inputs = toDecimals(request.inputs, options.onWarning);
+    const inputs = inputsForTask(circuit, request.inputs, options.onWarning);
     const task = { circuit_type: circuit, inputs, options: taskOptions({ priority, deadlineSeconds }) };
     return { place, json: JSON.stringify(task) };
   } catch (error) {

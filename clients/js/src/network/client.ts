@@ -8,6 +8,7 @@ import { contentOf, toBlob } from "../formats/artifact.js";
 import { toDecimals } from "../formats/inputs.js";
 import { proveMany, type BatchOptions, type Outcome, type ProofRequest } from "./batch.js";
 import { Gateway, withJson } from "./gateway.js";
+import { inputsForTask } from "./inputs.js";
 import { proofOf, runTask, taskOptions, type ProveOptions, type Task } from "./tasks.js";
 import { MAX_INLINE_BYTES, withUploads, type FileToUpload } from "./uploads.js";
 import { readUsage, type Usage, type UsageOptions } from "./usage.js";
@@ -58,7 +59,7 @@ export class Client {
    * A call that was interrupted can be repeated: it then waits for the same task. Rejects with a ZkpError.
    */
   async prove(circuit: string, inputs: CircuitInputs, options: ProveOptions = {}): Promise<NetworkProof> {
-    const decimals = toDecimals(inputs, options.onWarning);
+    const decimals = inputsForTask(circuit, inputs, options.onWarning);
     const request = withJson({ circuit_type: circuit, inputs: decimals, options: taskOptions(options) });
     return proofOf(await runTask(this.gateway, [request.body], options, (submit) => submit(request)));
   }

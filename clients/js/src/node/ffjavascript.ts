@@ -71,6 +71,7 @@ function findInstalled(): Ffjavascript | undefined {
     return {
       buildAtOnce: (threaded) => withThreads(buildInContext(file), threaded, machine().cores),
       buildThreaded: () => optionalRequire(file)(file).buildBn128(),
+      buildSecondCurve: () => optionalRequire(file)(file).buildBls12381(),
     };
   }
   return undefined;

@@ -54,7 +54,7 @@ export async function reportOf(words: Word[], logger?: Logger | null, { onFlaw, 
   return report;
 }
 
-/** The same, but an error is thrown. It has the code `no_prover` if only snarkjs can help. */
+/** The same, but an error is thrown. */
 export async function zkp(words: Word[], logger?: Logger | null, options?: Options): Promise<Report> {
   const report = await reportOf(words, logger, options);
   checkReport(report);

@@ -1,7 +1,7 @@
 // prove() and fullProve() of all proof systems, in all places.
 import { orAborted } from "../base/abort.js";
-import { curveOf, type CurveParameters } from "../base/curves.js";
-import { reading } from "../base/errors.js";
+import { BLS12_381, curveOf, type CurveParameters } from "../base/curves.js";
+import { blameOf, reading } from "../base/errors.js";
 import { logging, warnOnConsole } from "../base/log.js";
 import type { NativeProof, NativeProver } from "../base/platform.js";
 import { expectSystem, type ProofOf, type System } from "../base/systems.js";
@@ -127,6 +127,10 @@ async function fullProve(
     const result = await run(system, job, proverOptions, logger).catch(asErrorOfSnarkjs);
     curve = curveOf(result.proof);
     return result;
+  } catch (error) {
+    // Only unsatisfied inputs are worth reading the program again. Otherwise the larger prime gives no wrong warning.
+    if (blameOf(error).reason !== "unsatisfied") curve = BLS12_381;
+    throw error;
   } finally {
     if (reader) (await reducedInputs(reader, wasmFile, curve)).forEach(warn);
     for (const warning of warnings) (logger?.warn?.bind(logger) ?? warnOnConsole)(warning);

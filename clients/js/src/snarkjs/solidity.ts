@@ -26,8 +26,9 @@ export function callDataOf<Name extends System>(protocol: Name) {
 // do that themselves, so that a page that proves on a server need not download WebAssembly.
 const isInfinity = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part) => String(part) === "0");
 const isAffine = ([, , z = 1]: unknown[]): boolean => [z].flat().every((part, i) => Number(part) === 1 - i);
+const fitsWord = (number: unknown): boolean => BigInt(number as string) < 2n ** 256n;
 const arePrintable = (proof: object, points: unknown[][]): boolean =>
-  curveOf(proof) === BN254 && points.every((point) => isAffine(point) || isInfinity(point));
+  curveOf(proof) === BN254 && points.every((point) => (isAffine(point) || isInfinity(point)) && point.flat().every(fitsWord));
 const word = (number: string): string => `0x${BigInt(number).toString(16).padStart(64, "0")}`;
 const quoted = (number: string): string => `"${word(number)}"`;
 const xy = (point: string[]): string[] => (isInfinity(point) ? ["0", "0"] : point.slice(0, 2));

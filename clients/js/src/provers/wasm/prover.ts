@@ -1,6 +1,6 @@
 import { orAborted } from "../../base/abort.js";
 import { BN254, CURVES, type CurveParameters } from "../../base/curves.js";
-import { blameOf, ZkpError } from "../../base/errors.js";
+import { blamed, blameOf, ZkpError } from "../../base/errors.js";
 import { logging, type Log } from "../../base/log.js";
 import {
   platform,
@@ -59,6 +59,8 @@ async function digestOf(references: Uint8Array[]): Promise<string | undefined> {
   const parts = references.flatMap((bytes) => [`${bytes.length} `, bytes as BlobPart]);
   return platform().sha256(new Blob(parts));
 }
+
+const otherCurve = (): Error => blamed(new Error("the team has the other curve"), { reason: "unsupported_curve" });
 
 /** Gives the array away. */
 function sourceOfOwn(bytes: Uint8Array, name: string): Source {
@@ -246,10 +248,10 @@ export class WasmProver implements NativeProver {
   }
 
   // The workers start, the module compiles and the files arrive at the same time. The witness is made while the leader
-  // checks the key. `blamed` is named if the witness does not fit.
+  // checks the key. `nameOfWitness` is blamed if the witness does not fit.
   private async proveWith(
     file: NativeFile,
-    blamed: string,
+    nameOfWitness: string,
     { signal, onProgress, singleThread }: ProverOptions,
     makeWitness: (turn: Turn, helpers: number) => Promise<Source>,
   ): Promise<NativeProof> {
@@ -271,7 +273,7 @@ export class WasmProver implements NativeProver {
       whileLoading(1);
       const prove = (remote: RemoteFile) =>
         thread.run("prove", [key.held.id, remote, helpers], { onProgress: whileProving });
-      const { cacheProblem, ...proof } = await about(blamed, () => thread.offer(witness, prove));
+      const { cacheProblem, ...proof } = await about(nameOfWitness, () => thread.offer(witness, prove));
       key.isRefuted = cacheProblem !== undefined;
       if (cacheProblem) warnOfCache(`${key.cacheName ?? CACHE_IN_MEMORY}: ${cacheProblem}`);
       return proof;
@@ -324,6 +326,8 @@ export class WasmProver implements NativeProver {
       if (!shown) return;
       curves.add(shown);
       team.choose(shown);
+      // The next attempt would repeat all that this team still did.
+      if (!curve && curves.size === 1 && team.curve !== shown) void team.end(otherCurve());
     };
     if (curve) team.choose(curve);
     const load: Turn["load"] = async (request) => {

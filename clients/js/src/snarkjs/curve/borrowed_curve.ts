@@ -34,6 +34,7 @@ export async function lenderOf(load: () => Promise<Finder>, cores?: number): Pro
     return {
       buildAtOnce: (threaded) => (cores ? withThreads(curve, threaded, cores) : curve),
       buildThreaded: () => copy.buildBn128(),
+      buildSecondCurve: () => copy.buildBls12381(),
     };
   } catch {
     return undefined; // The proof that waits for this does not need the curve.

@@ -27,6 +27,8 @@ export interface Ffjavascript {
   buildAtOnce(threaded: () => Promise<Curve>): Curve;
   /** ffjavascript's buildBn128(), which reads the variable before it returns, and later writes its curve there. */
   buildThreaded(): Promise<Curve>;
+  /** ffjavascript's buildBls12381(). */
+  buildSecondCurve(): Promise<Curve>;
 }
 
 /** Where a platform gets such a copy. */
@@ -89,6 +91,12 @@ async function loadLender(): Promise<void> {
   const { hasFfjavascript } = state;
   state.lender = await keepingRealCurve(lenders.loadBundled);
   if (!state.lender) state.hasFfjavascript = hasFfjavascript; // The failed attempt may have written the variable.
+}
+
+/** Returns the application's ffjavascript, if it has one that can be found. */
+export async function applicationsLender(): Promise<Ffjavascript | undefined> {
+  await (state.loading ??= withPatience(loadLender()));
+  return findLender();
 }
 
 /** A proof does not wait forever for a download that it does not need itself. */

@@ -3,6 +3,7 @@ import { BLS12_381, type CurveParameters } from "../../base/curves.js";
 import { needsSnarkjs } from "../../base/errors.js";
 import type { Untyped } from "../../base/types.js";
 import { findSnarkjs } from "../original.js";
+import { applicationsLender, keepingRealCurve } from "./global_curve.js";
 import { Field } from "./montgomery.js";
 
 const { name, q, r } = BLS12_381;
@@ -18,9 +19,15 @@ const placeholder = {
     if (globals.curve_bls12381 === placeholder) globals.curve_bls12381 = null;
   },
   then(resolve: (curve: unknown) => void, reject: (error: unknown) => void): void {
-    secondCurve().then(resolve, reject);
+    buildForFfjavascript().then(resolve, reject);
   },
 };
+
+async function buildForFfjavascript(): Promise<unknown> {
+  await placeholder.terminate();
+  const lender = await applicationsLender();
+  return lender ? keepingRealCurve(lender.buildSecondCurve) : secondCurve();
+}
 
 /** Afterwards, globalThis.curve_bls12381.terminate() works if `used` is that curve. */
 export function offerSecondCurve(used: CurveParameters): void {

@@ -42,8 +42,9 @@ class BellmanReader {
       return std::exchange(rest_, rest_.subspan(base::to_size(size))).first(base::to_size(size));
     }
     return invalid_parameters(fmt::format(
-        "file has {} bytes left for {}, want {}: it is incomplete, or not in the format of bellman",
-        rest_.size(), name, size));
+        "file has {} bytes left for {}, want {}: it is incomplete, for another curve than {}, or "
+        "not in the format of bellman",
+        rest_.size(), name, size, curve_constants::kTitle));
   }
 
   base::Result<std::uint32_t> take_length(std::string_view name) {
