@@ -84,13 +84,13 @@ endforeach()
 
 # The commands for Node: zkp-commands.wasm, and emscripten's code for its threads in zkp-commands.cjs.
 file(GLOB sources CONFIGURE_DEPENDS src/apps/zkp/*.cpp)
-list(FILTER sources INCLUDE REGEX "/(main_wasm|audit_|calldata|ceremony|curve_|file|key_|powersoftau_|prepare_|\
+list(FILTER sources INCLUDE REGEX "/(main_wasm|audit_|calldata|ceremony|curve_|export_|file|key_|powersoftau_|prepare_|\
 proof_system_|r1cs_|references|setup_|witness_|wtns_|zkey_)[a-z_]*\\.cpp$")
 add_executable(zkp-commands ${sources})
 set_target_properties(zkp-commands PROPERTIES SUFFIX .cjs RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 target_compile_options(zkp-commands PRIVATE ${ZKP_QUICK})
 zkp_precompile(zkp-commands)
-zkp_targets(modules cli/command cli/node prover/per_curve/tools)
+zkp_targets(modules cli/command cli/node prover/chains prover/per_curve/tools)
 list(TRANSFORM ZKP_CURVES PREPEND zkp_simd128_ OUTPUT_VARIABLE kernels)
 target_link_libraries(zkp-commands PRIVATE zkp_simd128 ${kernels} ${modules})
 target_link_options(zkp-commands PRIVATE -Wl,--whole-archive,$<TARGET_FILE:zkp_cli_node>,--no-whole-archive

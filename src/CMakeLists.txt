@@ -89,11 +89,12 @@ zkp_module(prover/systems/plonk PER_CURVE DEPS prover/systems/plonkish)
 zkp_module(prover/systems/fflonk PER_CURVE DEPS prover/systems/plonkish)
 zkp_module(prover/per_curve PER_CURVE DEPS prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk prover/witness)
 zkp_module(prover/engine DEPS prover/per_curve)
-set_source_files_properties(prover/engine/curves.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+zkp_module(prover/chains PER_CURVE DEPS prover/engine)
+set_source_files_properties(prover/engine/curves.cpp prover/chains/encoder_for.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # The prover for other programs. cmake/libraries.cmake makes libraries of these, and of bindings/node.
 zkp_module(bindings DEPS files prover/engine)
-zkp_module(bindings/c DEPS bindings)
+zkp_module(bindings/c DEPS bindings prover/chains)
 target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 zkp_module(cli/output_files DEPS files)
 if(NOT EMSCRIPTEN)
@@ -270,7 +271,7 @@ zkp_module(cli/doctor DEPS cli/client TEST_DEPS network/http)
 # Without gRPC and databases, so that it starts quickly: see docs/decisions/0024.
 zkp_program(zkp
   DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/per_curve/bench
-       prover/per_curve/tools)
+       prover/per_curve/tools prover/chains)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

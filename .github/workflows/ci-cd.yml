@@ -56,7 +56,7 @@ jobs:
             run: >-
               scripts/ci unit release && scripts/ci build release benchmarks && scripts/ci noble &&
               scripts/ci clients && scripts/ci browsers &&
-              scripts/ci clients systems && scripts/ci dashboard && scripts/ci guides
+              scripts/ci clients systems && scripts/ci dashboard && scripts/ci guides && scripts/ci chains
           - name: cluster
             groups: deployments operations
             run: >-

@@ -18,6 +18,7 @@ navigation:
     library: docs/guides/library.md
     http: docs/guides/http.md
     solidity: docs/guides/solidity.md
+    chains: docs/guides/chains.md
     private-proving: docs/guides/private-proving.md
     from-snarkjs: docs/guides/from-snarkjs.md
     from-rapidsnark: docs/guides/from-rapidsnark.md

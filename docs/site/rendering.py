@@ -29,7 +29,9 @@ class _Renderer(RendererHTML):
         return f'<pre tabindex="0"><code>{html.escape(tokens[index].content)}</code></pre>\n'
 
     def fence(self, tokens, index, options, env):
-        lexer = pygments.lexers.get_lexer_by_name(tokens[index].info or "text")
+        language = tokens[index].info or "text"
+        # Pygments does not know the languages of these chains, which look like Rust.
+        lexer = pygments.lexers.get_lexer_by_name("rust" if language in ("aiken", "move", "tolk") else language)
         code = pygments.highlight(tokens[index].content, lexer, pygments.formatters.HtmlFormatter(nowrap=True))
         return f'<pre tabindex="0"><code>{code}</code></pre>\n'
 

@@ -9,6 +9,7 @@ import { checkContracts } from "./bls12_381/contracts.mjs";
 import { onCurve, R, replaced } from "./bls12_381/curve.mjs";
 import { checkNetwork } from "./bls12_381/network.mjs";
 import { checkMixtures, checkSubgroups } from "./bls12_381/refusals.mjs";
+import { checkChains } from "./chains.mjs";
 import { fromFile, powersOfTau, proven, rounds, signals, sums } from "./shapes.mjs";
 import { check, file, runChecks, zkp, zkpOk } from "./tools.mjs";
 
@@ -45,5 +46,6 @@ await runChecks("bls12_381", async () => {
   await checkSubgroups();
   await checkMixtures();
   await checkContracts(ptau);
+  await checkChains();
   await checkNetwork();
 });

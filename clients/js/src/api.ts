@@ -15,6 +15,8 @@ import { calculate, check, debug, exportJson } from "./snarkjs/wtns.js";
 export type { BatchOptions, Outcome, ProofRequest } from "./network/batch.js";
 export { Client } from "./network/client.js";
 export type { DeletedCircuit, RegisterOptions } from "./network/client.js";
+export { exportFor } from "./provers/chains.js";
+export type { ExportedKey, ExportedProof, ExportTarget } from "./provers/chains.js";
 export { curves } from "./snarkjs/curve/curves.js";
 export { ZkpError } from "./base/errors.js";
 export type { InputError, Reason, Subject } from "./base/errors.js";

@@ -4,7 +4,11 @@
 
 namespace zkp::apps {
 
-base::Result<std::string> calldata_of(const Json& answer) {
+bool is_task(const Json& answer) {
+  return answer.contains("task_id") || answer.contains("result") || answer.contains("proof");
+}
+
+base::Result<statement::Proof> proof_in_task(const Json& answer) {
   const Json& inner = member_at(answer, "result");
   const Json& result = inner.is_null() ? answer : inner;
   const Json &proof = member_at(result, "proof"), &signals = member_at(result, "public_signals");
@@ -13,7 +17,11 @@ base::Result<std::string> calldata_of(const Json& answer) {
     return base::Error{base::ErrorCode::invalid_argument,
                        "there is no proof" + (status.empty() ? "" : ": the task is " + status)};
   }
-  const statement::Proof texts{proof.dump(), signals.dump()};
+  return statement::Proof{proof.dump(), signals.dump()};
+}
+
+base::Result<std::string> calldata_of(const Json& answer) {
+  ZKP_TRY(const statement::Proof texts, proof_in_task(answer));
   return prover::engine::system_of_json(texts.proof_json).solidity_calldata(texts);
 }
 

@@ -4,11 +4,18 @@
 
 #include "base/result.h"
 #include "cli/output/answer.h"
+#include "statement/statement.h"
 
 namespace zkp::apps {
 
-// Returns the arguments of the Solidity verifier, as snarkjs prints them. `answer` is a task or its
-// result. Fails with invalid_argument if that lacks `proof` or `public_signals`.
+// Returns whether a file holds a network's answer, which is a task or its result.
+bool is_task(const Json& answer);
+
+// Returns the proof in such an answer. Fails with invalid_argument if that lacks `proof` or
+// `public_signals`.
+base::Result<statement::Proof> proof_in_task(const Json& answer);
+
+// Returns the arguments of the Solidity verifier for that proof, as snarkjs prints them.
 base::Result<std::string> calldata_of(const Json& answer);
 
 }  // namespace zkp::apps

@@ -18,6 +18,7 @@ void add_powersoftau_commands(CLI::App& app, Chosen& chosen);
 void add_r1cs_commands(CLI::App& app, Chosen& chosen);
 void add_file_commands(CLI::App& app, Chosen& chosen);
 void add_audit_command(CLI::App& app, Chosen& chosen);
+void add_export_command(CLI::App& app, Chosen& chosen);
 
 // Adds the commands that work on local files. The WebAssembly build has only these.
 inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
@@ -28,8 +29,9 @@ inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
   add_r1cs_commands(app, chosen);
   add_file_commands(app, chosen);
   add_audit_command(app, chosen);
-  for (const char* name :
-       {"groth16", "plonk", "fflonk", "zkey", "wtns", "powersoftau", "r1cs", "file", "audit"}) {
+  add_export_command(app, chosen);
+  for (const char* name : {"groth16", "plonk", "fflonk", "zkey", "wtns", "powersoftau", "r1cs",
+                           "file", "audit", "export"}) {
     add_report_option(*app.get_subcommand(name));
   }
 }

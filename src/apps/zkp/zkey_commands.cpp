@@ -58,9 +58,7 @@ struct CalldataArguments {
 base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
   ZKP_TRY(const auto first, UserFile::open_json(arguments.first, base::Subject::public_signals));
   const Json answer = Json::parse(first.text(), nullptr, false);
-  if (answer.contains("task_id") || answer.contains("result") || answer.contains("proof")) {
-    return calldata_of(answer);
-  }
+  if (is_task(answer)) return calldata_of(answer);
   const auto second = UserFile::open_json(arguments.proof, base::Subject::proof);
   const prover::Curve& curve = engine::curve_of_json(second.ok() ? second->text() : "");
   ZKP_CHECK(about_file(arguments.first, curve.normalize_public_signals(first.text())));

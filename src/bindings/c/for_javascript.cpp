@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "bindings/c/handles.h"
+#include "prover/chains/export.h"
 
 namespace zkp::bindings {
 namespace {
@@ -75,6 +78,27 @@ zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void
     const zkp::statement::Proof proof{std::string(text_view(proof_json, proof_size)),
                                       std::string(text_view(public_json, public_size))};
     return engine::system_of_json(proof.proof_json).solidity_calldata(proof);
+  });
+}
+
+zkp_error* zkp_js_export(const void* target_name, size_t name_size, const void* key_json,
+                         size_t key_size, const void* proof_json, size_t proof_size,
+                         const void* public_json, size_t public_size, zkp_buffer** json) {
+  return call_for_text(json, [&]() -> Text {
+    namespace chains = zkp::prover::chains;
+    ZKP_TRY(const auto target, chains::target_named(text_view(target_name, name_size)));
+    chains::Documents documents;
+    if (key_size > 0) documents.verification_key = text_view(key_json, key_size);
+    if (proof_size > 0 || key_size == 0) {
+      documents.proof = {std::string(text_view(proof_json, proof_size)),
+                         std::string(text_view(public_json, public_size))};
+    }
+    ZKP_TRY(const auto options, default_options());
+    ZKP_TRY(const auto exported,
+            chains::export_for(
+                target, documents,
+                {.kernels = options.kernels, .random = options.random, .is_for_one_proof = true}));
+    return exported.dump();
   });
 }
 

@@ -23,6 +23,12 @@ ZKP_FOR_JAVASCRIPT(zkp_js_calldata)
 zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void* public_json,
                            size_t public_size, zkp_buffer** calldata);
 
+// Outputs the JSON of prover/chains/export.h. Either the key or the proof may be empty.
+ZKP_FOR_JAVASCRIPT(zkp_js_export)
+zkp_error* zkp_js_export(const void* target_name, size_t name_size, const void* key_json,
+                         size_t key_size, const void* proof_json, size_t proof_size,
+                         const void* public_json, size_t public_size, zkp_buffer** json);
+
 // Fails unless a Groth16 proof and its public signals are well-formed. The output is empty.
 ZKP_FOR_JAVASCRIPT(zkp_js_check_proof)
 zkp_error* zkp_js_check_proof(const void* proof_json, size_t proof_size, const void* public_json,

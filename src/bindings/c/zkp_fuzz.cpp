@@ -65,6 +65,12 @@ void calculate(std::string_view wasm, std::string_view inputs, const zkp_job* jo
 }
 
 void verify(std::string_view key, std::string_view proof, std::string_view signals) {
+  for (const std::size_t key_size : {key.size(), std::size_t{0}}) {
+    zkp_buffer* exported = nullptr;
+    succeeds(zkp_js_export("sui", 3, key.data(), key_size, proof.data(), proof.size(),
+                           signals.data(), signals.size(), &exported));
+    zkp_buffer_free(exported);
+  }
   zkp_verifier* verifier = nullptr;
   if (!succeeds(zkp_verifier_from_memory(key.data(), key.size(), &verifier))) return;
   succeeds(zkp_verify(verifier, proof.data(), proof.size(), signals.data(), signals.size()));

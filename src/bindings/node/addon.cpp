@@ -18,7 +18,7 @@ namespace zkp::bindings::node {
 namespace {
 
 // Increment this when the functions change: the addon and its client are in different packages.
-constexpr std::uint32_t kInterfaceVersion = 6;
+constexpr std::uint32_t kInterfaceVersion = 7;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
@@ -364,6 +364,7 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<verify>("verify"),
       method<with_ranges<zkp_js_verification_key, 1>>("zkp_js_verification_key"),
       method<with_ranges<zkp_js_calldata, 2>>("zkp_js_calldata"),
+      method<with_ranges<zkp_js_export, 4>>("zkp_js_export"),
       method<with_ranges<zkp_js_check_proof, 2>>("zkp_js_check_proof"),
       method<with_ranges<zkp_js_judge_key, 1>>("zkp_js_judge_key"),
       method<with_ranges<zkp_js_judge_zkey, 2>>("zkp_js_judge_zkey"),

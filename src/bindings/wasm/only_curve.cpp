@@ -1,12 +1,19 @@
-// Replaces prover/engine/curves.cpp, so that a module contains the code of only one curve.
+// Replaces prover/engine/curves.cpp and prover/chains/encoder_for.cpp, so that a module contains
+// the code of only one curve.
+#include "prover/chains/encoder.h"
+#include "prover/curves/all_curves.h"
 #include "prover/engine/systems.h"
 #include "prover/per_curve/this_curve.h"
 
-namespace zkp::prover::engine {
+namespace zkp::prover {
 
-std::span<const Curve* const> curves() {
+std::span<const Curve* const> engine::curves() {
   static const Curve* const only = &this_curve();
   return {&only, 1};
 }
 
-}  // namespace zkp::prover::engine
+const chains::Encoder& chains::encoder_for(const Curve& /*curve*/) {
+  return implementation<Encoder, CurveId::ZKP_CURVE>();
+}
+
+}  // namespace zkp::prover

@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 #include "base/secret.h"
-#include "prover/ceremony/point_sign.h"
+#include "prover/formats/point_sign.h"
 
 namespace zkp::prover::ceremony::inline ZKP_CURVE {
 namespace {
@@ -50,7 +50,7 @@ curve::AffinePoint<Params> draw_curve_point(ChaCha& generator) {
     typename Params::Coordinate x;
     draw(generator, x);
     const bool negative = (generator.next_u32() & 1) != 0;
-    if (const auto point = point_with_x<Params>(x, negative)) return *point;
+    if (const auto point = formats::point_with_x<Params>(x, negative)) return *point;
   }
 }
 

@@ -59,7 +59,7 @@ export interface NativeProver {
 
 /** See src/bindings/c/for_javascript.h. */
 export type LibraryFunction =
-  `zkp_js_${"verification_key" | "calldata" | "check_proof" | "judge_key" | "judge_zkey" | "split" | "combine"}`;
+  `zkp_js_${"verification_key" | "calldata" | "export" | "check_proof" | "judge_key" | "judge_zkey" | "split" | "combine"}`;
 
 /**
  * The short calls of libzkp, in this process. What the library refuses fails with the code `native`. `curve` is that of the

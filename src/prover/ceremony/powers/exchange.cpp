@@ -7,9 +7,9 @@
 
 #include "base/size.h"
 #include "prover/ceremony/first_challenge.h"
-#include "prover/ceremony/point_sign.h"
 #include "prover/ceremony/powers_sections.h"
 #include "prover/curve/subgroup.h"
+#include "prover/formats/point_sign.h"
 #include "prover/parallel/loops.h"
 
 namespace zkp::prover::ceremony::powers::inline ZKP_CURVE {
@@ -37,7 +37,7 @@ const char* decode_point(const std::uint8_t* bytes, Form form, AffinePoint<Param
   std::copy_n(bytes, x.size(), x.begin());
   x[0] &= kNegativeFlag - 1;
   if (!read_coordinate(x.data(), point.x)) return kTooLarge;
-  const auto found = point_with_x<Params>(point.x, (bytes[0] & kNegativeFlag) != 0);
+  const auto found = formats::point_with_x<Params>(point.x, (bytes[0] & kNegativeFlag) != 0);
   if (found) point = *found;
   return found ? nullptr : kOffCurve;
 }
@@ -78,7 +78,7 @@ base::Bytes encode(std::span<const AffinePoint<Params>> points, Form form) {
     if (form == Form::uncompressed) continue;
     bytes.resize(at + size);
     if (point.is_infinity()) bytes[at] |= kInfinityFlag;
-    if (is_negative(point.y)) bytes[at] |= kNegativeFlag;
+    if (formats::is_negative(point.y)) bytes[at] |= kNegativeFlag;
   }
   return bytes;
 }

@@ -6,7 +6,7 @@ import type { LibraryFunction, NativeProof } from "../../base/platform.js";
 import { findNativeFile, isInUsualPlace, NATIVE_PACKAGE } from "./native_package.js";
 import { optionalRequire } from "./packages.js";
 
-const INTERFACE_VERSION = 6;
+const INTERFACE_VERSION = 7;
 
 /** Stands for something in the memory of the addon. */
 export interface Handle<Kind extends string = string> {

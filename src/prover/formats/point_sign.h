@@ -5,8 +5,8 @@
 #include "prover/curve/point.h"
 #include "prover/field/square_root.h"
 
-// How ceremonies tell the two points with the same x apart.
-namespace zkp::prover::ceremony::inline ZKP_CURVE {
+// Tells the two points with the same x apart, for compressed points and for hashing to a curve.
+namespace zkp::prover::formats::inline ZKP_CURVE {
 
 // Returns whether value > (q - 1) / 2. For Fq2, the coordinate of u decides, unless it is 0.
 inline bool is_negative(const field::Fq& value) {
@@ -26,4 +26,4 @@ std::optional<curve::AffinePoint<Params>> point_with_x(const typename Params::Co
   return curve::AffinePoint<Params>{x, is_negative(*y) == negative ? *y : -*y};
 }
 
-}  // namespace zkp::prover::ceremony::inline ZKP_CURVE
+}  // namespace zkp::prover::formats::inline ZKP_CURVE

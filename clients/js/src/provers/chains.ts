@@ -1,0 +1,74 @@
+// Groth16 keys and proofs in the bytes of other chains. docs/guides/chains.md describes the bytes.
+import { hexToBytes } from "@noble/hashes/utils.js";
+
+import { BN254, curveNamed, curveOf } from "../base/curves.js";
+import { blamed, unknownCurve } from "../base/errors.js";
+import { platform, type Report } from "../base/platform.js";
+import type { Groth16Proof, Logger, PublicSignals, Untyped, VerificationKey } from "../base/types.js";
+import { flawsOfVerificationKey, warnOfKey } from "./flaws.js";
+import { withDecimals } from "./verify.js";
+import { zkp } from "./zkp.js";
+
+export type ExportTarget = "solana" | "arkworks" | "sui" | "aptos" | "ton" | "cardano";
+
+interface KeyToExport {
+  verificationKey: VerificationKey;
+}
+
+/** The result of `groth16.fullProve` is such an object. */
+interface ProofToExport {
+  proof: Groth16Proof;
+  publicSignals: PublicSignals;
+}
+
+/** In each part of an export, `bytes` is the whole part, and the other members are its pieces. */
+export interface ExportedKey {
+  verificationKey: Record<"bytes" | "alpha" | "beta" | "gamma" | "delta", Uint8Array> & { ic: Uint8Array[] };
+}
+
+export interface ExportedProof {
+  proof: Record<"bytes" | "a" | "b" | "c", Uint8Array>;
+  publicSignals: { bytes: Uint8Array; values: Uint8Array[] };
+}
+
+const withBytes = (part: Record<string, string | string[]>): Untyped =>
+  Object.fromEntries(Object.entries(part).map(([name, hex]) => [name, Array.isArray(hex) ? hex.map(hexToBytes) : hexToBytes(hex)]));
+
+const textOf = (value: unknown): Uint8Array => new TextEncoder().encode(value ? JSON.stringify(withDecimals(value)) : "");
+
+/** Returns the object that `zkp export` prints. It comes from the library, or else from the program. */
+async function exportAsJson(target: string, given: Partial<KeyToExport & ProofToExport>, logger?: Logger | null): Promise<Untyped> {
+  const { verificationKey: key, proof, publicSignals } = given;
+  const first: Untyped = key ?? proof;
+  if (!curveNamed(first.curve ?? BN254.name)) throw unknownCurve(`"${first.curve}"`, key ? "verification_key" : "proof");
+  const texts = [key, proof, publicSignals].map(textOf);
+  const library = await platform().findLibrary();
+  if (!library) {
+    const names = ["the verification key", "the proof", "the signals"];
+    const files = texts.map((input, i) => ({ input, name: names[i] })).filter(({ input }) => input.length > 0);
+    return ((await zkp(["export", `--for=${target}`, ...files], logger)) as Report & { export: object }).export;
+  }
+  const json = await library.call("zkp_js_export", [new TextEncoder().encode(target), ...texts], curveOf(first));
+  if (key) warnOfKey((await flawsOfVerificationKey(withDecimals(key))) ?? [], logger);
+  return JSON.parse(new TextDecoder().decode(json));
+}
+
+/** Exports a verification key, a proof with its public signals, or all three. With its key, a proof is verified first. */
+export function exportFor(target: ExportTarget, given: KeyToExport & ProofToExport, logger?: Logger | null): Promise<ExportedKey & ExportedProof>;
+export function exportFor(target: ExportTarget, given: KeyToExport, logger?: Logger | null): Promise<ExportedKey>;
+export function exportFor(target: ExportTarget, given: ProofToExport, logger?: Logger | null): Promise<ExportedProof>;
+export async function exportFor(
+  target: ExportTarget,
+  given: Partial<KeyToExport & ProofToExport>,
+  logger?: Logger | null,
+): Promise<Partial<ExportedKey & ExportedProof>> {
+  if (!(given?.verificationKey ?? given?.proof) || !given.proof !== !given.publicSignals) {
+    const error = new TypeError("want an object with verificationKey, with proof and publicSignals, or with all three");
+    throw blamed(error, { reason: "wrong_arguments" });
+  }
+  const { verification_key: key, proof, public_signals: signals } = await exportAsJson(String(target), given, logger);
+  return {
+    ...(key && { verificationKey: withBytes(key) }),
+    ...(proof && { proof: withBytes(proof), publicSignals: withBytes(signals) }),
+  };
+}
