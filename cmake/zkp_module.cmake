@@ -71,7 +71,7 @@ function(zkp_for_platform list)
     list(FILTER replaced INCLUDE REGEX "_wasm\\.cpp$")
     list(TRANSFORM replaced REPLACE "_wasm\\.cpp$" ".cpp")
     list(REMOVE_ITEM ${list} ${replaced} "")
-    list(FILTER ${list} EXCLUDE REGEX "(_(avx2fma|avx512ifma|simd128|relaxed)|/kernels|/tables)\\.cpp$")  # see wasm.cmake
+    list(FILTER ${list} EXCLUDE REGEX "(_(avx2fma|avx512f|avx512ifma|simd128|relaxed)|/kernels|/tables)\\.cpp$")  # see wasm.cmake
   else()
     list(FILTER ${list} EXCLUDE REGEX "_(wasm|simd128|relaxed)\\.cpp$")
   endif()

@@ -30,7 +30,12 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
     set(options $<$<CONFIG:Release>:-O2> ${not_unrolled} -mllvm -enable-misched=false)
   endif()
   set_source_files_properties(${avx2fma} PROPERTIES
-    COMPILE_OPTIONS "-mavx2;-mfma;-fno-exceptions;${options}"
+    COMPILE_OPTIONS "-mavx2;-mfma;-mno-avx512f;-fno-exceptions;${options}"
+    SKIP_PRECOMPILE_HEADERS ON)
+  file(GLOB avx512f CONFIGURE_DEPENDS prover/backend/*_avx512f.cpp)
+  # The checks for undefined behaviour take long to compile, and the files of avx2fma have them for the formulas.
+  set_source_files_properties(${avx512f} PROPERTIES
+    COMPILE_OPTIONS "-mavx512f;-mavx512dq;-mfma;-mno-avx512ifma;-fno-exceptions;-fno-sanitize=undefined;${options}"
     SKIP_PRECOMPILE_HEADERS ON)
   file(GLOB avx512ifma CONFIGURE_DEPENDS prover/backend/*_avx512ifma.cpp)
   if(ZKP_EMULATE_IFMA)

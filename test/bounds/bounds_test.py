@@ -58,7 +58,7 @@ def test_gappa_fails_for_limbs_of_53_bits(rounding, minuend):
 @pytest.mark.parametrize(
     ("fault", "proof"),
     [
-        (("halves_avx2fma.h", "_MM_ROUND_TOWARD_ZERO", "_MM_ROUND_NEAREST"), "wide_product"),
+        (("halves_x86.h", "_MM_ROUND_TOWARD_ZERO", "_MM_ROUND_NEAREST"), "wide_product"),
         (("lanes.h", "broadcast(kTop + Step)", "broadcast(kTop - 1)"), "canonical"),
     ],
 )

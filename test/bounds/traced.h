@@ -14,6 +14,7 @@ using __m128i = Traced;
 using __m256i = Traced;
 using __m256d = Traced;
 using __m512i = Traced;
+using __m512d = Traced;
 using v128_t = Traced;
 using __mmask8 = std::uint64_t;
 

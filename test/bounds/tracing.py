@@ -31,9 +31,10 @@ REWRITES = [
         r'__asm__\("local.get %1\\nlocal.get %2\\n(\w+)\.(\w+)\\nlocal.set %0"\s*: "=r"\((\w+)\)\s*: "r"\((\w+)\), "r"\((\w+)\)\);',
         r"\3 = wasm_\1_\2(\4, \5);",
     ),
-    (r"__m256d\{(\w+), \1, \1, \1\}", r"traced::constant(\1)"),
+    (r"__m\d+d\{(\w+)(, \1)+\}", r"traced::constant(\1)"),
     (r"__asm__", "unknown_assembly"),
     (r"_mm256_testz_si256\((\w+), \1\) == 0|wasm_v128_any_true\((\w+)\)", r"traced::any(\1\2)"),
+    (r"return lanes != 0;", "return traced::any(Traced{lanes, lanes});"),
     (r"\b(_mm\d*_\w+|_k\w+_mask8|wasm_\w+)\(", r'traced::Intrinsic{"\1"}('),
 ]
 
@@ -49,7 +50,7 @@ class Trace:
     calls: list[list]  # the name of an intrinsic, and its arguments
 
 
-def trace(curve: str, backend: str, folder: Path, fault: tuple[str, str, str] | None = None) -> list[Trace]:
+def trace(curve: str, backend: str, folder: Path, fault: tuple[str, str, str] | None = None, macros: tuple[str, ...] = ()) -> list[Trace]:
     """`folder` gets the changed headers and the program. `fault` is a file, a text in it, and its replacement."""
     copies = folder / "prover/backend"
     copies.mkdir(parents=True)
@@ -63,7 +64,8 @@ def trace(curve: str, backend: str, folder: Path, fault: tuple[str, str, str] | 
             text = re.sub(pattern, replacement, text)
         (copies / file.name).write_text(text)
     program = folder / "trace"
-    options = [f"-D{macro}" for macro in (f"ZKP_CURVE={curve}", *MACROS[backend])] + [f"-I{path}" for path in (folder, HERE, SOURCE)]
+    options = [f"-D{macro}" for macro in (f"ZKP_CURVE={curve}", *MACROS[backend], *macros)]
+    options += [f"-I{path}" for path in (folder, HERE, SOURCE)]
     subprocess.run(["clang++-19", "-std=c++20", *options, HERE / "trace.cpp", "-o", program], check=True)
     lines = subprocess.run([program], check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines()
     return [Trace(**json.loads(line)) for line in lines]

@@ -72,7 +72,7 @@ export async function checkFiles({ verificationKey, proof, publicSignals }) {
   await check("zkp verifies snarkjs' proof", () => {
     assert.ok(zkpVerifies(verificationKey, publicSignals, proof));
   });
-  for (const kernels of ["portable", "adx", "avx2fma", "avx512ifma"]) {
+  for (const kernels of ["portable", "adx", "avx2fma", "avx512f", "avx512ifma"]) {
     const files = ["circuit.zkey", "circuit.wtns", `${kernels}.json`, `${kernels}-public.json`].map(file);
     if (!zkpWithKernels(kernels, "groth16", "prove", ...files)) {
       console.log(`skipped: this CPU lacks what ${kernels} needs`);

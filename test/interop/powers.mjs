@@ -95,7 +95,7 @@ async function checkOtherOutputs() {
     assertSame("our.json", "their.json");
   });
   await check("all kernels write the same powers", () => {
-    for (const name of ["portable", "adx", "avx2fma", "avx512ifma"]) {
+    for (const name of ["portable", "adx", "avx2fma", "avx512f", "avx512ifma"]) {
       if (!zkpWithKernels(name, "powersoftau", "prepare", "phase2", at("full.ptau"), at("our.ptau"))) continue;
       assertSame("our.ptau", "final.ptau");
     }

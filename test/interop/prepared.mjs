@@ -46,7 +46,7 @@ export async function checkPreparedKeys() {
       assert.equal(phases.msm_h + phases.msm_b1, 0);
     });
   }
-  for (const kernels of ["portable", "adx", "avx2fma", "avx512ifma"]) {
+  for (const kernels of ["portable", "adx", "avx2fma", "avx512f", "avx512ifma"]) {
     const result = process.arch === "x64" ? zkpWithKernels(kernels, ...commands[1]) : null;
     if (result) await check(`the same cache works with ${kernels}`, () => expectProof(result));
     else skip(`a prepared key with ${kernels}: this CPU cannot run it`);

@@ -41,9 +41,9 @@ struct AdditionKernel {
               void (*invert)(std::uint64_t* element) noexcept);
 };
 
-extern const AdditionKernel<kFqWords> kAvx2FmaG1Addition, kAvx512IfmaG1Addition, kSimd128G1Addition,
-    kRelaxedG1Addition;
-extern const AdditionKernel<kFq2Words> kAvx2FmaG2Addition, kAvx512IfmaG2Addition,
-    kSimd128G2Addition, kRelaxedG2Addition;
+extern const AdditionKernel<kFqWords> kAvx2FmaG1Addition, kAvx512FG1Addition, kAvx512IfmaG1Addition,
+    kSimd128G1Addition, kRelaxedG1Addition;
+extern const AdditionKernel<kFq2Words> kAvx2FmaG2Addition, kAvx512FG2Addition,
+    kAvx512IfmaG2Addition, kSimd128G2Addition, kRelaxedG2Addition;
 
 }  // namespace zkp::prover::backend::inline ZKP_CURVE

@@ -43,6 +43,9 @@ constexpr std::array kCandidates = {
               [](const CpuFeatures& cpu) { return cpu.avx2fma; },
               "AVX2 and FMA",
               [](const CpuFeatures& cpu) { return cpu.fast_fma; }},
+    Candidate{{"avx512f", Backend::avx512f},
+              [](const CpuFeatures& cpu) { return cpu.avx2fma && cpu.avx512f; },
+              "AVX2, FMA, and AVX-512 F and DQ"},
     Candidate{{"avx512ifma", Backend::avx512ifma},
               [](const CpuFeatures& cpu) { return cpu.avx512ifma; },
               "AVX-512 F, DQ, VBMI2 and IFMA",
@@ -105,13 +108,14 @@ bool is_fused() {
 CpuFeatures detect_cpu() {
 #if defined(__x86_64__)
   __builtin_cpu_init();
-  const bool avx512 = __builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512dq") &&
-                      __builtin_cpu_supports("avx512vbmi2");
+  const bool avx512 = __builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512dq");
   CpuFeatures cpu = {
       .bmi2 = __builtin_cpu_supports("bmi2") != 0,
       .adx = __builtin_cpu_supports("adx") != 0,
       .avx2fma = __builtin_cpu_supports("avx2") && __builtin_cpu_supports("fma"),
-      .avx512ifma = avx512 && __builtin_cpu_supports("avx512ifma"),
+      .avx512f = avx512,
+      .avx512ifma =
+          avx512 && __builtin_cpu_supports("avx512vbmi2") && __builtin_cpu_supports("avx512ifma"),
       .fast_ifma = true,
   };
 #if defined(ZKP_EMULATES_IFMA)  // See emulated/immintrin.h.

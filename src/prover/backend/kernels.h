@@ -9,7 +9,16 @@
 // These functions choose the backend: the implementation of the arithmetic for one instruction set.
 namespace zkp::prover::backend {
 
-enum class Backend : std::uint8_t { portable, arm64, adx, avx2fma, avx512ifma, relaxed, simd128 };
+enum class Backend : std::uint8_t {
+  portable,
+  arm64,
+  adx,
+  avx2fma,
+  avx512f,
+  avx512ifma,
+  relaxed,
+  simd128
+};
 
 // Identifies the kernels of one backend, for any curve; tables.h maps it to their functions. A
 // program chooses the kernels at startup and passes them to every function that needs them. All
@@ -25,6 +34,7 @@ struct CpuFeatures {
   bool adx = false;
   bool avx2fma = false;
   bool fast_fma = false;    // Proofs are faster with AVX2 and FMA than without.
+  bool avx512f = false;     // The CPU has AVX-512 F and DQ.
   bool avx512ifma = false;  // The CPU has AVX-512 F, DQ, VBMI2 and IFMA.
   bool fast_ifma = false;   // IFMA is not emulated, as it is in some test builds.
   bool fused = false;       // The multiply-add of WebAssembly's relaxed SIMD rounds only once.

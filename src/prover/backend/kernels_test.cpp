@@ -273,6 +273,7 @@ constexpr CpuFeatures kEverything = {.arm64 = true,
                                      .adx = true,
                                      .avx2fma = true,
                                      .fast_fma = true,
+                                     .avx512f = true,
                                      .avx512ifma = true,
                                      .fast_ifma = true};
 
@@ -284,6 +285,7 @@ TEST(ChooseKernels, TakesTheFastestThatRuns) {
 #if defined(__x86_64__)
   EXPECT_STREQ((*choose_kernels({.avx2fma = true, .fast_fma = true}, ""))->name, "avx2fma");
   EXPECT_STREQ((*choose_kernels({.bmi2 = true, .adx = true, .avx2fma = true}, ""))->name, "adx");
+  EXPECT_STREQ((*choose_kernels({.avx2fma = true, .avx512f = true}, ""))->name, "avx512f");
 #endif
   EXPECT_EQ(*choose_kernels(kEverything, ""), all_kernels().back().kernels);
 }
@@ -321,7 +323,7 @@ TEST(AllKernels, HaveTheKernelsThatTheirInstructionSetMakesFaster) {
   for (const KernelsChoice& choice : all_kernels()) {
     const Kernels& kernels = *choice.kernels;
     const bool ifma = std::string_view(kernels.name) == "avx512ifma";
-    const bool vectors = ifma || std::string_view(kernels.name) == "avx2fma";
+    const bool vectors = std::string_view(kernels.name).starts_with("avx");
     EXPECT_EQ(tables_of(kernels).g1_addition != nullptr, vectors) << kernels.name;
     EXPECT_EQ(tables_of(kernels).g2_addition != nullptr, vectors) << kernels.name;
     EXPECT_EQ(tables_of(kernels).ntt != nullptr, vectors) << kernels.name;

@@ -74,6 +74,6 @@ struct NttKernel {
                             std::size_t count, ElementWords* out);
 };
 
-extern const NttKernel kAvx2FmaNtt, kAvx512IfmaNtt, kRelaxedNtt;
+extern const NttKernel kAvx2FmaNtt, kAvx512FNtt, kAvx512IfmaNtt, kRelaxedNtt;
 
 }  // namespace zkp::prover::backend::inline ZKP_CURVE

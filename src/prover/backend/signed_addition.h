@@ -2,7 +2,7 @@
 
 #include "prover/backend/signed_group.h"
 
-// This header implements AdditionKernel with signed limbs, for AVX2 and FMA. Like Adder, it uses
+// This header implements AdditionKernel with signed limbs, for the FMA of x86. Like Adder, it uses
 // Montgomery's trick. Each pass over the batch is a loop of its own, small enough for the CPU's
 // cache of decoded instructions.
 namespace zkp::prover::backend::inline ZKP_CURVE {
@@ -14,27 +14,32 @@ using Invert = void (*)(std::uint64_t*) noexcept;
   return multiple<1>(computed(a * b));
 }
 
-// Lane i gets the value of lane i ^ Distance.
-template <int Distance>
-ZKP_LANES Small swapped(const Small& value) {
-  constexpr int kOrder = 0b11'10'01'00 ^ (0b01'01'01'01 * Distance);
-  return {limbwise(
-      [&](std::size_t i) { return Doubles{_mm256_permute4x64_pd(value.limb[i].lanes, kOrder)}; })};
-}
+// Holds for each lane the product of some lanes, with and without its own value.
+struct LaneProducts {
+  Small with_own, without_own;
 
-// Inverts the product of all lanes, and multiplies that by the other three lanes.
+  // Multiplies both by with_own of lane (i + Places) % kLanes, and repeats that with Places / 2.
+  template <int Places>
+  ZKP_LANES void take_others() {
+    const Small other{limbwise([&](std::size_t i) { return rotated<Places>(with_own.limb[i]); })};
+    without_own = 2 * Places == kLanes ? other : small_product(without_own, other);
+    with_own = small_product(with_own, other);
+    if constexpr (Places > 1) take_others<Places / 2>();
+  }
+};
+
+// Inverts the product of all lanes, and multiplies that by the other lanes.
 [[gnu::noinline]] Small inverse_of_lanes(const Small& lanes, Invert invert) {
-  const Small pairs = small_product(lanes, swapped<1>(lanes));
-  const Small others = small_product(swapped<1>(lanes), swapped<2>(pairs));
+  LaneProducts products{.with_own = lanes};
+  products.take_others<kLanes / 2>();
   // invert() turns v into (kExcess S)^2 / v, but the inverse for these products is S^2 / v.
   Vector word[kWords];
-  to_canonical_words(
-      digits_of(multiple<kExcess * kExcess>(small_product(pairs, swapped<2>(pairs)))), word);
+  to_canonical_words(digits_of(multiple<kExcess * kExcess>(products.with_own)), word);
   std::uint64_t element[kWords];
   for (std::size_t i = 0; i < kWords; ++i) element[i] = first_lane(word[i]);
   invert(element);
   for (std::size_t i = 0; i < kWords; ++i) word[i] = broadcast(element[i]);
-  return small_product(balanced(digits_of(word)), others);
+  return small_product(balanced(digits_of(word)), products.without_own);
 }
 
 template <std::size_t Degree>

@@ -12,7 +12,7 @@ namespace {
 
 // Keeps the compiler from reordering the steps of a product, which would need more registers.
 ZKP_LANES Doubles pinned(Doubles a) {
-  __asm__ volatile("" : "+x"(a.lanes));
+  __asm__ volatile("" : "+v"(a.lanes));
   return a;
 }
 
@@ -85,13 +85,13 @@ struct ReductionFactors {
   Doubles inverse;
 };
 constexpr ReductionFactors kReductionFactors = [] {
-  const auto vector = [](double x) { return Doubles{__m256d{x, x, x, x}}; };
   ReductionFactors factors{};
   for (std::size_t j = 0; j < kLimbs; ++j) {
-    for (std::size_t i = 0; i < kTop; ++i) factors.fold[i].limb[j] = vector(fold_factor(i).limb[j]);
-    factors.p.limb[j] = vector(kSignedP.limb[j]);
+    for (std::size_t i = 0; i < kTop; ++i)
+      factors.fold[i].limb[j] = constant_doubles(fold_factor(i).limb[j]);
+    factors.p.limb[j] = constant_doubles(kSignedP.limb[j]);
   }
-  factors.inverse = vector(kSignedInverse);
+  factors.inverse = constant_doubles(kSignedInverse);
   return factors;
 }();
 

@@ -3,7 +3,7 @@
 #include "prover/backend/addition_groups.h"
 #include "prover/backend/signed_slopes.h"
 
-// This header loads the points of four additions into signed limbs, and stores their sums.
+// This header loads the points of kLanes additions into signed limbs, and stores their sums.
 namespace zkp::prover::backend::inline ZKP_CURVE {
 namespace {
 
@@ -55,7 +55,7 @@ struct alignas(64) SignedGroup {
     const Mask minus_a = bits_of(at.negate, kNegateA), minus_b = bits_of(at.negate, kNegateB);
     sign = selected(minus_a, all(-1), all(1));
     tangents = {};
-    const Doubles opposite = selected(Mask{minus_a.lanes ^ minus_b.lanes}, all(1), all(0));
+    const Doubles opposite = selected(minus_a ^ minus_b, all(1), all(0));
     Mask doubtful;
     for (std::size_t c = 0; c < Degree; ++c) {
       Words a, b;

@@ -3,7 +3,7 @@
 #include "prover/backend/signed_constants.h"
 
 // This header holds elements of Fq in signed limbs, as doubles, and converts them from and to words.
-// It is for AVX2 and FMA. Callers must hold an ArithmeticMode(kToNearest).
+// It is for the FMA of x86. Callers must hold an ArithmeticMode(kToNearest).
 //
 // Bounds are in the unit U of signed_constants.h. Each operation is exact unless a comment says that
 // it rounds. That depends on the limbs of p, and test/bounds proves it for each curve and reduced
@@ -14,22 +14,7 @@ namespace {
 
 constexpr unsigned kToNearest = _MM_ROUND_NEAREST;
 
-struct Doubles {
-  __m256d lanes;
-};
-ZKP_LANES Doubles all(double value) { return {_mm256_set1_pd(value)}; }
-ZKP_LANES Doubles operator+(Doubles a, Doubles b) { return {_mm256_add_pd(a.lanes, b.lanes)}; }
-ZKP_LANES Doubles operator-(Doubles a, Doubles b) { return {_mm256_sub_pd(a.lanes, b.lanes)}; }
-ZKP_LANES Doubles operator-(Doubles a) { return {_mm256_mul_pd(a.lanes, all(-1).lanes)}; }
-ZKP_LANES Doubles operator*(Doubles a, Doubles b) { return {_mm256_mul_pd(a.lanes, b.lanes)}; }
-// Returns a * b + c.
-ZKP_LANES Doubles fused(Doubles a, Doubles b, Doubles c) {
-  return {_mm256_fmadd_pd(a.lanes, b.lanes, c.lanes)};
-}
-ZKP_LANES Doubles floor_of(Doubles a) { return {_mm256_floor_pd(a.lanes)}; }
-ZKP_LANES Doubles selected(Mask mask, Doubles where_set, Doubles elsewhere) {
-  return {_mm256_blendv_pd(elsewhere.lanes, where_set.lanes, _mm256_castsi256_pd(mask.lanes))};
-}
+ZKP_LANES Doubles operator-(Doubles a) { return a * all(-1); }
 
 // All doubles within kRoom / 2 * U^2 of this one are multiples of kRadix, so sums with it round to those.
 constexpr double kRounder = 0x1.8p52 * kRadix;
@@ -132,15 +117,13 @@ ZKP_LANES Limbs digits_of(const Small& value) {
 ZKP_LANES Limbs digits_of(const Vector (&word)[kWords]) {
   Vector digit[kLimbs];
   split_words<kDigitBits>(word, digit);
-  return limbwise([&](std::size_t i) {
-    return Doubles{_mm256_castsi256_pd((digit[i] | broadcast(kLowBias)).lanes)} - all(kLowUnit);
-  });
+  return limbwise(
+      [&](std::size_t i) { return as_doubles(digit[i] | broadcast(kLowBias)) - all(kLowUnit); });
 }
 ZKP_LANES void to_words(const Limbs& digits, Vector (&word)[kWords]) {
   Vector digit[kLimbs];
   for (std::size_t i = 0; i < kLimbs; ++i) {
-    digit[i] =
-        Vector{_mm256_castpd_si256((digits.limb[i] + all(kLowUnit)).lanes)} - broadcast(kLowBias);
+    digit[i] = as_integers(digits.limb[i] + all(kLowUnit)) - broadcast(kLowBias);
   }
   join_limbs<kDigitBits>(digit, word);
 }

@@ -22,7 +22,7 @@ constexpr unsigned with_sums(unsigned product) {
 constexpr unsigned kMedium = with_sums(kSmall * kInverted);
 constexpr unsigned kSquared = with_sums(kMedium * kMedium);
 
-// Holds one coefficient of the values of four additions: G1 has one such part, and G2 has two.
+// Holds one coefficient of the values of kLanes additions: G1 has one such part, and G2 has two.
 // Each value in a union replaces the one before it.
 struct Part {
   union {

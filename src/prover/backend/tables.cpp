@@ -13,6 +13,8 @@ constexpr std::pair<Backend, KernelTables> kTablesOfBackends[] = {
     {Backend::adx, {kAdxFr, kAdxFq}},
     {Backend::avx2fma,
      {kAvx2FmaFr, kAvx2FmaFq, &kAvx2FmaG1Addition, &kAvx2FmaG2Addition, &kAvx2FmaNtt}},
+    {Backend::avx512f,
+     {kAvx2FmaFr, kAvx2FmaFq, &kAvx512FG1Addition, &kAvx512FG2Addition, &kAvx512FNtt}},
     {Backend::avx512ifma,
      {kAvx512IfmaFr, kAvx512IfmaFq, &kAvx512IfmaG1Addition, &kAvx512IfmaG2Addition, &kAvx512IfmaNtt,
       &kAvx512IfmaPairing}},

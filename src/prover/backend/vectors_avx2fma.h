@@ -56,6 +56,7 @@ ZKP_LANES Vector carry_of(Vector column) {
 
 ZKP_LANES Mask operator&(Mask a, Mask b) { return {_mm256_and_si256(a.lanes, b.lanes)}; }
 ZKP_LANES Mask operator|(Mask a, Mask b) { return {_mm256_or_si256(a.lanes, b.lanes)}; }
+ZKP_LANES Mask operator^(Mask a, Mask b) { return {_mm256_xor_si256(a.lanes, b.lanes)}; }
 ZKP_LANES Mask operator~(Mask a) { return {_mm256_xor_si256(a.lanes, _mm256_set1_epi64x(-1))}; }
 ZKP_LANES Mask equal(Vector a, Vector b) { return {_mm256_cmpeq_epi64(a.lanes, b.lanes)}; }
 ZKP_LANES Mask is_negative(Vector a) {
@@ -83,6 +84,33 @@ ZKP_LANES Vector load(const std::uint64_t* from) {
 }
 ZKP_LANES void store(Vector a, std::uint64_t* to) {
   _mm256_store_si256(reinterpret_cast<__m256i*>(to), a.lanes);
+}
+
+struct Doubles {
+  __m256d lanes;
+};
+constexpr Doubles constant_doubles(double x) { return {__m256d{x, x, x, x}}; }
+ZKP_LANES Doubles all(double value) { return {_mm256_set1_pd(value)}; }
+ZKP_LANES Doubles operator+(Doubles a, Doubles b) { return {_mm256_add_pd(a.lanes, b.lanes)}; }
+ZKP_LANES Doubles operator-(Doubles a, Doubles b) { return {_mm256_sub_pd(a.lanes, b.lanes)}; }
+ZKP_LANES Doubles operator*(Doubles a, Doubles b) { return {_mm256_mul_pd(a.lanes, b.lanes)}; }
+// Returns a * b + c.
+ZKP_LANES Doubles fused(Doubles a, Doubles b, Doubles c) {
+  return {_mm256_fmadd_pd(a.lanes, b.lanes, c.lanes)};
+}
+ZKP_LANES Doubles floor_of(Doubles a) { return {_mm256_floor_pd(a.lanes)}; }
+// These functions keep the bits, and change only the type.
+ZKP_LANES Vector as_integers(Doubles a) { return {_mm256_castpd_si256(a.lanes)}; }
+ZKP_LANES Doubles as_doubles(Vector a) { return {_mm256_castsi256_pd(a.lanes)}; }
+ZKP_LANES Doubles selected(Mask mask, Doubles where_set, Doubles elsewhere) {
+  return {_mm256_blendv_pd(elsewhere.lanes, where_set.lanes, _mm256_castsi256_pd(mask.lanes))};
+}
+// Lane i gets the value of lane (i + Places) % kLanes.
+template <int Places>
+ZKP_LANES Doubles rotated(Doubles a) {
+  constexpr int kOrder = 0b11'10'01'00;
+  return {
+      _mm256_permute4x64_pd(a.lanes, (kOrder >> 2 * Places | kOrder << (8 - 2 * Places)) & 255)};
 }
 
 // These functions transpose Count words at each row(i) to one vector per word, and back.

@@ -1,0 +1,13 @@
+// This file compiles the NTT kernel for AVX-512 without IFMA.
+
+#if defined(__x86_64__)
+
+#include "prover/backend/ntt_lanes.h"
+
+namespace zkp::prover::backend::inline ZKP_CURVE {
+
+const NttKernel kAvx512FNtt = kNttKernel;
+
+}  // namespace zkp::prover::backend::inline ZKP_CURVE
+
+#endif
