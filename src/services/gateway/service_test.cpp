@@ -114,9 +114,10 @@ TEST_F(ServiceTest, CountsRequestsAndTasks) {
 TEST_F(ServiceTest, HasMetricsOfRequestsWhileTheStoreIsUnreachable) {
   const auto store = std::exchange(store_, std::make_unique<network::store::FaultyStore>(*store_));
   start();
-  EXPECT_THAT(client().get("/metrics").body, HasSubstr("zkp_tasks{"));
+  auto client = this->client();  // A request is counted before the next one of its connection.
+  EXPECT_THAT(client.get("/metrics").body, HasSubstr("zkp_tasks{"));
   static_cast<network::store::FaultyStore&>(*store_).cut();
-  const auto reply = client().get("/metrics");
+  const auto reply = client.get("/metrics");
   EXPECT_EQ(reply.status, 200U);
   EXPECT_THAT(reply.body, HasSubstr("zkp_http_requests_total"));
   EXPECT_THAT(reply.body, Not(HasSubstr("zkp_tasks{")));
