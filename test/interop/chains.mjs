@@ -48,6 +48,7 @@ export async function checkChains() {
     assert.deepEqual(exported(proof, key, signals), all);
     assert.deepEqual(exported(written("task.json", task), testFile("product.zkey")), all);
     assert.deepEqual(exported(written("key.gz", gzipSync(readFileSync(testFile("product.zkey")))), file("task.json")), all);
+    assert.deepEqual(exported(key, written("full.json", { proof: read(proof), publicSignals: read(signals) })), all);
     assert.deepEqual({ ...exported(key), ...exported(signals, proof) }, all);
     const run = (files, options) => JSON.parse(spawnSync(resolve(zkpProgram), ["export", "--for=ton", ...files], options).stdout);
     assert.deepEqual(run([], { cwd: join(key, "..") }), all);

@@ -52,12 +52,14 @@ for (const [prover, needs, makeOptions] of [
       zkp.exportFor("ethereum", { verificationKey }),
       zkp.exportFor("sui", { proof }),
       zkp.exportFor("sui", verificationKey),
+      zkp.exportFor("sui", { verification_key: verificationKey, proof, publicSignals }),
+      zkp.exportFor("sui", { verificationKey: "circuit.zkey" }),
     ].map(blame))`;
     assert.deepEqual(resultOf(calls, "", makeOptions()), [
       ...Array(2).fill("unsupported_curve verification_key"),
       "mismatch public_signals",
       "invalid_proof proof",
-      ...Array(3).fill("wrong_arguments"),
+      ...Array(5).fill("wrong_arguments"),
     ]);
   });
 }

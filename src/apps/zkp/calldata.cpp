@@ -11,7 +11,9 @@ bool is_task(const Json& answer) {
 base::Result<statement::Proof> proof_in_task(const Json& answer) {
   const Json& inner = member_at(answer, "result");
   const Json& result = inner.is_null() ? answer : inner;
-  const Json &proof = member_at(result, "proof"), &signals = member_at(result, "public_signals");
+  // JavaScript's fullProve() calls the signals publicSignals.
+  const char* const name = result.contains("publicSignals") ? "publicSignals" : "public_signals";
+  const Json &proof = member_at(result, "proof"), &signals = member_at(result, name);
   if (proof.is_null() || signals.is_null()) {
     const std::string status = text_at(answer, "status");
     return base::Error{base::ErrorCode::invalid_argument,

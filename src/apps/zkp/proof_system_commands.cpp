@@ -187,7 +187,8 @@ base::Status verify_files(const VerifyArguments& arguments, const Environment& e
   const auto [verdict, result] =
       verifier->check({std::string(proof_file.text()), std::string(signals_file.text())});
   // If both files are wrong, report the signals, because they come first on the command line.
-  if (!result.ok()) {
+  // But a proof of the other curve explains why its signals are too large.
+  if (!result.ok() && result.error().reason != base::Reason::unsupported_curve) {
     if (const auto signals = curve.normalize_public_signals(signals_file.text()); !signals.ok()) {
       say_verdict(arguments.system, ProofVerdict::bad_signals);
       return about_file(arguments.public_signals, signals.error());

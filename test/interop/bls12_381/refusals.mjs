@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { productData } from "../like_snarkjs/places.mjs";
 import { check, file, zkp, zkpOk } from "../tools.mjs";
-import { outsideInFile, outsideInJson, replaced, testFile } from "./curve.mjs";
+import { outsideInFile, outsideInJson, R, replaced, testFile } from "./curve.mjs";
 
 const NOT_IN_GROUP = /not in (its|the) (sub)?group|not in G[12]|outside/;
 const [G1, G2] = [2, 4]; // The numbers of a point.
@@ -83,6 +83,7 @@ export async function checkSubgroups() {
 export async function checkMixtures() {
   const [out, more] = [file("refused"), file("refused_too")];
   writeFileSync(file("product.json"), '{"x": 5, "y": 7}');
+  writeFileSync(file("large.json"), `["${R - 1n}"]`);
   await check("an error names the file at fault, if a key is cut off or has a point outside its group", () => {
     writeFileSync(file("cut.zkey"), readFileSync(testFile("product.zkey")).subarray(0, 3000));
     assertRefused(/cut\.zkey: .*incomplete/, "groth16", "prove", file("cut.zkey"), testFile("product.wtns"), out, more);
@@ -102,6 +103,7 @@ export async function checkMixtures() {
         ["zkey", "prepare", one("product.zkey"), "--r1cs", other("product.r1cs"), "--output", out],
         ["zkey", "prepare", one("product.zkey"), "--wasm", other("product.wasm"), "--output", out],
         ["groth16", "verify", one("verification_key.json"), one("public.json"), other("proof.json")],
+        ["groth16", "verify", one("verification_key.json"), file("large.json"), other("proof.json")],
         ["plonk", "verify", one("plonk_verification_key.json"), one("public.json"), other("plonk_proof.json")],
         ["audit", one("product.zkey"), other("verification_key.json")],
         ["audit", one("product.zkey"), other("product.ptau")],

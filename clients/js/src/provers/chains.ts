@@ -53,6 +53,20 @@ async function exportAsJson(target: string, given: Partial<KeyToExport & ProofTo
   return JSON.parse(new TextDecoder().decode(json));
 }
 
+function faultOf(given: Partial<KeyToExport & ProofToExport>): string | undefined {
+  const { verificationKey: key, proof, publicSignals } = given ?? {};
+  if (!(key ?? proof) || !proof !== !publicSignals) {
+    return "want a target, and then an object with verificationKey, with proof and publicSignals, or with all three";
+  }
+  // Without its key, a proof would be exported unverified.
+  const misnamed = Object.keys(given).find((name) => /key|^vk$/i.test(name));
+  if (!key && misnamed) return `want a verification key in verificationKey, got ${misnamed === "verificationKey" ? "nothing" : misnamed}`;
+  if (key && (typeof key !== "object" || ArrayBuffer.isView(key))) {
+    return "want the verification key as an object: parse its JSON, or call zKey.exportVerificationKey() for a .zkey";
+  }
+  return undefined;
+}
+
 /** Exports a verification key, a proof with its public signals, or all three. With its key, a proof is verified first. */
 export function exportFor(target: ExportTarget, given: KeyToExport & ProofToExport, logger?: Logger | null): Promise<ExportedKey & ExportedProof>;
 export function exportFor(target: ExportTarget, given: KeyToExport, logger?: Logger | null): Promise<ExportedKey>;
@@ -62,10 +76,8 @@ export async function exportFor(
   given: Partial<KeyToExport & ProofToExport>,
   logger?: Logger | null,
 ): Promise<Partial<ExportedKey & ExportedProof>> {
-  if (!(given?.verificationKey ?? given?.proof) || !given.proof !== !given.publicSignals) {
-    const error = new TypeError("want an object with verificationKey, with proof and publicSignals, or with all three");
-    throw blamed(error, { reason: "wrong_arguments" });
-  }
+  const fault = faultOf(given);
+  if (fault) throw blamed(new TypeError(fault), { reason: "wrong_arguments" });
   const { verification_key: key, proof, public_signals: signals } = await exportAsJson(String(target), given, logger);
   return {
     ...(key && { verificationKey: withBytes(key) }),
