@@ -197,6 +197,6 @@ try {
     await compare(name, join(kept, name));
   }
 } finally {
-  await globalThis.curve_bn128?.terminate();
+  for (const curve of [globalThis.curve_bn128, globalThis.curve_bls12381]) await curve?.terminate();
   if (!options.folder) rmSync(kept, { recursive: true });
 }
