@@ -28,12 +28,13 @@ function(zkp_archives out)
   set(${out} ${archives} PARENT_SCOPE)
 endfunction()
 
-# zkp_object(OUT MODULE PATTERN): one object file with the module and what it uses of others. Only the symbols that match
+# zkp_object(OUT NAME MODULES PATTERN): libNAME.o, with the modules and what they use of others. Only the symbols that match
 # the pattern remain global, so none can collide with a program's own, or with its versions of templates.
-function(zkp_object out module pattern)
-  zkp_targets(target ${module})
-  zkp_archives(archives ${target})
-  set(object ${PROJECT_BINARY_DIR}/${target}.o)
+function(zkp_object out name modules pattern)
+  zkp_targets(targets ${modules})
+  zkp_archives(archives ${targets})
+  list(TRANSFORM targets REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE whole)
+  set(object ${PROJECT_BINARY_DIR}/lib${name}.o)
   set(cross)
   if(CMAKE_CXX_COMPILER_TARGET)
     set(cross --target=${CMAKE_CXX_COMPILER_TARGET})
@@ -42,26 +43,25 @@ function(zkp_object out module pattern)
   add_custom_command(
     OUTPUT ${object}
     COMMAND ${CMAKE_CXX_COMPILER} ${cross} ${ZKP_LINKER} -r -nostdlib -Wl,--force-group-allocation,--strip-debug -o ${object}
-      -Wl,--whole-archive $<TARGET_FILE:${target}> -Wl,--no-whole-archive,--start-group ${archives} -Wl,--end-group
+      -Wl,--whole-archive ${whole} -Wl,--no-whole-archive,--start-group ${archives} -Wl,--end-group
     COMMAND ${CMAKE_OBJCOPY} --wildcard --keep-global-symbol=${pattern} --keep-global-symbol=___asan_globals_registered
       --remove-section=.llvm_addrsig ${object}
     DEPENDS ${archives}
-    COMMENT "Combining ${module}" VERBATIM)
-  add_custom_target(${target}_object DEPENDS ${object})  # so that its two users do not make it at once
+    COMMENT "Combining the modules of lib${name}" VERBATIM)
+  add_custom_target(zkp_lib${name}_object DEPENDS ${object})  # so that its two users do not make it at once
   set(${out} ${object} PARENT_SCOPE)
 endfunction()
 
-# zkp_library(NAME MODULE PATTERN HEADERS SHARED STATIC): libNAME.so and libNAME.a, as zkp::SHARED and zkp::STATIC.
+# zkp_library(NAME MODULES PATTERN HEADERS SHARED STATIC): libNAME.so and libNAME.a, as zkp::SHARED and zkp::STATIC.
 # HEADERS: their folder below include/.
-function(zkp_library name module pattern headers shared static)
-  zkp_object(object ${module} ${pattern})
-  zkp_targets(module_target ${module})
+function(zkp_library name modules pattern headers shared static)
+  zkp_object(object ${name} "${modules}" ${pattern})
   foreach(kind shared static)
     set(target zkp_lib${name}_${kind})
     string(TOUPPER ${kind} type)
     add_library(${target} ${type} ${object})
     add_library(zkp::${${kind}} ALIAS ${target})
-    add_dependencies(${target} ${module_target}_object)
+    add_dependencies(${target} zkp_lib${name}_object)
     add_dependencies(zkp_libraries ${target})
     set_target_properties(${target} PROPERTIES OUTPUT_NAME ${name} EXPORT_NAME ${${kind}} LINKER_LANGUAGE CXX
       LIBRARY_OUTPUT_DIRECTORY ${output} ARCHIVE_OUTPUT_DIRECTORY ${output} INSTALL_RPATH $ORIGIN/zkp)
@@ -90,7 +90,7 @@ function(zkp_export_only target)
   set_target_properties(${target} PROPERTIES LINK_DEPENDS ${script})
 endfunction()
 
-zkp_library(zkp bindings/c zkp_* "" zkp static)
+zkp_library(zkp "bindings/c;bindings/arithmetic" zkp_* "" zkp static)
 set_target_properties(zkp_libzkp_shared PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION 0)
 zkp_library(rapidsnark bindings/rapidsnark groth16_* /rapidsnark rapidsnark rapidsnark_static)
 

@@ -247,6 +247,37 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_verify(const zkp_verifier* verifier, const ch
                                           size_t proof_size, const char* public_json,
                                           size_t public_size);
 
+/* --- arithmetic ------------------------------------------------------------------------------ */
+
+/* These functions do the costly steps of Groth16 for another prover, such as gnark. They read the
+ * caller's arrays in place, at any alignment. `curve` is "bn254" or "bls12-381". A job limits their
+ * threads and cancels them. After an error, the output is unchanged. The limit of `count` and of
+ * `size` is 2^28.
+ *
+ * A number modulo p is stored in Montgomery form, as in gnark and in a .zkey: the little-endian
+ * integer value * 2^(8 n) mod p of n bytes. A scalar has 32 bytes, and a coordinate 32 on BN254 and
+ * 48 on BLS12-381. A point of G1 is x and then y. In G2, each of the two is a real and then an
+ * imaginary part. Infinity is all zeros. */
+
+/* Writes the point that is the sum of scalars[i] * points[i]. The points must be on the curve. That
+ * is checked only for the sum, so check a key when you load it. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_msm_g1(const char* curve, const void* points,
+                                          const void* scalars, size_t count, const zkp_job* job,
+                                          void* sum);
+ZKP_API ZKP_CHECKED zkp_error* zkp_msm_g2(const char* curve, const void* points,
+                                          const void* scalars, size_t count, const zkp_job* job,
+                                          void* sum);
+
+/* Divides the product of two polynomials by X^size - 1, and drops the remainder. For a witness that
+ * satisfies its constraints, this is Groth16's h = (a b - c) / (X^size - 1).
+ *
+ * `size` is a power of two, and the scalar `root` has that order. `a` and `b` each have `count`
+ * scalars: the values at root^0, root^1 and so on. The values at the other powers are 0. Writes
+ * `size` scalars: the quotient's coefficients, in the order of their bit-reversed indices. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_quotient(const char* curve, const void* a, const void* b,
+                                            size_t count, const void* root, size_t size,
+                                            const zkp_job* job, void* coefficients);
+
 #ifdef __cplusplus
 }
 #endif

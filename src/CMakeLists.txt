@@ -103,6 +103,8 @@ zkp_module(bindings/c DEPS bindings prover/chains)
 target_compile_definitions(zkp_bindings_c PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 zkp_module(cli/output_files DEPS files)
 if(NOT EMSCRIPTEN)
+  zkp_module(prover/arithmetic PER_CURVE DEPS prover/per_curve)  # for other provers
+  zkp_module(bindings/arithmetic EACH_CURVE arithmetic_test DEPS bindings/c prover/arithmetic)
   zkp_module(bindings/rapidsnark DEPS bindings TEST_DEPS bindings/c)
   zkp_program(prover DEPS bindings/rapidsnark cli/output_files)
 endif()
@@ -246,6 +248,7 @@ zkp_files(services/gateway embedded_files.h dashboard_files ${dashboard} /usr/sh
 set(site_program ${PROJECT_SOURCE_DIR}/docs/site/build)
 set(site_folder ${PROJECT_BINARY_DIR}/documentation)
 file(GLOB_RECURSE site_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*)
+file(GLOB client_pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/clients/*/README.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/site/pages.yaml)
 execute_process(COMMAND ${site_program} --files OUTPUT_VARIABLE site COMMAND_ERROR_IS_FATAL ANY)
 string(REGEX MATCHALL "[^\n]+" site "${site}")
@@ -253,7 +256,7 @@ list(TRANSFORM site PREPEND ${site_folder}/)
 add_custom_command(
   OUTPUT ${site}
   COMMAND ${site_program} ${site_folder}
-  DEPENDS ${site_sources} ${dashboard} ${PROJECT_SOURCE_DIR}/api/openapi.yaml ${PROJECT_SOURCE_DIR}/clients/js/README.md
+  DEPENDS ${site_sources} ${dashboard} ${PROJECT_SOURCE_DIR}/api/openapi.yaml ${client_pages}
   COMMENT "Building the documentation" VERBATIM)
 zkp_files(services/gateway embedded_files.h documentation_files ${site})
 

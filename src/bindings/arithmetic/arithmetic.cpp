@@ -1,0 +1,102 @@
+// Implements the functions of zkp.h for other provers. WebAssembly leaves them out.
+#include "prover/arithmetic/arithmetic.h"
+
+#include <bit>
+
+#include <fmt/format.h>
+
+#include "bindings/c/handles.h"
+#include "prover/curves/all_curves.h"
+#include "prover/parallel/threads.h"
+
+namespace zkp::bindings {
+namespace {
+
+using prover::Arithmetic;
+
+base::Error wrong_arguments(std::string message) {
+  return base::Error{base::ErrorCode::invalid_argument, std::move(message)}.with(
+      base::Reason::wrong_arguments);
+}
+
+base::Result<const Arithmetic*> arithmetic_of(const char* curve_name) {
+  ZKP_CHECK(require(curve_name, "curve"));
+  const prover::Curve* const curve = prover::engine::curve_named(curve_name);
+  if (curve != nullptr) return &prover::implementation_for<Arithmetic>(*curve);
+  return base::Error{base::ErrorCode::invalid_argument, "the curve must be bn254 or bls12-381"}
+      .with(base::Reason::unsupported_curve);
+}
+
+base::Status check_length(std::size_t length, const char* name) {
+  if (length <= std::size_t{1} << Arithmetic::kMaxLogSize) return {};
+  return base::Error{
+      base::ErrorCode::too_large,
+      fmt::format("{} is {}, and the limit is 2^{}", name, length, Arithmetic::kMaxLogSize)};
+}
+
+// Wraps the caller's list, which may be null if it is empty.
+base::Result<base::ByteView> list_of(const void* data, std::size_t size_bytes, const char* name) {
+  if (size_bytes != 0) ZKP_CHECK(require(data, name));
+  return base::ByteView{static_cast<const std::uint8_t*>(data), size_bytes};
+}
+
+template <class Step>
+base::Status run_step(const zkp_job* job, const Step& step) {
+  ZKP_TRY(const auto options, options_of(job));
+  return prover::parallel::run_on(options.threads, [&] {
+    return step(prover::Job{options.kernels, options.random, options.stop});
+  });
+}
+
+zkp_error* msm(const char* curve, Arithmetic::Group group, const void* points, const void* scalars,
+               std::size_t count, const zkp_job* job, void* sum) {
+  return call(ZKP_INTERNAL, [&]() -> base::Status {
+    ZKP_TRY(const Arithmetic* const arithmetic, arithmetic_of(curve));
+    ZKP_CHECK(check_length(count, "count"));
+    ZKP_CHECK(require(sum, "sum"));
+    const std::size_t point_bytes = arithmetic->point_bytes(group);
+    Arithmetic::Terms terms;
+    ZKP_TRY(terms.points, list_of(points, count * point_bytes, "points"));
+    ZKP_TRY(terms.scalars, list_of(scalars, count * Arithmetic::kScalarBytes, "scalars"));
+    return run_step(job, [&](const prover::Job& context) {
+      return arithmetic->msm(group, terms, context, {static_cast<std::uint8_t*>(sum), point_bytes});
+    });
+  });
+}
+
+}  // namespace
+}  // namespace zkp::bindings
+
+using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
+
+zkp_error* zkp_msm_g1(const char* curve, const void* points, const void* scalars, size_t count,
+                      const zkp_job* job, void* sum) {
+  return msm(curve, Arithmetic::Group::g1, points, scalars, count, job, sum);
+}
+
+zkp_error* zkp_msm_g2(const char* curve, const void* points, const void* scalars, size_t count,
+                      const zkp_job* job, void* sum) {
+  return msm(curve, Arithmetic::Group::g2, points, scalars, count, job, sum);
+}
+
+zkp_error* zkp_quotient(const char* curve, const void* a, const void* b, size_t count,
+                        const void* root, size_t size, const zkp_job* job, void* coefficients) {
+  return call(ZKP_INTERNAL, [&]() -> zkp::base::Status {
+    constexpr std::size_t kScalar = Arithmetic::kScalarBytes;
+    ZKP_TRY(const Arithmetic* const arithmetic, arithmetic_of(curve));
+    ZKP_CHECK(check_length(size, "size"));
+    if (!std::has_single_bit(size) || size < count) {
+      return wrong_arguments(
+          fmt::format("size is {}, expected a power of two that is at least {}", size, count));
+    }
+    ZKP_CHECK(require(coefficients, "coefficients"));
+    Arithmetic::Factors factors;
+    ZKP_TRY(factors.a, list_of(a, count * kScalar, "a"));
+    ZKP_TRY(factors.b, list_of(b, count * kScalar, "b"));
+    ZKP_TRY(factors.root, list_of(root, kScalar, "root"));
+    return run_step(job, [&](const zkp::prover::Job& context) {
+      return arithmetic->quotient(factors, context,
+                                  {static_cast<std::uint8_t*>(coefficients), size * kScalar});
+    });
+  });
+}

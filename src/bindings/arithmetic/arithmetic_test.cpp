@@ -1,0 +1,159 @@
+// Tests the functions of zkp.h for other provers against the definitions of their results.
+#include <gmock/gmock.h>
+
+#include "bindings/c/test_calls.h"
+#include "prover/curve/testing_points.h"
+#include "prover/per_curve/this_curve.h"
+#include "prover/poly/roots.h"
+
+namespace zkp::bindings::calls {
+namespace {
+
+namespace curve = prover::curve;
+using prover::field::Fr;
+using Scalars = std::vector<Fr>;
+
+const std::string kName(prover::this_curve().name());
+const char* const kCurve = kName.c_str();
+
+Scalars random_scalars(std::size_t count, base::Random& random) {
+  Scalars scalars(count);
+  for (Fr& scalar : scalars) scalar = Fr::random(random);
+  return scalars;
+}
+
+// A copy of a list at an odd address.
+class Misaligned {
+ public:
+  template <class T>
+  explicit Misaligned(const std::vector<T>& list) : bytes_(" ") {
+    bytes_.append(reinterpret_cast<const char*>(list.data()), list.size() * sizeof(T));
+  }
+  operator const void*() const { return bytes_.data() + 1; }
+
+ private:
+  std::string bytes_;
+};
+
+template <class Params>
+void check_msm(decltype(zkp_msm_g1) msm, const curve::AffinePoint<Params>& generator) {
+  base::SeededRandom random(1);
+  const auto choice = curve::colliding_points(generator);
+  for (const std::size_t count : {0U, 1U, 63U, 64U, 5000U}) {
+    Scalars scalars = random_scalars(count, random), by_point(choice.size());
+    std::vector<curve::AffinePoint<Params>> points;
+    for (std::size_t i = 0; i < count; ++i) {
+      if (i % 5 == 4) scalars[i] = Fr::from_u64(i % 3) - Fr::one();
+      points.push_back(choice[(i + 1) % choice.size()]);
+      by_point[(i + 1) % choice.size()] += scalars[i];
+    }
+    auto expected = curve::JacobianPoint<Params>::infinity();
+    for (std::size_t i = 0; i < choice.size(); ++i) {
+      expected = expected + curve::JacobianPoint<Params>::from_affine(choice[i]) * by_point[i];
+    }
+    curve::AffinePoint<Params> sum = generator;
+    EXPECT_EQ(finish(msm(kCurve, Misaligned(points), Misaligned(scalars), count, nullptr, &sum)),
+              ZKP_OK);
+    EXPECT_EQ(sum, expected.to_affine()) << count;
+  }
+}
+
+TEST(Msm, SumsMultiplesInG1) { check_msm(zkp_msm_g1, curve::g1_generator()); }
+TEST(Msm, SumsMultiplesInG2) { check_msm(zkp_msm_g2, curve::g2_generator()); }
+
+TEST(Msm, RefusesWrongArgumentsAndLeavesTheSum) {
+  const curve::G1Affine point = curve::g1_generator();
+  curve::G1Affine sum = point;
+  const Fr one = Fr::one(), modulus{Fr::kModulus};
+  const auto blame = [&](const char* name, const void* points, const Fr* scalars) {
+    const Outcome outcome = finish(zkp_msm_g1(name, points, scalars, 1, nullptr, &sum));
+    EXPECT_EQ(outcome, ZKP_INVALID_ARGUMENT);
+    return outcome.blame;
+  };
+  EXPECT_EQ(blame("bls12-377", &point, &one), "unsupported_curve ");
+  EXPECT_EQ(blame(nullptr, &point, &one), "wrong_arguments ");
+  EXPECT_EQ(blame(kCurve, nullptr, &one), "wrong_arguments ");
+  EXPECT_EQ(blame(kCurve, &point, nullptr), "wrong_arguments ");
+  EXPECT_EQ(blame(kCurve, &point, &modulus), "malformed ");
+  EXPECT_EQ(finish(zkp_msm_g1(kCurve, &point, &one, 1, nullptr, nullptr)), ZKP_INVALID_ARGUMENT);
+  EXPECT_EQ(finish(zkp_msm_g1(kCurve, &point, &one, SIZE_MAX, nullptr, &sum)), ZKP_LIMIT_EXCEEDED);
+  EXPECT_EQ(sum, point);
+}
+
+TEST(Msm, RefusesRandomBytesAsPoints) {
+  base::SeededRandom random(2);
+  for (const std::size_t count : {3U, 3000U}) {
+    base::Bytes points(count * sizeof(curve::G2Affine)), sum(sizeof(curve::G2Affine));
+    random.fill(points);
+    const Scalars scalars = random_scalars(count, random);
+    for (const auto msm : {zkp_msm_g1, zkp_msm_g2}) {
+      EXPECT_EQ(
+          finish(msm(kCurve, points.data(), scalars.data(), count, nullptr, sum.data())).blame,
+          "malformed ");
+    }
+  }
+}
+
+// Returns the value at x of the polynomial with these values at the first of `size` powers of root.
+Fr interpolate(const Scalars& values, const Fr& root, std::size_t size, const Fr& x) {
+  Fr sum = Fr::zero(), power = Fr::one();
+  for (const Fr& value : values) {
+    sum += value * power * (x - power).inverse();
+    power = power * root;
+  }
+  return sum * (x.power(size) - Fr::one()) * Fr::from_u64(size).inverse();
+}
+
+TEST(Quotient, DividesTheProductForAnyRoot) {
+  base::SeededRandom random(3);
+  struct Case {
+    std::size_t log_size, count, exponent;
+  };
+  for (const auto [log_size, count, exponent] :
+       {Case{0, 1, 1}, {1, 2, 1}, {3, 0, 5}, {3, 5, 3}, {7, 128, 127}, {13, 700, 4321}}) {
+    const std::size_t size = std::size_t{1} << log_size;
+    const Fr root = prover::poly::root_of_order(log_size).power(exponent);
+    const Scalars a = random_scalars(count, random), b = random_scalars(count, random);
+    Scalars c(count), h(size, Fr::one());
+    std::ranges::transform(a, b, c.begin(), std::multiplies());
+    ASSERT_EQ(finish(zkp_quotient(kCurve, Misaligned(a), Misaligned(b), count, &root, size, nullptr,
+                                  h.data())),
+              ZKP_OK);
+
+    const Fr x = Fr::random(random);
+    Fr h_at_x = Fr::zero();
+    prover::poly::bit_reverse(h);
+    for (std::size_t i = size; i-- > 0;) h_at_x = h_at_x * x + h[i];
+    const auto at_x = [&](const Scalars& values) { return interpolate(values, root, size, x); };
+    EXPECT_EQ(h_at_x * (x.power(size) - Fr::one()), at_x(a) * at_x(b) - at_x(c)) << log_size;
+  }
+}
+
+TEST(Quotient, RefusesWrongArguments) {
+  const Scalars ones(4, Fr::one()), too_large(4, Fr{Fr::kModulus});
+  const Fr root = prover::poly::root_of_order(2);
+  Scalars h(8);
+  const auto run = [&](const Scalars& b, const Fr& generator, std::size_t size) {
+    return finish(
+        zkp_quotient(kCurve, ones.data(), b.data(), 4, &generator, size, nullptr, h.data()));
+  };
+  EXPECT_EQ(run(ones, root, 4), ZKP_OK);
+  EXPECT_EQ(run(too_large, root, 4).message, "b: a number is not less than r");
+  EXPECT_EQ(run(ones, root.squared(), 4).message, "the root does not have the order 4");
+  EXPECT_EQ(run(ones, root, 8).message, "the root does not have the order 8");
+  for (const std::size_t size : {0U, 2U, 6U})
+    EXPECT_EQ(run(ones, root, size), ZKP_INVALID_ARGUMENT);
+  EXPECT_EQ(run(ones, root, std::size_t{1} << 29), ZKP_LIMIT_EXCEEDED);
+}
+
+TEST(Arithmetic, EndsWithACancelledJob) {
+  const auto job = new_job();
+  zkp_job_cancel(job);
+  Fr one = Fr::one();
+  curve::G1Affine sum{};
+  EXPECT_EQ(finish(zkp_msm_g1(kCurve, &curve::g1_generator(), &one, 1, job, &sum)), ZKP_CANCELLED);
+  EXPECT_EQ(finish(zkp_quotient(kCurve, &one, &one, 1, &one, 1, job, &one)), ZKP_CANCELLED);
+}
+
+}  // namespace
+}  // namespace zkp::bindings::calls
