@@ -1,0 +1,88 @@
+package zkpgnark
+
+// #cgo pkg-config: zkp
+// #include <stdlib.h>
+// #include <zkp.h>
+import "C"
+
+import (
+	"fmt"
+	"runtime"
+	"unsafe"
+)
+
+// library calls libzkp for one curve. gnark-crypto stores scalars and points as libzkp reads them,
+// so slices are passed without a copy.
+type library[Fr, G1, G2 any] struct {
+	curve string
+}
+
+// gnark starts five MSMs at once. A large one keeps at least eight cores busy, so further ones wait
+// for a slot, which saves memory and room in the caches.
+var largeSlots = make(chan struct{}, (runtime.GOMAXPROCS(0)+7)/8)
+
+const largeCount = 1 << 18
+
+func (l library[Fr, G1, G2]) msmG1(points []G1, scalars []Fr) (sum G1, err error) {
+	if len(points) != len(scalars) {
+		return sum, fmt.Errorf("zkpgnark: %d points have %d scalars", len(points), len(scalars))
+	}
+	if len(points) >= largeCount {
+		largeSlots <- struct{}{}
+		defer func() { <-largeSlots }()
+	}
+	err = call(l.curve, func(curve *C.char, job *C.zkp_job) *C.zkp_error {
+		count := C.size_t(len(points))
+		return C.zkp_msm_g1(curve, data(points), data(scalars), count, job, unsafe.Pointer(&sum))
+	})
+	return sum, err
+}
+
+func (l library[Fr, G1, G2]) msmG2(points []G2, scalars []Fr) (sum G2, err error) {
+	if len(points) != len(scalars) {
+		return sum, fmt.Errorf("zkpgnark: %d points have %d scalars", len(points), len(scalars))
+	}
+	if len(points) >= largeCount {
+		largeSlots <- struct{}{}
+		defer func() { <-largeSlots }()
+	}
+	err = call(l.curve, func(curve *C.char, job *C.zkp_job) *C.zkp_error {
+		count := C.size_t(len(points))
+		return C.zkp_msm_g2(curve, data(points), data(scalars), count, job, unsafe.Pointer(&sum))
+	})
+	return sum, err
+}
+
+// quotient writes to h, which has one element for each power of the root.
+func (l library[Fr, G1, G2]) quotient(a, b []Fr, root Fr, h []Fr) error {
+	if len(a) != len(b) {
+		return fmt.Errorf("zkpgnark: a has %d values, and b has %d", len(a), len(b))
+	}
+	return call(l.curve, func(curve *C.char, job *C.zkp_job) *C.zkp_error {
+		count, size := C.size_t(len(a)), C.size_t(len(h))
+		return C.zkp_quotient(curve, data(a), data(b), count, unsafe.Pointer(&root), size, job, data(h))
+	})
+}
+
+func data[T any](list []T) unsafe.Pointer { return unsafe.Pointer(unsafe.SliceData(list)) }
+
+// call runs a function of libzkp on at most GOMAXPROCS threads, which is gnark's own limit.
+func call(curve string, function func(*C.char, *C.zkp_job) *C.zkp_error) error {
+	var job *C.zkp_job
+	if err := toError(C.zkp_job_new(&job)); err != nil {
+		return err
+	}
+	defer C.zkp_job_free(job)
+	C.zkp_job_set_threads(job, C.uint(runtime.GOMAXPROCS(0)))
+	name := C.CString(curve)
+	defer C.free(unsafe.Pointer(name))
+	return toError(function(name, job))
+}
+
+func toError(failure *C.zkp_error) error {
+	if failure == nil {
+		return nil
+	}
+	defer C.zkp_error_free(failure)
+	return fmt.Errorf("zkpgnark: %s", C.GoString(C.zkp_error_message(failure)))
+}
