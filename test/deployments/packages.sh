@@ -67,22 +67,22 @@ node prove.mjs
 npx zkp --version >/dev/null
 echo "ok the npm packages prove in an empty folder"
 
-# loads_its_own FILE FOLDER: all that it loads is in the folder, but for the libraries of C and C++.
-loads_its_own() {
+# needs_only_glibc FILE
+needs_only_glibc() {
   local loaded
-  loaded=$(ldd "$1" | grep -vE 'vdso|ld-linux|lib(c|m|dl|rt|pthread|stdc\+\+|gcc_s)\.so')
-  ! grep -vF "=> $2/" <<<"$loaded" >&2
+  loaded=$(ldd "$1")
+  ! grep -vE 'vdso|ld-linux|lib(c|m|dl|pthread)\.so' <<<"$loaded" >&2
 }
 cpu=$(node -p process.arch)
 addon=$work/node_modules/@zkp-network/linux-$cpu/lib/node
-loads_its_own "$addon/zkp.node" "$addon"
+needs_only_glibc "$addon/zkp.node"
 node -e 'require(process.argv[1])' "$addon/zkp.node"
 [[ -z $(find node_modules/zkp-network -name 'zkp.node*') ]]
-echo "ok the addon loads with the libraries of its package, and the client has none"
+echo "ok the addon needs only glibc, and the client has none"
 
 mkdir library
 tar -xzf "$packages"/libzkp-*-"linux-$cpu.tar.gz" -C library --strip-components=1
-for file in bin/prover lib/libzkp.so lib/librapidsnark.so; do loads_its_own "$work/library/$file" "$work/library"; done
+for file in bin/prover lib/libzkp.so lib/librapidsnark.so; do needs_only_glibc "library/$file"; done
 cat >open.c <<'END'
 #include <zkp.h>
 int main(void) {
@@ -96,3 +96,8 @@ clang-19 open.c "${flags[@]}" "-Wl,-rpath,$work/library/lib" -o open
 library/bin/prover product.zkey product.wtns proof.json public.json
 npx zkp groth16 verify "$top/src/prover/testdata/verification_key.json" public.json proof.json >/dev/null
 echo "ok libzkp works in another folder, with its own libraries"
+
+/usr/bin/python3 -m venv python
+python/bin/pip install --quiet --disable-pip-version-check "$packages"/zkp_network-*_"$(uname -m)".whl
+python/bin/python -c 'import zkp_network; assert zkp_network.prove("product.zkey", "product.wtns").public_signals == ["178"]'
+echo "ok the wheel proves in a new environment"
