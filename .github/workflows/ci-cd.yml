@@ -68,6 +68,9 @@ jobs:
             run: >-
               scripts/ci library && scripts/ci library git && scripts/ci frameworks &&
               for part in quick managers libraries hardhat versions git; do scripts/ci projects "$part"; done
+          - name: languages
+            groups: languages wasm
+            run: scripts/ci languages git
           - name: asan
             groups: sanitizers
             run: scripts/ci unit dev && scripts/ci noble dev && scripts/ci requests
@@ -95,6 +98,12 @@ jobs:
         with:
           groups: test ${{ matrix.groups }}
           cache: ${{ matrix.name }}
+      - run: |
+          micromamba create --yes --prefix /opt/languages --override-channels --channel conda-forge go=1.26 rust=1.95
+          echo /opt/languages/bin >>"$GITHUB_PATH"
+          echo CC=clang-19 >>"$GITHUB_ENV"
+          echo CGO_ENABLED=1 >>"$GITHUB_ENV"
+        if: matrix.name == 'languages'
       - run: ${{ matrix.run }}
         shell: bash  # with pipefail
       - uses: codecov/codecov-action@b9fd7d16f6d7d1b5d2bec1a2887e65ceed900238  # v4.6.0

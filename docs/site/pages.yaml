@@ -14,6 +14,10 @@ navigation:
     troubleshooting: docs/guides/troubleshooting.md
   Your application:
     javascript: clients/js/README.md
+    python: clients/python/README.md
+    go: clients/go/README.md
+    rust: clients/rust/README.md
+    gnark: clients/gnark/README.md
     platforms: docs/guides/platforms.md
     library: docs/guides/library.md
     http: docs/guides/http.md

@@ -1,0 +1,3 @@
+module github.com/zkp-network/zkp-network/clients/go
+
+go 1.22

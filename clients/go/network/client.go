@@ -1,0 +1,128 @@
+// Package network proves circom circuits on a network. It needs neither cgo nor libzkp. Its errors
+// are *zkp.Error, and its warnings go to slog's default logger.
+package network
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"log/slog"
+	"mime/multipart"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"os"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/zkp-network/zkp-network/clients/go/zkp"
+)
+
+// The gateway checks all points of a key before it answers.
+const registrationTimeout = time.Hour
+
+var (
+	visibleText = regexp.MustCompile(`^[!-~]{1,255}$`)
+	// A built-in circuit's sizes are a second part of the path, as in merkle_tree/3,2.
+	circuitName = regexp.MustCompile(`^[A-Za-z][\w.@:-]*(/[\d,]+)?$`)
+)
+
+// Config says how to reach the gateway of a network. Its zero value is for `zkp dev`.
+type Config struct {
+	// URL is by default the variable ZKP_URL, or else http://localhost:8080.
+	URL string
+	// APIKey is by default the variable ZKP_API_KEY.
+	APIKey string
+	// AllowHTTP permits plain HTTP to another machine, because the way is encrypted otherwise.
+	AllowHTTP bool
+	// Retries says how often a request is repeated if it gets no answer, or if the gateway asks for
+	// that. The default is 6, and a negative number means never.
+	Retries int
+	// HTTPClient can bring certificates or a proxy. Its copy follows no redirects.
+	HTTPClient *http.Client
+}
+
+// Client is a connection to a gateway. It is safe for concurrent use.
+type Client struct {
+	url, apiKey string
+	retries     int
+	http        http.Client
+}
+
+// NewClient checks the configuration, but sends nothing.
+func NewClient(config Config) (*Client, error) {
+	c := &Client{
+		url:     strings.TrimRight(cmp.Or(config.URL, os.Getenv("ZKP_URL"), "http://localhost:8080"), "/"),
+		apiKey:  strings.TrimSpace(cmp.Or(config.APIKey, os.Getenv("ZKP_API_KEY"))),
+		retries: cmp.Or(config.Retries, len(pauses)),
+		http:    *cmp.Or(config.HTTPClient, http.DefaultClient),
+	}
+	// A redirect could lead the inputs elsewhere.
+	c.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	parts, err := url.Parse(c.url)
+	if err != nil || (parts.Scheme != "http" && parts.Scheme != "https") || parts.Hostname() == "" || parts.User != nil {
+		return nil, wrongArgument("the URL must begin with https:// or http://, and a host")
+	}
+	address, _ := netip.ParseAddr(parts.Hostname())
+	if parts.Scheme == "http" && !config.AllowHTTP && parts.Hostname() != "localhost" && !address.IsLoopback() {
+		return nil, wrongArgument("others could read the inputs on their way to %s: use https://", parts.Hostname())
+	}
+	if strings.ContainsFunc(c.apiKey, func(r rune) bool { return r < '!' || r > '~' }) {
+		return nil, wrongArgument("the API key has a character that no key has")
+	}
+	return c, nil
+}
+
+// Register registers a circuit, and returns its version, such as "vote@1". The same files get the
+// same version again. They are sent in parts, from their beginnings. progress may be nil.
+func (c *Client) Register(ctx context.Context, name string, wasm, zkey io.ReadSeeker, progress zkp.Progress) (string, error) {
+	path, err := circuitPath(name)
+	if err != nil {
+		return "", err
+	}
+	var answer struct {
+		Circuit     string
+		KeyWarnings []string `json:"key_warnings"`
+	}
+	uploads := []*upload{{kind: "wasm", content: wasm}, {kind: "zkey", content: zkey}}
+	err = c.withUploads(ctx, uploads, progress, func() error {
+		var body bytes.Buffer
+		form := multipart.NewWriter(&body)
+		for _, u := range uploads {
+			_ = form.WriteField(u.kind+"_upload", u.id) // A buffer does not fail.
+		}
+		_ = form.Close()
+		return c.call(ctx, request{
+			method: http.MethodPut, path: path, member: "circuit", timeout: registrationTimeout,
+			contentType: form.FormDataContentType(), body: body.Bytes(),
+		}, &answer)
+	})
+	for _, warning := range answer.KeyWarnings {
+		slog.WarnContext(ctx, warning)
+	}
+	return answer.Circuit, err
+}
+
+// VerificationKey returns the verification key of a circuit, such as the one that a Result names.
+func (c *Client) VerificationKey(ctx context.Context, circuit string) (key json.RawMessage, err error) {
+	path, err := circuitPath(circuit)
+	if err == nil {
+		err = c.call(ctx, request{method: http.MethodGet, path: path + "/verification_key.json", member: "protocol"}, &key)
+	}
+	return key, err
+}
+
+func circuitPath(circuit string) (string, error) {
+	if !circuitName.MatchString(circuit) {
+		return "", wrongArgument("%q cannot be the name of a circuit", circuit)
+	}
+	return "/circuits/" + circuit, nil
+}
+
+func wrongArgument(format string, arguments ...any) error {
+	return &zkp.Error{Code: zkp.CodeInvalidArgument, Reason: zkp.ReasonWrongArguments, Message: fmt.Sprintf(format, arguments...)}
+}

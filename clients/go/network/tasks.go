@@ -1,0 +1,158 @@
+package network
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"github.com/zkp-network/zkp-network/clients/go/internal/encode"
+	"github.com/zkp-network/zkp-network/clients/go/zkp"
+)
+
+// Result is a proof from a network.
+type Result struct {
+	zkp.Result
+	Circuit string `json:"circuit"` // The version that the proof is for, such as "vote@2".
+	TaskID  string `json:"task_id"`
+	Receipt string `json:"receipt,omitempty"` // What the worker has signed, if it signs receipts.
+}
+
+// An Option changes one task.
+type Option func(*submission)
+
+// WithIdempotencyKey gives calls with the same key and arguments the same task, also after a crash.
+func WithIdempotencyKey(key string) Option { return func(s *submission) { s.key = key } }
+
+// WithPriority sets a priority from 0 to 9. The default is 5, and higher ones come first.
+func WithPriority(priority int) Option {
+	return func(s *submission) { s.Options["priority"] = priority }
+}
+
+// WithDeadline makes the network fail the task after this time, even if this process has ended.
+func WithDeadline(after time.Duration) Option {
+	return func(s *submission) { s.Options["deadline_s"] = int((after + time.Second - 1) / time.Second) }
+}
+
+// WithProgress reports the progress of the upload and of the task.
+func WithProgress(progress zkp.Progress) Option { return func(s *submission) { s.progress = progress } }
+
+type submission struct {
+	Circuit  string          `json:"circuit_type"`
+	Inputs   json.RawMessage `json:"inputs,omitempty"`
+	UploadID string          `json:"upload_id,omitempty"`
+	Options  map[string]int  `json:"options,omitempty"`
+	key      string
+	progress zkp.Progress
+}
+
+type task struct {
+	ID              string `json:"task_id"`
+	Status, Circuit string
+	Progress        float64
+	Result          Result
+	Error           *zkp.Error
+	Warnings        []detail
+}
+
+// FullProve proves a circuit, such as "vote" or "vote@2", from its inputs, which are as for the
+// package prover. If the context ends, it cancels the task.
+func (c *Client) FullProve(ctx context.Context, circuit string, inputs any, options ...Option) (*Result, error) {
+	s, err := newSubmission(circuit, options)
+	if err != nil {
+		return nil, err
+	}
+	text, err := encode.Inputs(inputs)
+	if err != nil {
+		return nil, err
+	}
+	if s.Inputs = bytes.TrimPrefix(text, []byte("\ufeff")); !json.Valid(s.Inputs) {
+		return nil, &zkp.Error{
+			Code: zkp.CodeInvalidArgument, Reason: zkp.ReasonWrongInput, Subject: "inputs", Message: "the inputs are not JSON in UTF-8",
+		}
+	}
+	var t task
+	if err := c.submit(ctx, s, &t); err != nil {
+		return nil, err
+	}
+	return c.wait(ctx, t, s.progress)
+}
+
+// Prove works like FullProve with an uncompressed .wtns, which it sends in parts.
+func (c *Client) Prove(ctx context.Context, circuit string, witness io.ReadSeeker, options ...Option) (*Result, error) {
+	s, err := newSubmission(circuit, options)
+	if err != nil {
+		return nil, err
+	}
+	var t task
+	u := &upload{kind: "witness", circuit: circuit, content: witness}
+	err = c.withUploads(ctx, []*upload{u}, s.progress, func() error {
+		s.UploadID = u.id
+		return c.submit(ctx, s, &t)
+	})
+	if err != nil {
+		if u.id != "" { // A witness is secret, so it does not wait to expire.
+			c.discard(ctx, "/uploads/"+u.id)
+		}
+		return nil, err
+	}
+	return c.wait(ctx, t, s.progress)
+}
+
+func newSubmission(circuit string, options []Option) (*submission, error) {
+	random := make([]byte, 16)
+	if _, err := rand.Read(random); err != nil {
+		return nil, &zkp.Error{Code: zkp.CodeInternal, Message: err.Error(), Cause: err}
+	}
+	s := &submission{Circuit: circuit, Options: map[string]int{}, key: hex.EncodeToString(random)}
+	for _, option := range options {
+		option(s)
+	}
+	if !visibleText.MatchString(s.key) {
+		return nil, wrongArgument("an idempotency key has 1 to 255 visible ASCII characters")
+	}
+	return s, nil
+}
+
+func (c *Client) submit(ctx context.Context, s *submission, accepted *task) error {
+	body, _ := json.Marshal(s) // Its inputs are valid JSON.
+	err := c.call(ctx, request{method: http.MethodPost, path: "/proof", member: "task_id", body: body, idempotencyKey: s.key}, accepted)
+	for _, warning := range accepted.Warnings {
+		slog.WarnContext(ctx, warning.String())
+	}
+	return err
+}
+
+func (c *Client) wait(ctx context.Context, t task, progress zkp.Progress) (*Result, error) {
+	path, query := "/proof/"+t.ID, "?wait=500ms"
+	if progress == nil {
+		progress, query = func(zkp.Stage, float64) {}, "?wait=30s"
+	}
+	for t.Status == "pending" || t.Status == "assigned" || t.Status == "running" {
+		progress(zkp.StageProof, t.Progress)
+		var failure *zkp.Error
+		if errors.As(c.call(ctx, request{method: http.MethodGet, path: path + query, member: "task_id"}, &t), &failure) {
+			// After a failure of the gateway, a call with the same idempotency key can still get the proof.
+			if ctx.Err() != nil {
+				c.discard(ctx, path)
+			}
+			failure.TaskID = t.ID
+			return nil, failure
+		}
+	}
+	if t.Status != "completed" {
+		failure := cmp.Or(t.Error, &zkp.Error{Code: zkp.CodeCancelled, Message: "the task was cancelled"})
+		failure.TaskID = t.ID
+		return nil, failure
+	}
+	progress(zkp.StageProof, 1)
+	t.Result.Circuit, t.Result.TaskID = t.Circuit, t.ID
+	return &t.Result, nil
+}

@@ -1,0 +1,100 @@
+package network
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"net/http"
+	"strings"
+
+	"github.com/zkp-network/zkp-network/clients/go/zkp"
+)
+
+// Calls with the same file share an upload, and in each round only one of them gets it.
+const maxRounds = 64
+
+// upload is a file that goes to the gateway in parts. The gateway knows an open upload by the
+// file's SHA-256, so a repeated call sends only what is missing.
+type upload struct {
+	kind, circuit string // Only a witness has a circuit.
+	content       io.ReadSeeker
+	id            string
+}
+
+// withUploads sends the files, and then calls use, which needs their ids.
+func (c *Client) withUploads(ctx context.Context, uploads []*upload, progress zkp.Progress, use func() error) error {
+	attempt := func() error {
+		for _, u := range uploads {
+			if err := c.sendFile(ctx, u, progress); err != nil {
+				return err
+			}
+		}
+		return use()
+	}
+	for round := 1; ; round++ {
+		if err := attempt(); round == maxRounds || !errors.Is(err, zkp.ReasonUploadLost) {
+			return err
+		}
+	}
+}
+
+func (c *Client) sendFile(ctx context.Context, u *upload, progress zkp.Progress) error {
+	digest := sha256.New()
+	size, err := u.copy(digest, 0, math.MaxInt64)
+	if err != nil {
+		return err
+	}
+	description := map[string]any{"kind": u.kind, "size_bytes": size, "sha256": hex.EncodeToString(digest.Sum(nil))}
+	if u.kind == "witness" {
+		description["circuit_type"] = u.circuit
+	}
+	body, _ := json.Marshal(description) // It has only texts and a number.
+	var open struct {
+		ID           string  `json:"upload_id"`
+		PartBytes    int64   `json:"part_bytes"`
+		MissingParts []int64 `json:"missing_parts"`
+	}
+	if err := c.call(ctx, request{method: http.MethodPost, path: "/uploads", member: "upload_id", body: body}, &open); err != nil {
+		return err
+	}
+	u.id = open.ID
+
+	for i, number := range open.MissingParts {
+		var part bytes.Buffer
+		if _, err := u.copy(&part, number*open.PartBytes, open.PartBytes); err != nil {
+			return err
+		}
+		var failure *zkp.Error
+		if errors.As(c.call(ctx, request{
+			method: http.MethodPut, path: fmt.Sprintf("/uploads/%s/parts/%d", u.id, number),
+			contentType: "application/octet-stream", body: part.Bytes(), member: "upload_id",
+		}, new(struct{})), &failure) {
+			if failure.Status == http.StatusNotFound { // Another call has used the upload.
+				failure.Reason = zkp.ReasonUploadLost
+			}
+			return failure
+		}
+		if progress != nil {
+			progress(zkp.StageUpload, float64(i+1)/float64(len(open.MissingParts)))
+		}
+	}
+	return nil
+}
+
+// copy writes at most limit bytes of the file, from the offset on.
+func (u *upload) copy(to io.Writer, offset, limit int64) (size int64, err error) {
+	if _, err = u.content.Seek(offset, io.SeekStart); err == nil {
+		size, err = io.Copy(to, io.LimitReader(u.content, limit))
+	}
+	if err != nil {
+		subject := strings.Replace(u.kind, "witness", "wtns", 1)
+		return 0, &zkp.Error{Code: zkp.CodeIOError, Reason: zkp.ReasonIOError, Subject: subject, Message: err.Error(), Cause: err}
+	}
+	return size, nil
+}

@@ -1,0 +1,183 @@
+package prover
+
+// #include <zkp.h>
+import "C"
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"strings"
+	"sync"
+
+	"github.com/zkp-network/zkp-network/clients/go/internal/encode"
+	"github.com/zkp-network/zkp-network/clients/go/zkp"
+)
+
+// Circuit is a witness program and a proving key, loaded and checked once for many proofs. It is
+// safe for concurrent use. Call Close to free its memory, which Go's collector does not see.
+type Circuit struct {
+	lock    sync.RWMutex // Calls share the lock, and Close takes it alone.
+	program *C.zkp_program
+	key     *C.zkp_key
+}
+
+// Open loads a .wasm and a .zkey, and the key's cache if it is prepared. wasmPath may be empty if
+// all proofs are made from witnesses. If the key is unsafe, slog's default logger gets a warning.
+func Open(wasmPath, zkeyPath string) (*Circuit, error) {
+	if strings.Contains(wasmPath+zkeyPath, "\x00") {
+		return nil, &zkp.Error{Code: zkp.CodeInvalidArgument, Reason: zkp.ReasonWrongArguments, Message: "a path contains a zero byte"}
+	}
+	var program *C.zkp_program
+	var key *C.zkp_key
+	var failure *C.zkp_error
+	if wasmPath != "" {
+		path, _ := view([]byte(wasmPath + "\x00"))
+		failure = C.zkp_program_open((*C.char)(path), nil, &program)
+	}
+	if failure == nil {
+		path, _ := view([]byte(zkeyPath + "\x00"))
+		failure = C.zkp_key_open((*C.char)(path), nil, &key)
+	}
+	return newCircuit(program, key, failure)
+}
+
+// Load works like Open with the contents of the files, which it copies. wasm may be nil.
+func Load(wasm, zkey []byte) (*Circuit, error) {
+	var program *C.zkp_program
+	var key *C.zkp_key
+	var failure *C.zkp_error
+	if wasm != nil {
+		data, size := view(wasm)
+		failure = C.zkp_program_from_memory(data, size, nil, &program)
+	}
+	if failure == nil {
+		data, size := view(zkey)
+		failure = C.zkp_key_from_memory(data, size, nil, &key)
+	}
+	return newCircuit(program, key, failure)
+}
+
+func newCircuit(program *C.zkp_program, key *C.zkp_key, failure *C.zkp_error) (*Circuit, error) {
+	if failure != nil {
+		C.zkp_program_free(program)
+		return nil, takeError(failure)
+	}
+	c := &Circuit{program: program, key: key}
+	if err := c.CheckSafety(); errors.Is(err, zkp.CodeUnsafeKey) {
+		slog.Warn(err.Error())
+	}
+	if err := takeError(C.zkp_key_check_cache(key)); err != nil && !errors.Is(err, zkp.CodeNotFound) {
+		slog.Warn(err.Error())
+	}
+	return c, nil
+}
+
+// Close waits for running calls, and frees the circuit. Later calls fail.
+func (c *Circuit) Close() {
+	c.lock.Lock()
+	defer c.lock.Unlock()
+	C.zkp_program_free(c.program)
+	C.zkp_key_free(c.key)
+	c.program, c.key = nil, nil
+}
+
+// FullProve calculates the witness and proves it. The proof is verified before it is returned.
+//
+// The inputs are the content of an input.json, as bytes or a string, or a value that encoding/json
+// turns into one, such as a map with strings, integers and *big.Int.
+func (c *Circuit) FullProve(ctx context.Context, inputs any, options ...Option) (*zkp.Result, error) {
+	text, err := encode.Inputs(inputs)
+	if err != nil {
+		return nil, err
+	}
+	data, size := view(text)
+	return c.proveWith(ctx, options, func(job *C.zkp_job, proof, signals **C.zkp_buffer) error {
+		if err := c.requireProgram(); err != nil {
+			return err
+		}
+		return takeError(C.zkp_full_prove(c.key, c.program, (*C.char)(data), size, job, proof, signals))
+	})
+}
+
+// Prove proves the content of a .wtns. The proof is verified before it is returned.
+func (c *Circuit) Prove(ctx context.Context, witness []byte, options ...Option) (*zkp.Result, error) {
+	data, size := view(witness)
+	return c.proveWith(ctx, options, func(job *C.zkp_job, proof, signals **C.zkp_buffer) error {
+		return takeError(C.zkp_prove(c.key, data, size, job, proof, signals))
+	})
+}
+
+func (c *Circuit) proveWith(ctx context.Context, options []Option,
+	prove func(job *C.zkp_job, proof, signals **C.zkp_buffer) error,
+) (*zkp.Result, error) {
+	var result zkp.Result
+	err := c.use(ctx, options, func(job *C.zkp_job) error {
+		var proof, signals *C.zkp_buffer
+		if err := prove(job, &proof, &signals); err != nil {
+			return err
+		}
+		result.Proof = takeBytes(proof)
+		return json.Unmarshal(takeBytes(signals), &result.PublicSignals)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &result, nil
+}
+
+// CalculateWitness returns the content of a .wtns, which is as secret as the inputs.
+func (c *Circuit) CalculateWitness(ctx context.Context, inputs any, options ...Option) (witness []byte, err error) {
+	text, err := encode.Inputs(inputs)
+	if err != nil {
+		return nil, err
+	}
+	data, size := view(text)
+	err = c.use(ctx, options, func(job *C.zkp_job) error {
+		if err := c.requireProgram(); err != nil {
+			return err
+		}
+		var buffer *C.zkp_buffer
+		failure := C.zkp_calculate_witness(c.program, (*C.char)(data), size, job, &buffer)
+		witness = takeBytes(buffer)
+		return takeError(failure)
+	})
+	return witness, err
+}
+
+// VerificationKey returns the content of snarkjs' verification_key.json.
+func (c *Circuit) VerificationKey() (key json.RawMessage, err error) {
+	err = c.use(context.Background(), nil, func(*C.zkp_job) error {
+		var buffer *C.zkp_buffer
+		failure := C.zkp_key_export_verification_key(c.key, &buffer)
+		key = takeBytes(buffer)
+		return takeError(failure)
+	})
+	return key, err
+}
+
+// CheckSafety fails with zkp.CodeUnsafeKey or zkp.CodeDevelopmentKey if the key has a known flaw.
+// It does not verify the key's ceremony.
+func (c *Circuit) CheckSafety() error {
+	return c.use(context.Background(), nil, func(*C.zkp_job) error { return takeError(C.zkp_key_check_safety(c.key)) })
+}
+
+func (c *Circuit) use(ctx context.Context, options []Option, work func(*C.zkp_job) error) error {
+	c.lock.RLock()
+	defer c.lock.RUnlock()
+	if c.key == nil {
+		return &zkp.Error{Code: zkp.CodeInvalidArgument, Reason: zkp.ReasonWrongArguments, Message: "the circuit is closed"}
+	}
+	return runJob(ctx, options, work)
+}
+
+func (c *Circuit) requireProgram() error {
+	if c.program != nil {
+		return nil
+	}
+	return &zkp.Error{
+		Code: zkp.CodeInvalidArgument, Reason: zkp.ReasonMissingFile, Subject: "wasm",
+		Message: "the circuit was loaded without its .wasm",
+	}
+}

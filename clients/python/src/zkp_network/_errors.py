@@ -1,0 +1,56 @@
+"""The errors and warnings of the package."""
+
+from __future__ import annotations
+
+
+class ZkpError(Exception):
+    """A failure in this process or on a network. Its message contains no value of an input or a witness.
+
+    Decide by the class, or by `code`, `reason` and `subject`, which docs/guides/errors.md lists. An error from a network has
+    the HTTP `status` of a refused request, or the `task_id` of a failed task. Whatever is unknown is None.
+    """
+
+    code: str = "internal"
+    reason: str | None = None
+    subject: str | None = None
+    status: int | None = None
+    task_id: str | None = None
+
+
+class WrongInputError(ZkpError):
+    """An input is missing, unknown or no integer, or has the wrong number of values."""
+
+
+class UnsatisfiedError(ZkpError):
+    """The inputs or the witness do not satisfy the circuit."""
+
+
+class UnsafeKeyError(ZkpError):
+    """Anyone can forge proofs with the key, or its proofs reveal private values."""
+
+
+class CancelledError(ZkpError):
+    """The call or its task was cancelled."""
+
+
+class UnreachableError(ZkpError):
+    """The network has not answered, also after retries."""
+
+
+class ZkpWarning(UserWarning):
+    """A key is unsafe, its cache is ignored, or an input may not be what was meant."""
+
+
+_CLASSES: dict[str, type[ZkpError]] = {
+    "wrong_input": WrongInputError,
+    "unsatisfied": UnsatisfiedError,
+    "unsafe_key": UnsafeKeyError,
+    "cancelled": CancelledError,
+    "unreachable": UnreachableError,
+}
+
+
+def make_error(code: str, message: str, reason: str | None = None, subject: str | None = None) -> ZkpError:
+    error = _CLASSES.get(reason or code, ZkpError)(message)
+    error.code, error.reason, error.subject = code, reason or None, subject or None
+    return error

@@ -1,0 +1,45 @@
+use serde_json::Value;
+
+use super::ffi::{self, Owned, check};
+use crate::{Code, Proved, Result};
+
+/// A verification key, prepared for many proofs. Threads may share it.
+pub struct Verifier(Owned<ffi::Verifier>);
+
+impl Verifier {
+    /// Takes the content of a `verification_key.json`. Fails with [`Code::UnsafeKey`] if anyone can
+    /// forge proofs with the key.
+    pub fn new(key: impl AsRef<[u8]>) -> Result<Self> {
+        let verifier = Self::allowing_unsafe_key(key)?;
+        // SAFETY: The verifier is alive.
+        match unsafe { check(ffi::zkp_verifier_check_safety(verifier.0.0)) } {
+            Err(flaw) if flaw.code == Code::UnsafeKey => Err(flaw),
+            _ => Ok(verifier),
+        }
+    }
+
+    /// Also takes a key with which anyone can forge proofs. It is only for tests.
+    pub fn allowing_unsafe_key(key: impl AsRef<[u8]>) -> Result<Self> {
+        let (key, mut handle) = (key.as_ref(), Owned::default());
+        // SAFETY: The library reads only the slice, and the output is a valid place.
+        unsafe { check(ffi::zkp_verifier_from_memory(key.as_ptr(), key.len(), &mut handle.0)) }?;
+        Ok(Self(handle))
+    }
+
+    /// Succeeds only if the proof is valid for its public signals. [`Code::InvalidProof`] and
+    /// [`Code::InvalidArgument`] reject the proof. Any other error means that it is unchecked.
+    pub fn verify(&self, proved: &Proved) -> Result<()> {
+        let (proof, signals) =
+            (proved.proof.to_string(), Value::from(&proved.public_signals[..]).to_string());
+        // SAFETY: The verifier is alive, and the library reads only the two texts.
+        unsafe {
+            check(ffi::zkp_verify(
+                self.0.0,
+                proof.as_ptr(),
+                proof.len(),
+                signals.as_ptr(),
+                signals.len(),
+            ))
+        }
+    }
+}

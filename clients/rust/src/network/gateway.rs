@@ -1,0 +1,231 @@
+//! Sends requests to the HTTP API, and repeats them after passing failures.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::time::Duration;
+use std::{env, fmt, iter};
+
+use reqwest::header::{AUTHORIZATION, HeaderMap, HeaderValue, RETRY_AFTER};
+use reqwest::{ClientBuilder, RequestBuilder, Url, redirect};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+
+use crate::{Code, Error, Reason, Result};
+
+const PAUSES_MS: [u64; 6] = [100, 300, 1000, 2000, 4000, 8000];
+const MAX_PAUSE: Duration = Duration::from_secs(60);
+const PASSING_STATUSES: [u16; 5] = [408, 429, 502, 503, 504];
+
+/// How to reach the gateway of a network. The default is for `zkp dev`.
+pub struct Config {
+    /// By default the variable `ZKP_URL`, or else `http://localhost:8080`.
+    pub url: String,
+    /// By default the variable `ZKP_API_KEY`.
+    pub api_key: Option<String>,
+    /// Permits plain HTTP to another machine, because the way is encrypted otherwise.
+    pub allow_http: bool,
+    /// How often a request is repeated if it gets no answer, or if the gateway asks for that.
+    pub retries: usize,
+    /// Can bring certificates, a proxy or other time limits. Redirects are never followed.
+    pub http: ClientBuilder,
+}
+
+impl Default for Config {
+    fn default() -> Self {
+        Self {
+            url: env::var("ZKP_URL")
+                .ok()
+                .filter(|url| !url.is_empty())
+                .unwrap_or("http://localhost:8080".into()),
+            api_key: env::var("ZKP_API_KEY").ok(),
+            allow_http: false,
+            retries: PAUSES_MS.len(),
+            http: ClientBuilder::new()
+                .connect_timeout(Duration::from_secs(10))
+                .timeout(Duration::from_secs(90)),
+        }
+    }
+}
+
+/// What is wrong with one part of a request.
+#[derive(Deserialize)]
+pub struct Detail {
+    pointer: String,
+    detail: String,
+}
+
+impl fmt::Display for Detail {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{}: {}", self.pointer, self.detail)
+    }
+}
+
+pub struct Gateway {
+    base: String,
+    retries: usize,
+    http: reqwest::Client,
+}
+
+impl Gateway {
+    pub fn new(config: Config) -> Result<Self> {
+        let url = Url::parse(&config.url)
+            .ok()
+            .filter(|url| {
+                matches!(url.scheme(), "http" | "https") && !url.authority().contains('@')
+            })
+            .ok_or_else(|| {
+                wrong_argument("the URL must begin with https:// or http://, and a host")
+            })?;
+        let host = url.host_str().unwrap_or_default();
+        let is_local = host
+            .trim_matches(['[', ']'])
+            .parse()
+            .map_or(host == "localhost", |ip: IpAddr| ip.is_loopback());
+        if url.scheme() == "http" && !is_local && !config.allow_http {
+            return Err(wrong_argument(format!(
+                "others could read the inputs on their way to {host}: use https://"
+            )));
+        }
+        let mut headers = HeaderMap::new();
+        if let Some(key) = config.api_key.as_deref().map(str::trim).filter(|key| !key.is_empty()) {
+            let mut value = HeaderValue::try_from(format!("Bearer {key}"))
+                .map_err(|_| wrong_argument("the API key has a character that no key has"))?;
+            value.set_sensitive(true);
+            headers.insert(AUTHORIZATION, value);
+        }
+        // A redirect could lead the inputs elsewhere.
+        let builder = config.http.default_headers(headers).redirect(redirect::Policy::none());
+        let http = if is_local { builder.no_proxy() } else { builder }.build();
+        Ok(Self {
+            base: url.as_str().trim_end_matches('/').to_owned(),
+            retries: config.retries,
+            http: http.map_err(|cause| wrong_argument(with_causes(&cause)))?,
+        })
+    }
+
+    pub fn url(&self, path: &str) -> String {
+        format!("{}/api/v1{path}", self.base)
+    }
+
+    /// Each request may be repeated, because those that submit a task have an idempotency key.
+    pub async fn call<T: DeserializeOwned>(
+        &self,
+        request: impl Fn(&reqwest::Client) -> RequestBuilder,
+    ) -> Result<T> {
+        let mut attempt = 0;
+        loop {
+            let mut pause = Duration::from_millis(PAUSES_MS[attempt.min(PAUSES_MS.len() - 1)]);
+            let error = match exchange(request(&self.http)).await {
+                Err(cause) => Error::new(
+                    Code::Unreachable,
+                    format!("{} does not answer: {}", self.base, with_causes(&cause)),
+                ),
+                Ok((status, retry_after, body)) => {
+                    if let (..300, Ok(answer)) = (status, serde_json::from_slice(&body)) {
+                        return Ok(answer);
+                    }
+                    pause = retry_after.clamp(pause, MAX_PAUSE);
+                    Error { status: Some(status), ..self.error_of(status, &body) }
+                }
+            };
+            if attempt == self.retries
+                || error.status.is_some_and(|status| !PASSING_STATUSES.contains(&status))
+            {
+                return Err(error);
+            }
+            tokio::time::sleep(pause).await;
+            attempt += 1;
+        }
+    }
+
+    fn error_of(&self, status: u16, body: &[u8]) -> Error {
+        #[derive(Deserialize)]
+        struct Problem {
+            r#type: String,
+            detail: String,
+            reason: Option<Reason>,
+            subject: Option<Box<str>>,
+            #[serde(default)]
+            errors: Vec<Detail>,
+        }
+        let known = serde_json::from_slice(body).ok().and_then(|problem: Problem| {
+            let code =
+                serde_json::from_value(problem.r#type.strip_prefix("urn:zkp:problem:")?.into())
+                    .ok()?;
+            let message = problem
+                .errors
+                .iter()
+                .fold(problem.detail, |text, wrong| format!("{text}\n{wrong}"));
+            Some(Error {
+                reason: problem.reason,
+                subject: problem.subject,
+                ..Error::new(code, message)
+            })
+        });
+        known.unwrap_or_else(|| {
+            Error::new(
+                Code::Unreachable,
+                format!("{}: the answer with status {status} is not from a gateway", self.base),
+            )
+        })
+    }
+}
+
+async fn exchange(request: RequestBuilder) -> reqwest::Result<(u16, Duration, Vec<u8>)> {
+    let response = request.send().await?;
+    let seconds =
+        response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse().ok());
+    Ok((
+        response.status().as_u16(),
+        Duration::from_secs(seconds.unwrap_or(0)),
+        response.bytes().await?.into(),
+    ))
+}
+
+fn with_causes(error: &dyn std::error::Error) -> String {
+    iter::successors(Some(error), |error| error.source())
+        .map(ToString::to_string)
+        .collect::<Vec<_>>()
+        .join(": ")
+}
+
+pub fn wrong_argument(message: impl Into<String>) -> Error {
+    Error::invalid(Reason::WrongArguments, None, message)
+}
+
+/// Deletes a task or an upload if it is dropped, so that dropping a future cancels its work.
+pub struct Cleanup {
+    gateway: Arc<Gateway>,
+    url: Option<String>,
+}
+
+impl Cleanup {
+    pub fn new(gateway: &Arc<Gateway>, path: &str) -> Self {
+        Self { gateway: gateway.clone(), url: Some(gateway.url(path)) }
+    }
+
+    pub fn dismiss(mut self) {
+        self.url = None;
+    }
+
+    /// Deletes now, so that the request is sent even if the runtime ends after this call.
+    pub async fn run(mut self) {
+        if let Some(request) = self.request() {
+            _ = request.send().await;
+        }
+    }
+
+    fn request(&mut self) -> Option<RequestBuilder> {
+        Some(self.gateway.http.delete(self.url.take()?).timeout(Duration::from_secs(5)))
+    }
+}
+
+impl Drop for Cleanup {
+    fn drop(&mut self) {
+        if let (Some(request), Ok(runtime)) =
+            (self.request(), tokio::runtime::Handle::try_current())
+        {
+            runtime.spawn(request.send());
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! Proofs on a network. The futures need a runtime of tokio, with its time and I/O drivers.
+
+mod gateway;
+mod tasks;
+mod uploads;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use reqwest::multipart::Form;
+use serde::Deserialize;
+
+pub use self::gateway::Config;
+use self::gateway::{Gateway, wrong_argument};
+pub use self::tasks::{Completed, Options};
+pub use self::uploads::File;
+use self::uploads::Upload;
+use crate::{Result, Stage};
+
+/// The gateway checks all points of a key before it answers.
+const REGISTRATION_TIMEOUT: Duration = Duration::from_secs(3600);
+
+/// A function that gets the finished fraction of a stage.
+pub type Progress<'a> = &'a (dyn Fn(Stage, f64) + Sync);
+
+/// A connection to the gateway of a network. Clones share it.
+#[derive(Clone)]
+pub struct Client {
+    gateway: Arc<Gateway>,
+}
+
+impl Client {
+    /// Checks the configuration, but sends nothing.
+    pub fn new(config: Config) -> Result<Self> {
+        Ok(Self { gateway: Arc::new(Gateway::new(config)?) })
+    }
+
+    /// Registers a circuit, and returns its version, such as `vote@1`. The same files get the same
+    /// version again.
+    pub async fn register(
+        &self,
+        name: &str,
+        wasm: File<'_>,
+        zkey: File<'_>,
+        progress: Option<Progress<'_>>,
+    ) -> Result<String> {
+        #[derive(Deserialize)]
+        struct Registered {
+            circuit: String,
+            #[serde(default)]
+            key_warnings: Vec<String>,
+        }
+        let url = self.circuit_url(name)?;
+        let registered: Registered = uploads::until_used(|| async {
+            let mut ids = Vec::new();
+            for (kind, file) in [("wasm", wasm), ("zkey", zkey)] {
+                let mut upload = Upload::begin(&self.gateway, kind, None, file).await?;
+                upload.send(progress).await?;
+                ids.push((format!("{kind}_upload"), upload.id().to_owned()));
+            }
+            let form =
+                || ids.iter().cloned().fold(Form::new(), |form, (name, id)| form.text(name, id));
+            self.gateway
+                .call(|http| http.put(&url).multipart(form()).timeout(REGISTRATION_TIMEOUT))
+                .await
+        })
+        .await?;
+        for warning in registered.key_warnings {
+            log::warn!("{warning}");
+        }
+        Ok(registered.circuit)
+    }
+
+    /// Returns the verification key of a circuit, such as the one that a result names.
+    pub async fn verification_key(&self, circuit: &str) -> Result<serde_json::Value> {
+        let url = self.circuit_url(circuit)? + "/verification_key.json";
+        self.gateway.call(|http| http.get(&url)).await
+    }
+
+    /// A built-in circuit's sizes are a second part of the path, as in `merkle_tree/3,2`.
+    fn circuit_url(&self, circuit: &str) -> Result<String> {
+        let (name, sizes) = circuit.split_once('/').unwrap_or((circuit, ""));
+        if name.starts_with(|first: char| first.is_ascii_alphabetic())
+            && name.chars().all(|letter| letter.is_ascii_alphanumeric() || "_.@:-".contains(letter))
+            && sizes.chars().all(|letter| letter.is_ascii_digit() || letter == ',')
+        {
+            return Ok(self.gateway.url(&format!("/circuits/{circuit}")));
+        }
+        Err(wrong_argument(format!("{circuit:?} cannot be the name of a circuit")))
+    }
+}

@@ -1,0 +1,196 @@
+//! A task from its submission to its end.
+
+use std::time::Duration;
+
+use reqwest::header::CONTENT_TYPE;
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+
+use super::gateway::{Cleanup, Detail, wrong_argument};
+use super::uploads::{self, File, Upload};
+use super::{Client, Progress};
+use crate::{Code, Error, Inputs, Proved, Reason, Result, Stage};
+
+/// The settings of one task.
+#[derive(Clone, Copy, Default)]
+pub struct Options<'a> {
+    /// Calls with the same key and arguments get the same task, also after a crash.
+    pub idempotency_key: Option<&'a str>,
+    /// From 0 to 9. The default is 5, and higher ones come first.
+    pub priority: Option<u8>,
+    /// The network fails the task after this time, even if this process has ended.
+    pub deadline: Option<Duration>,
+    /// Gets the progress of the upload and of the task.
+    pub progress: Option<Progress<'a>>,
+}
+
+/// A proof from a network.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Completed {
+    /// The proof and its public signals.
+    #[serde(flatten)]
+    pub proved: Proved,
+    /// The version that the proof is for, such as `vote@2`.
+    pub circuit: String,
+    /// The id of the task.
+    pub task_id: String,
+    /// What the worker has signed, if it signs receipts.
+    pub receipt: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Submission<'a> {
+    circuit_type: &'a str,
+    #[serde(flatten)]
+    secret: Secret<'a>,
+    #[serde(skip_serializing_if = "serde_json::Map::is_empty")]
+    options: serde_json::Map<String, serde_json::Value>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Secret<'a> {
+    Inputs(&'a RawValue),
+    UploadId(&'a str),
+}
+
+#[derive(Deserialize)]
+struct Task {
+    task_id: String,
+    status: String,
+    circuit: String,
+    progress: f64,
+    result: Option<Outcome>,
+    error: Option<Error>,
+    #[serde(default)]
+    warnings: Vec<Detail>,
+}
+
+#[derive(Deserialize)]
+struct Outcome {
+    #[serde(flatten)]
+    proved: Proved,
+    receipt: Option<String>,
+}
+
+impl Client {
+    /// Proves a circuit, such as `vote` or `vote@2`, from its inputs. Dropping the future cancels
+    /// the task, if the runtime goes on.
+    pub async fn full_prove(
+        &self,
+        circuit: &str,
+        inputs: &Inputs,
+        options: Options<'_>,
+    ) -> Result<Completed> {
+        let key = idempotency_key(options)?;
+        let text = inputs.0.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&inputs.0);
+        let json = serde_json::from_slice(text).map_err(|_| {
+            Error::invalid(Reason::WrongInput, Some("inputs"), "the inputs are not JSON in UTF-8")
+        })?;
+        let (task, cleanup) = self.submit(circuit, Secret::Inputs(json), &key, options).await?;
+        self.wait(task, cleanup, options.progress).await
+    }
+
+    /// Works like [`Client::full_prove`] with an uncompressed `.wtns`, which it sends in parts.
+    pub async fn prove(
+        &self,
+        circuit: &str,
+        witness: File<'_>,
+        options: Options<'_>,
+    ) -> Result<Completed> {
+        let key = idempotency_key(options)?;
+        let (task, cleanup) = uploads::until_used(|| async {
+            let mut upload =
+                Upload::begin(&self.gateway, "witness", Some(circuit), witness).await?;
+            // A witness is secret, so after a failure it does not wait to expire.
+            let cleanup = Cleanup::new(&self.gateway, &format!("/uploads/{}", upload.id()));
+            let submitted = match upload.send(options.progress).await {
+                Ok(()) => self.submit(circuit, Secret::UploadId(upload.id()), &key, options).await,
+                Err(error) => Err(error),
+            };
+            match &submitted {
+                Err(error) if error.reason != Some(Reason::UploadLost) => cleanup.run().await,
+                _ => cleanup.dismiss(),
+            }
+            submitted
+        })
+        .await?;
+        self.wait(task, cleanup, options.progress).await
+    }
+
+    async fn submit(
+        &self,
+        circuit: &str,
+        secret: Secret<'_>,
+        key: &str,
+        options: Options<'_>,
+    ) -> Result<(Task, Cleanup)> {
+        let deadline_s = options.deadline.map(|time| time.as_secs_f64().ceil() as u64);
+        let settings = [("priority", options.priority.map(u64::from)), ("deadline_s", deadline_s)];
+        let options = settings
+            .into_iter()
+            .filter_map(|(name, value)| Some((name.into(), value?.into())))
+            .collect();
+        let body = serde_json::to_vec(&Submission { circuit_type: circuit, secret, options })
+            .map_err(|error| Error::new(Code::Internal, error.to_string()))?;
+
+        // This goes on if the future is dropped, because only its answer names the task to cancel.
+        let (gateway, key) = (self.gateway.clone(), key.to_owned());
+        let submitting = tokio::spawn(async move {
+            let url = gateway.url("/proof");
+            let request = |http: &reqwest::Client| {
+                http.post(&url)
+                    .header(CONTENT_TYPE, "application/json")
+                    .header("Idempotency-Key", &key)
+                    .body(body.clone())
+            };
+            let task: Task = gateway.call(request).await?;
+            let cleanup = Cleanup::new(&gateway, &format!("/proof/{}", task.task_id));
+            Ok((task, cleanup))
+        });
+        submitting.await.map_err(|error| Error::new(Code::Internal, error.to_string()))?
+    }
+
+    async fn wait(
+        &self,
+        task: Task,
+        cleanup: Cleanup,
+        progress: Option<Progress<'_>>,
+    ) -> Result<Completed> {
+        for warning in &task.warnings {
+            log::warn!("{warning}");
+        }
+        let task_id = Some(task.task_id.as_str().into());
+        let result = self.poll(task, progress).await;
+        // After a failure of the gateway, a call with the same idempotency key can still get the proof.
+        cleanup.dismiss();
+        result.map_err(|error| Error { task_id, ..error })
+    }
+
+    async fn poll(&self, mut task: Task, progress: Option<Progress<'_>>) -> Result<Completed> {
+        let wait = if progress.is_some() { "500ms" } else { "30s" };
+        let url = self.gateway.url(&format!("/proof/{}?wait={wait}", task.task_id));
+        let progress = progress.unwrap_or(&|_, _| {});
+        while matches!(task.status.as_str(), "pending" | "assigned" | "running") {
+            progress(Stage::Proof, task.progress);
+            task = self.gateway.call(|http| http.get(&url)).await?;
+        }
+        let Some(Outcome { proved, receipt }) = task.result else {
+            return Err(task
+                .error
+                .unwrap_or_else(|| Error::new(Code::Cancelled, "the task was cancelled")));
+        };
+        progress(Stage::Proof, 1.0);
+        Ok(Completed { proved, circuit: task.circuit, task_id: task.task_id, receipt })
+    }
+}
+
+fn idempotency_key(options: Options) -> Result<String> {
+    let key =
+        options.idempotency_key.map_or_else(|| uuid::Uuid::new_v4().to_string(), str::to_owned);
+    if (1..=255).contains(&key.len()) && key.bytes().all(|byte| byte.is_ascii_graphic()) {
+        return Ok(key);
+    }
+    Err(wrong_argument("an idempotency key has 1 to 255 visible ASCII characters"))
+}

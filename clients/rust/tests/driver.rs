@@ -1,0 +1,240 @@
+//! Uses the crate as test/languages/README.md describes. It is a program for those tests to start.
+
+use std::collections::HashMap;
+use std::sync::{Arc, LazyLock, Mutex, mpsc};
+use std::time::{Duration, Instant};
+use std::{fs, io, thread};
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use tokio::sync::Notify;
+use zkp_network::network::{Client, Config, File, Options};
+use zkp_network::{Circuit, Code, Inputs, Job, Proved, Result, Stage, Verifier};
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Request {
+    action: String,
+    wasm: Option<String>,
+    zkey: String,
+    witness: String,
+    key: String,
+    in_memory: bool,
+    inputs: String,
+    values: Option<Value>,
+    proof: Value,
+    public_signals: Vec<String>,
+    allow_unsafe_key: bool,
+    cancel: String,
+    fail: String,
+    repeat: usize,
+    at_once: usize,
+    url: Option<String>,
+    api_key: Option<String>,
+    retries: Option<usize>,
+    circuit: String,
+    idempotency_key: Option<String>,
+    priority: Option<u8>,
+    deadline_s: Option<u64>,
+}
+
+static REQUEST: LazyLock<Request> = LazyLock::new(|| serde_json::from_reader(io::stdin()).unwrap());
+static LISTS: LazyLock<Mutex<HashMap<&str, Vec<Value>>>> =
+    LazyLock::new(|| Mutex::new([("progress", vec![]), ("warnings", vec![])].into()));
+
+fn add(name: &'static str, value: impl Serialize) {
+    let mut lists = LISTS.lock().unwrap();
+    let list = lists.entry(name).or_default();
+    list.push(json!(value));
+    if name == "results" && list.len() > 16 {
+        list.remove(0);
+    }
+}
+
+struct Warnings;
+
+impl log::Log for Warnings {
+    fn enabled(&self, _: &log::Metadata) -> bool {
+        true
+    }
+    fn log(&self, record: &log::Record) {
+        add("warnings", record.args().to_string());
+    }
+    fn flush(&self) {}
+}
+
+/// Returns whether to cancel.
+fn on_progress(stage: Stage, fraction: f64) -> bool {
+    add("progress", (stage, fraction));
+    assert!(json!(stage) != REQUEST.fail, "the callback has failed");
+    json!(stage) == REQUEST.cancel
+}
+
+fn inputs() -> Result<Inputs> {
+    REQUEST
+        .values
+        .as_ref()
+        .map_or_else(|| Ok(Inputs::from_json(REQUEST.inputs.as_str())), Inputs::new)
+}
+
+fn repeat(call: impl Fn() -> Result<Value> + Sync) -> Result<()> {
+    let work = || {
+        (0..REQUEST.repeat.max(1)).try_for_each(|_| {
+            let start = Instant::now();
+            let result = call()?;
+            add("seconds", start.elapsed().as_secs_f64());
+            add("results", result);
+            let pages = fs::read_to_string("/proc/self/statm").unwrap();
+            add("resident_kib", 4 * pages.split(' ').nth(1).unwrap().parse::<u64>().unwrap());
+            Ok(())
+        })
+    };
+    thread::scope(|scope| {
+        let threads: Vec<_> = (0..REQUEST.at_once.max(1)).map(|_| scope.spawn(work)).collect();
+        let outcomes: Vec<_> = threads.into_iter().map(|thread| thread.join()).collect();
+        outcomes
+            .into_iter()
+            .try_for_each(|outcome| outcome.unwrap_or_else(|_| fail_with("callback")))
+    })
+}
+
+fn fail_with<T>(code: &str) -> Result<T> {
+    Err(serde_json::from_value(json!({"code": code, "message": "the driver has ended the call"}))
+        .unwrap())
+}
+
+fn verify(request: &Request) -> Result<()> {
+    let key = fs::read(&request.key).unwrap();
+    let verifier = if request.allow_unsafe_key {
+        Verifier::allowing_unsafe_key(key)
+    } else {
+        Verifier::new(key)
+    }?;
+    let proved =
+        Proved { proof: request.proof.clone(), public_signals: request.public_signals.clone() };
+    repeat(|| match verifier.verify(&proved) {
+        Err(error) if error.code == Code::InvalidProof => Ok(json!(false)),
+        outcome => outcome.map(|()| json!(true)),
+    })
+}
+
+fn local(request: &Request) -> Result<()> {
+    let circuit = match &request.wasm {
+        Some(wasm) if request.in_memory => {
+            Circuit::from_bytes(Some(&fs::read(wasm).unwrap()), &fs::read(&request.zkey).unwrap())
+        }
+        Some(wasm) => Circuit::open(wasm, &request.zkey),
+        None => Circuit::open_key(&request.zkey),
+    }?;
+    // Another thread cancels, and the callback waits for that.
+    let (ask, asked) = mpsc::channel::<mpsc::Sender<()>>();
+    let report = move |stage, fraction| {
+        if on_progress(stage, fraction) {
+            let (sender, dropped) = mpsc::channel();
+            ask.send(sender).unwrap();
+            _ = dropped.recv();
+        }
+    };
+    let job =
+        Arc::new(if request.repeat == 0 { Job::new().on_progress(report) } else { Job::new() });
+    let shared = job.clone();
+    thread::spawn(move || asked.iter().for_each(|_sender| shared.cancel()));
+    if request.cancel == "before" {
+        job.cancel();
+    }
+    repeat(|| {
+        Ok(match request.action.as_str() {
+            "full_prove" => json!(circuit.full_prove(&inputs()?, &job)?),
+            "prove" => json!(circuit.prove(&fs::read(&request.witness).unwrap(), &job)?),
+            "witness" => circuit
+                .calculate_witness(&inputs()?, &job)?
+                .iter()
+                .map(|byte| format!("{byte:02x}"))
+                .collect::<String>()
+                .into(),
+            _ => circuit.verification_key()?,
+        })
+    })
+}
+
+async fn call_network(client: Client, request: &Request, cancel: &Notify) -> Result<Value> {
+    let progress = |stage, fraction| {
+        if on_progress(stage, fraction) {
+            cancel.notify_one();
+        }
+    };
+    let options = Options {
+        idempotency_key: request.idempotency_key.as_deref(),
+        priority: request.priority,
+        deadline: request.deadline_s.map(Duration::from_secs),
+        progress: Some(&progress),
+    };
+    let (name, zkey) = (&request.circuit, fs::read(&request.zkey).unwrap_or_default());
+    Ok(match request.action.as_str() {
+        "full_prove" => json!(client.full_prove(name, &inputs()?, options).await?),
+        "prove" => json!(client.prove(name, File::path(&request.witness), options).await?),
+        "register" => {
+            json!(
+                client
+                    .register(
+                        name,
+                        File::path(request.wasm.as_ref().unwrap()),
+                        File::Bytes(&zkey),
+                        options.progress
+                    )
+                    .await?
+            )
+        }
+        _ => client.verification_key(name).await?,
+    })
+}
+
+fn on_network(request: &'static Request, url: String) -> Result<()> {
+    let retries = request.retries.unwrap_or(6);
+    let client = Client::new(Config {
+        url,
+        api_key: request.api_key.clone(),
+        retries,
+        ..Config::default()
+    })?;
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let outcome = repeat(|| {
+        let (client, cancel) = (client.clone(), Notify::new());
+        if request.cancel == "before" {
+            cancel.notify_one();
+        }
+        // Only a future that is Send can be spawned.
+        let call = runtime.spawn(async move {
+            tokio::select! {
+                biased;
+                () = cancel.notified() => fail_with("cancelled"),
+                result = call_network(client, request, &cancel) => result,
+            }
+        });
+        runtime.block_on(call).unwrap()
+    });
+    // A dropped future cleans up in the background.
+    drop(client);
+    while runtime.metrics().num_alive_tasks() > 0 {
+        thread::sleep(Duration::from_millis(5));
+    }
+    outcome
+}
+
+fn main() {
+    if std::env::args().nth(1).as_deref() != Some("--drive") {
+        return;
+    }
+    log::set_logger(&Warnings).unwrap();
+    log::set_max_level(log::LevelFilter::Warn);
+    let outcome = match REQUEST.url.clone() {
+        Some(url) => on_network(&REQUEST, url),
+        None if REQUEST.action == "verify" => verify(&REQUEST),
+        None => local(&REQUEST),
+    };
+    let mut answer = json!(*LISTS.lock().unwrap());
+    if let Err(error) = outcome {
+        answer["error"] = json!(error);
+    }
+    println!("{answer}");
+}

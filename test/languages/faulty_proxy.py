@@ -1,0 +1,55 @@
+"""A proxy in front of a gateway, which records requests and answers some of them itself."""
+
+import contextlib
+import http.client
+import http.server
+import re
+import threading
+
+LOSE_ANSWER = object()
+
+
+class FaultyProxy(http.server.ThreadingHTTPServer):
+    """Each fault is a pattern for "METHOD PATH" and what happens once: LOSE_ANSWER, or a status with headers and a body."""
+
+    def __init__(self, gateway_url):
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.gateway = gateway_url.removeprefix("http://")
+        self.url = f"http://127.0.0.1:{self.server_port}"
+        self.faults, self.requests = [], []
+        threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
+
+    def headers_of(self, pattern):
+        return [headers for line, headers in self.requests if re.fullmatch(pattern, line)]
+
+    def __exit__(self, *_):
+        self.shutdown()
+        self.server_close()
+
+
+class Handler(http.server.BaseHTTPRequestHandler):
+    def pass_on(self):
+        line, body = f"{self.command} {self.path}", self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.server.requests.append((line, self.headers))
+        is_due = self.server.faults and re.fullmatch(self.server.faults[0][0], line)
+        answer = self.server.faults.pop(0)[1] if is_due else None
+        if answer in (None, LOSE_ANSWER):
+            with contextlib.closing(http.client.HTTPConnection(self.server.gateway)) as gateway:
+                gateway.request(self.command, self.path, body, dict(self.headers))
+                response = gateway.getresponse()
+                real = (response.status, {"Content-Type": response.getheader("Content-Type")}, response.read())
+            if answer is LOSE_ANSWER:
+                return
+            answer = real
+        status, headers, content = answer
+        with contextlib.suppress(ConnectionError):  # A cancelled call does not wait for its answer.
+            self.send_response(status)
+            for name, value in {**headers, "Content-Length": len(content), "Connection": "close"}.items():
+                self.send_header(name, value)
+            self.end_headers()
+            self.wfile.write(content)
+
+    do_GET = do_POST = do_PUT = do_DELETE = pass_on
+
+    def log_message(self, *_):
+        pass

@@ -1,0 +1,213 @@
+// Command driver uses the packages for Go as ../README.md describes.
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log"
+	"os"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/zkp-network/zkp-network/clients/go/network"
+	"github.com/zkp-network/zkp-network/clients/go/prover"
+	"github.com/zkp-network/zkp-network/clients/go/zkp"
+)
+
+var request struct {
+	Action, Wasm, Zkey, Witness, Key, Inputs, Cancel, Fail, Circuit string
+
+	Values            map[string]any
+	Proof             json.RawMessage
+	URL               *string
+	Retries, Priority *int
+	Repeat            int
+	AtOnce            int      `json:"at_once"`
+	InMemory          bool     `json:"in_memory"`
+	PublicSignals     []string `json:"public_signals"`
+	AllowUnsafeKey    bool     `json:"allow_unsafe_key"`
+	APIKey            string   `json:"api_key"`
+	IdempotencyKey    *string  `json:"idempotency_key"`
+	DeadlineS         int      `json:"deadline_s"`
+}
+
+var (
+	ctx, cancel = context.WithCancel(context.Background())
+	lock        sync.Mutex
+	lists       = map[string][]any{"progress": {}, "warnings": {}}
+)
+
+type call func() (any, error)
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func add(list string, value any) {
+	lock.Lock()
+	defer lock.Unlock()
+	if lists[list] = append(lists[list], value); list == "results" && len(lists[list]) > 16 {
+		lists[list] = lists[list][1:]
+	}
+}
+
+func onProgress(stage zkp.Stage, fraction float64) {
+	add("progress", []any{stage, fraction})
+	if string(stage) == request.Cancel {
+		cancel()
+	}
+	if string(stage) == request.Fail {
+		panic("the callback has failed")
+	}
+}
+
+func inputs() any {
+	if request.Values != nil {
+		return request.Values
+	}
+	return request.Inputs
+}
+
+func verification() (call, error) {
+	newVerifier := prover.NewVerifier
+	if request.AllowUnsafeKey {
+		newVerifier = prover.NewUnsafeVerifier
+	}
+	verifier, err := newVerifier(must(os.ReadFile(request.Key)))
+	return func() (any, error) {
+		if err := verifier.Verify(request.Proof, request.PublicSignals); !errors.Is(err, zkp.ReasonInvalidProof) {
+			return true, err
+		}
+		return false, nil
+	}, err
+}
+
+func local() (call, error) {
+	if request.Action == "verify" {
+		return verification()
+	}
+	var circuit *prover.Circuit
+	var err error
+	if request.InMemory {
+		circuit, err = prover.Load(must(os.ReadFile(request.Wasm)), must(os.ReadFile(request.Zkey)))
+	} else {
+		circuit, err = prover.Open(request.Wasm, request.Zkey)
+	}
+	var options []prover.Option
+	if request.Repeat == 0 {
+		options = append(options, prover.WithProgress(onProgress))
+	}
+	return map[string]call{
+		"full_prove": func() (any, error) { return circuit.FullProve(ctx, inputs(), options...) },
+		"prove":      func() (any, error) { return circuit.Prove(ctx, must(os.ReadFile(request.Witness)), options...) },
+		"key":        func() (any, error) { return circuit.VerificationKey() },
+		"witness": func() (any, error) {
+			witness, err := circuit.CalculateWitness(ctx, inputs(), options...)
+			return hex.EncodeToString(witness), err
+		},
+	}[request.Action], err
+}
+
+func onNetwork() (call, error) {
+	config := network.Config{URL: *request.URL, APIKey: request.APIKey}
+	if request.Retries != nil {
+		config.Retries = cmp.Or(*request.Retries, -1)
+	}
+	client, err := network.NewClient(config)
+	options := []network.Option{network.WithProgress(onProgress)}
+	if request.IdempotencyKey != nil {
+		options = append(options, network.WithIdempotencyKey(*request.IdempotencyKey))
+	}
+	if request.Priority != nil {
+		options = append(options, network.WithPriority(*request.Priority))
+	}
+	if request.DeadlineS != 0 {
+		options = append(options, network.WithDeadline(time.Duration(request.DeadlineS)*time.Second))
+	}
+	name, open := request.Circuit, func(path string) *os.File { return must(os.Open(path)) }
+	return map[string]call{
+		"full_prove": func() (any, error) { return client.FullProve(ctx, name, inputs(), options...) },
+		"prove":      func() (any, error) { return client.Prove(ctx, name, open(request.Witness), options...) },
+		"register": func() (any, error) {
+			return client.Register(ctx, name, open(request.Wasm), open(request.Zkey), onProgress)
+		},
+		"key": func() (any, error) { return client.VerificationKey(ctx, name) },
+	}[request.Action], err
+}
+
+func repeat(call call) (err error) {
+	defer func() {
+		if panicked := recover(); panicked != nil {
+			err = &zkp.Error{Code: "callback", Message: fmt.Sprint(panicked)}
+		}
+	}()
+	for range max(request.Repeat, 1) {
+		start := time.Now()
+		result, err := call()
+		if err != nil {
+			return err
+		}
+		add("seconds", time.Since(start).Seconds())
+		add("results", result)
+		var size, resident int
+		must(fmt.Sscan(string(must(os.ReadFile("/proc/self/statm"))), &size, &resident))
+		add("resident_kib", 4*resident)
+	}
+	return nil
+}
+
+func run() error {
+	prepare := local
+	if request.URL != nil {
+		prepare = onNetwork
+	}
+	call, err := prepare()
+	if err != nil {
+		return err
+	}
+	outcomes := make(chan error)
+	for range max(request.AtOnce, 1) {
+		go func() { outcomes <- repeat(call) }()
+	}
+	for range max(request.AtOnce, 1) {
+		err = errors.Join(err, <-outcomes)
+	}
+	return err
+}
+
+func main() {
+	must(0, json.NewDecoder(os.Stdin).Decode(&request))
+	if request.Cancel == "before" {
+		cancel()
+	}
+	var warnings bytes.Buffer
+	log.SetOutput(&warnings)
+	err := run()
+
+	answer := map[string]any{}
+	for _, warning := range strings.Split(warnings.String(), " WARN ")[1:] {
+		add("warnings", warning)
+	}
+	for name, list := range lists {
+		answer[name] = list
+	}
+	if err != nil {
+		var e *zkp.Error
+		if !errors.As(err, &e) || (ctx.Err() != nil && !errors.Is(err, context.Canceled)) {
+			panic(err)
+		}
+		answer["error"] = map[string]any{
+			"code": e.Code, "reason": e.Reason, "subject": e.Subject, "status": e.Status, "task_id": e.TaskID, "message": e.Message,
+		}
+	}
+	must(0, json.NewEncoder(os.Stdout).Encode(answer))
+}

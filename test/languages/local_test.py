@@ -1,0 +1,141 @@
+"""Proofs and verification in the application's process: the same cases for each language."""
+
+import gzip
+import json
+
+import pytest
+from drivers import COMMANDS, COUNT, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, snarkjs_accepts, stages
+
+R = 21888242871839275222246405745257275088548364400416034343698204186575808495617
+KEY = DATA / "verification_key.json"
+PROOF = json.loads((DATA / "proof.json").read_text())
+
+
+@pytest.fixture(params=COMMANDS)
+def drive(request):
+    return Driver(request.param, **PRODUCT, inputs=INPUTS)
+
+
+@pytest.mark.parametrize(
+    ("wasm", "zkey", "key"),
+    [
+        ("product.wasm", "product.zkey", "verification_key.json"),
+        ("product.wasm", "product_plonk.zkey", "plonk_verification_key.json"),
+        ("product.wasm", "product_fflonk.zkey", "fflonk_verification_key.json"),
+        ("bls12381/product.wasm", "bls12381/product.zkey", "bls12381/verification_key.json"),
+    ],
+)
+def test_snarkjs_accepts_the_proofs(wasm, zkey, key):
+    expected_key, results = json.loads((DATA / key).read_text()), []
+    for language in [name for name, command in COMMANDS.items() if command[0].exists()]:
+        drive = Driver(language, zkey=DATA / zkey)
+        results.append(drive.result("full_prove", wasm=DATA / wasm, inputs=INPUTS))
+        results.append(drive.result("prove", witness=(DATA / wasm).with_suffix(".wtns")))
+        assert drive.result("key") == expected_key
+        assert drive.result("verify", key=DATA / key, **results[-1]) is True
+    assert all(result["public_signals"] == ["178"] for result in results)
+    assert snarkjs_accepts(expected_key, results)
+
+
+def test_the_witness_is_that_of_snarkjs(drive):
+    assert drive.result("witness", in_memory=True) == (DATA / "product.wtns").read_bytes().hex()
+
+
+def test_a_circuit_may_have_no_public_signals(drive, tmp_path):
+    result = drive.result("full_prove", **COUNT, inputs='{"n": 3, "index": 1}')
+    assert result["public_signals"] == []
+    (tmp_path / "key.json").write_text(json.dumps(drive.result("key", **COUNT)))
+    assert drive.result("verify", key=tmp_path / "key.json", **result) is True
+
+
+@pytest.mark.parametrize(
+    ("inputs", "z"),
+    [
+        ({"values": {"x": 1, "y": str(R - 4)}}, R - 1),
+        ({"values": {"x": [True], "y": -1}}, 2),
+        ({"values": {"x": 1.0, "y": "0xff"}}, 258),
+        ({"inputs": f'\ufeff{{"x": 1,\r\n "y": {2**200 + 1}}}\r\n'}, 2**200 + 4),
+    ],
+)
+def test_inputs_keep_their_values(drive, inputs, z):
+    assert drive.result("full_prove", **inputs)["public_signals"] == [str(z)]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "expected"),
+    [
+        ({"inputs": '{"x": 987654321}'}, "invalid_argument wrong_input inputs"),
+        ({"inputs": '{"x": 1, "y": "987654321z"}'}, "invalid_argument wrong_input inputs"),
+        ({"values": {"x": 1, "y": 9876543210987654321.0}}, "invalid_argument wrong_input inputs"),
+        ({"values": {"x": 1, "y": [987654321.5]}}, "invalid_argument wrong_input inputs"),
+        ({"values": {"x": 987654321, "y": None}}, "invalid_argument wrong_input inputs"),
+        ({"inputs": '{"x": 987654321,'}, "invalid_argument wrong_input inputs"),
+        ({"inputs": ""}, "invalid_argument wrong_file inputs"),
+        ({**COUNT, "inputs": UNSATISFIED}, "unsatisfied unsatisfied inputs"),
+        ({"wasm": None}, "invalid_argument missing_file wasm"),
+        ({"wasm": "absent.wasm"}, "not_found missing_file wasm"),
+        ({"zkey": "absent.zkey"}, "not_found missing_file zkey"),
+        ({"zkey": DATA / "product.ptau"}, "invalid_argument wrong_file zkey"),
+        ({"zkey": "/dev/null", "in_memory": True}, "invalid_argument wrong_file zkey"),
+        ({"zkey": DATA / "bls12381/product.zkey"}, "invalid_argument unsupported_curve wasm"),
+    ],
+)
+def test_errors_have_reasons_and_no_secrets(drive, arguments, expected):
+    error = drive.error("full_prove", **arguments)
+    assert blame(error) == expected
+    assert "98765" not in error["message"]
+
+
+def test_a_wrong_witness_gives_no_proof(drive, tmp_path):
+    (tmp_path / "wrong.wtns").write_bytes((DATA / "product.wtns").read_bytes()[:-32] + bytes([9] + [0] * 31))
+    assert blame(drive.error("prove", witness=tmp_path / "wrong.wtns")) == "unsatisfied unsatisfied wtns"
+
+
+def test_takes_packed_files_with_any_name(drive, tmp_path):
+    zkey = tmp_path / "Schlüssel 1.zkey.gz"
+    zkey.write_bytes(gzip.compress(PRODUCT["zkey"].read_bytes()))
+    assert drive.result("full_prove", zkey=zkey)["public_signals"] == ["178"]
+
+
+def test_rejects_proofs(drive):
+    assert drive.result("verify", key=KEY, proof=PROOF, public_signals=["179"]) is False
+    for wrong in ({"public_signals": [str(R + 178)]}, {"public_signals": []}, {"proof": {}}):
+        answer = drive("verify", key=KEY, **{"proof": PROOF, "public_signals": ["178"], **wrong})
+        assert True not in answer.get("results", [])
+
+
+def test_an_unsafe_key_warns_and_verifies_nothing_unasked(drive, tmp_path):
+    assert drive("full_prove")["warnings"] == []
+    unsafe = {"zkey": DATA / "product_0000.zkey"}
+    answer = drive("full_prove", **unsafe)
+    assert "forge" in answer["warnings"][0]
+    (tmp_path / "key.json").write_text(json.dumps(drive.result("key", **unsafe)))
+    verification = {"key": tmp_path / "key.json", **answer["results"][0]}
+    assert drive.error("verify", **verification)["code"] == "unsafe_key"
+    assert drive.result("verify", **verification, allow_unsafe_key=True) is True
+
+
+def test_a_damaged_cache_warns(drive, tmp_path):
+    (tmp_path / "key.zkey").write_bytes(PRODUCT["zkey"].read_bytes())
+    (tmp_path / "key.zkey.prepared").write_text("damaged")
+    answer = drive("full_prove", zkey=tmp_path / "key.zkey")
+    assert answer["results"] and "key.zkey.prepared" in answer["warnings"][0]
+
+
+def test_reports_progress(drive):
+    assert stages(drive("full_prove")["progress"]) == ["witness", "proof"]
+
+
+@pytest.mark.parametrize("when", ["before", "witness"])
+def test_cancels_an_endless_witness(drive, when):
+    assert drive.error("full_prove", **COUNT, inputs=ENDLESS, cancel=when)["code"] == "cancelled"
+
+
+def test_a_failure_of_the_callback_ends_the_call(drive):
+    assert drive.error("full_prove", **COUNT, inputs=ENDLESS, fail="witness")["code"] == "callback"
+
+
+def test_threads_share_a_circuit(drive):
+    results = drive("full_prove", at_once=4, repeat=4)["results"]
+    assert len({json.dumps(result["proof"]) for result in results}) == 16
+    assert snarkjs_accepts(json.loads(KEY.read_text()), results)

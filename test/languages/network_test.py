@@ -1,0 +1,163 @@
+"""Proofs on a cluster: the same cases for each language."""
+
+import json
+import struct
+import time
+
+import pytest
+from drivers import COMMANDS, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, snarkjs_accepts, stages
+from faulty_proxy import LOSE_ANSWER, FaultyProxy
+
+WITNESS = DATA / "product.wtns"
+SUBMISSION, PART = "POST /api/v1/proof", r"PUT .*/parts/\d+"
+
+
+@pytest.fixture
+def proxy(api):
+    with FaultyProxy(api.url) as made:
+        yield made
+        assert made.faults == []
+
+
+@pytest.fixture(params=COMMANDS)
+def drive(request, api, proxy):
+    return Driver(request.param, url=proxy.url, api_key=api.key, circuit="product", inputs=INPUTS, witness=WITNESS)
+
+
+def newest_task(api):
+    return api.get("/api/v1/proof?limit=1")["tasks"][0]
+
+
+def test_snarkjs_accepts_the_proofs(drive, api):
+    answers = [drive("full_prove", priority=9, deadline_s=600), drive("prove", priority=0)]
+    assert [stages(answer["progress"]) for answer in answers] == [["proof"], ["upload", "proof"]]
+    results = [answer["results"][0] for answer in answers]
+    for result in results:
+        assert (result["circuit"], result["public_signals"]) == ("product@1", ["178"])
+        assert api.get(f"/api/v1/proof/{result['task_id']}")["result"]["proof"] == result["proof"]
+    assert snarkjs_accepts(drive.result("key", circuit="product@1"), results)
+
+
+def test_inputs_keep_their_values(drive):
+    inputs = f'\ufeff{{"x": 1,\r\n "y": {2**200 + 1}}}\r\n'
+    assert drive.result("full_prove", inputs=inputs)["public_signals"] == [str(2**200 + 4)]
+    assert "reduced" in drive("full_prove", values={"x": 1, "y": str(2**256)})["warnings"][0]
+
+
+def test_registers_a_large_key_and_continues_its_upload(drive, proxy, tmp_path):
+    key, padding = PRODUCT["zkey"].read_bytes(), drive.language.encode().ljust(9 << 20)
+    (tmp_path / "large.zkey").write_bytes(key[:8] + bytes([key[8] + 1]) + key[9:] + struct.pack("<IQ", 99, len(padding)) + padding)
+    files = {"circuit": f"large_{drive.language}", "wasm": PRODUCT["wasm"], "zkey": tmp_path / "large.zkey"}
+    proxy.faults = [(r"PUT .*/parts/2", (503, {}, b""))]
+    assert drive.error("register", **files, retries=0)["status"] == 503
+    proxy.requests.clear()
+    assert drive.result("register", **files) == f"{files['circuit']}@1"
+    assert len(proxy.headers_of(PART)) == 1
+    assert drive.result("full_prove", circuit=files["circuit"])["public_signals"] == ["178"]
+
+
+@pytest.mark.parametrize("action", ["full_prove", "prove"])
+def test_a_lost_answer_makes_no_second_task(drive, proxy, api, action):
+    before = drive.result(action)["task_id"]
+    proxy.requests.clear()
+    proxy.faults = [(SUBMISSION, LOSE_ANSWER), (SUBMISSION, (502, {}, b"<html>"))]
+    task = drive.result(action)["task_id"]
+    keys = [headers["Idempotency-Key"] for headers in proxy.headers_of(SUBMISSION)]
+    assert len(keys) == 3 and len(set(keys)) == 1
+    assert [each["task_id"] for each in api.get("/api/v1/proof?limit=2")["tasks"]] == [task, before]
+
+
+@pytest.mark.parametrize("action", ["full_prove", "prove"])
+def test_an_idempotency_key_finds_its_task_again(drive, api, action):
+    key = {"idempotency_key": f"{drive.language}-{action}"}
+    assert drive.result(action, **key) == drive.result(action, **key)
+    assert drive.error("full_prove", **key, inputs='{"x": 1, "y": 1}')["status"] == 409
+    assert api.get("/api/v1/uploads")["uploads"] == []
+
+
+def test_waits_as_long_as_the_gateway_asks(drive, proxy):
+    proxy.faults, start = [(SUBMISSION, (429, {"Retry-After": 1}, b""))], time.monotonic()
+    assert drive.result("full_prove")["public_signals"] == ["178"]
+    assert time.monotonic() - start >= 1
+
+
+def test_repeats_a_part_and_a_lost_upload(drive, proxy):
+    lost = json.dumps({"type": "urn:zkp:problem:conflict", "detail": "", "reason": "upload_lost"}).encode()
+    proxy.faults = [(PART, LOSE_ANSWER), (SUBMISSION, (409, {}, lost))]
+    assert drive.result("prove")["public_signals"] == ["178"]
+
+
+def test_calls_with_one_witness_get_a_task_each(drive):
+    assert len({result["task_id"] for result in drive("prove", at_once=6)["results"]}) == 6
+
+
+def test_gives_up_after_its_retries(drive, proxy):
+    proxy.faults = [(SUBMISSION, (504, {}, b"<html>"))] * 3
+    assert drive.error("full_prove", retries=2)["code"] == "unreachable"
+
+
+@pytest.mark.parametrize("answer", [(307, {"Location": "/elsewhere"}, b""), (200, {}, b"<html>"), (200, {}, b"{}"), (404, {}, b"[]")])
+def test_another_server_is_not_taken_for_a_gateway(drive, proxy, answer):
+    proxy.faults = [(SUBMISSION, answer)]
+    assert drive.error("full_prove")["code"] == "unreachable"
+    assert len(proxy.requests) == 1
+
+
+@pytest.mark.parametrize(
+    ("action", "arguments", "expected", "status"),
+    [
+        ("full_prove", {"api_key": "zkp_987654321"}, "unauthenticated", 401),
+        ("full_prove", {"circuit": "absent"}, "not_found", 404),
+        ("full_prove", {"inputs": '{"x": 987654321}'}, "invalid_argument wrong_input inputs", 422),
+        ("full_prove", {"priority": 10}, "invalid_argument", 422),
+        ("prove", {"witness": DATA / "bls12381/product.wtns"}, "invalid_argument unsupported_curve wtns", 422),
+    ],
+)
+def test_a_refusal_is_not_repeated(drive, proxy, api, action, arguments, expected, status):
+    error = drive.error(action, **arguments)
+    assert (blame(error), error["status"]) == (expected, status)
+    assert "98765" not in error["message"]
+    assert len(proxy.headers_of(SUBMISSION)) <= 1
+    assert api.get("/api/v1/uploads")["uploads"] == []
+
+
+@pytest.mark.parametrize(
+    ("action", "arguments", "reason"),
+    [
+        ("full_prove", {"inputs": '{"x": 987654321, "y": 1}, "options": {"priority": 9}'}, "wrong_input"),
+        ("full_prove", {"api_key": "987654321\r\nHost: other"}, "wrong_arguments"),
+        ("full_prove", {"idempotency_key": "one\r\nHost: other"}, "wrong_arguments"),
+        ("full_prove", {"idempotency_key": ""}, "wrong_arguments"),
+        ("full_prove", {"url": "localhost:8080"}, "wrong_arguments"),
+        ("key", {"circuit": "../api-keys"}, "wrong_arguments"),
+        ("key", {"circuit": "product?x="}, "wrong_arguments"),
+    ],
+)
+def test_wrong_arguments_are_not_sent(drive, proxy, action, arguments, reason):
+    error = drive.error(action, **arguments)
+    assert error["reason"] == reason
+    assert "98765" not in error["message"]
+    assert proxy.requests == []
+
+
+def test_plain_http_is_only_for_loopback(drive, proxy):
+    """This address is not one of loopback, but Linux takes it for this machine, so a broken check would reach the proxy."""
+    assert drive.error("full_prove", url=proxy.url.replace("127.0.0.1", "0.0.0.0"))["reason"] == "wrong_arguments"
+    assert proxy.requests == []
+
+
+def test_a_failed_task_has_its_reason(drive, api):
+    error = drive.error("full_prove", circuit="count", inputs=UNSATISFIED)
+    assert error["reason"] == "unsatisfied"
+    assert api.status_of(error["task_id"]) == "failed"
+
+
+def test_a_deadline_ends_the_task(drive):
+    assert drive.error("full_prove", circuit="count", inputs=ENDLESS, deadline_s=1)["code"] == "deadline_exceeded"
+
+
+def test_cancelling_cancels_the_task(drive, proxy, api):
+    assert drive.error("full_prove", cancel="before")["code"] == "cancelled"
+    assert proxy.requests == []
+    assert drive.error("full_prove", circuit="count", inputs=ENDLESS, cancel="proof")["code"] == "cancelled"
+    assert newest_task(api)["status"] == "cancelled"

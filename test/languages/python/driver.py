@@ -1,0 +1,82 @@
+"""Uses the package for Python as ../README.md describes."""
+
+import collections
+import dataclasses
+import json
+import sys
+import threading
+import time
+import warnings
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import zkp_network
+
+request = json.load(sys.stdin)
+answer = {"progress": [], "resident_kib": [], "seconds": []}
+results = collections.deque(maxlen=16)
+cancel = threading.Event()
+if request.get("cancel") == "before":
+    cancel.set()
+
+
+def on_progress(stage, fraction):
+    answer["progress"].append([stage, fraction])
+    if stage == request.get("cancel"):
+        cancel.set()
+    if stage == request.get("fail"):
+        raise LookupError("the callback has failed")
+
+
+def file(name):
+    return Path(request[name]).read_bytes() if name in request and request.get("in_memory") else request.get(name)
+
+
+inputs = request.get("values", request.get("inputs"))
+watched = {"cancel": cancel, "on_progress": None if "repeat" in request else on_progress}
+
+
+def local():
+    if request["action"] == "verify":
+        verifier = zkp_network.Verifier(request["key"], allow_unsafe_key=request.get("allow_unsafe_key", False))
+        return lambda: verifier.verify(request["public_signals"], request["proof"])
+    circuit = zkp_network.Circuit(file("wasm"), file("zkey"))
+    return {
+        "full_prove": lambda: dataclasses.asdict(circuit.full_prove(inputs, **watched)),
+        "prove": lambda: dataclasses.asdict(circuit.prove(request["witness"], **watched)),
+        "witness": lambda: circuit.calculate_witness(inputs, **watched).hex(),
+        "key": circuit.verification_key,
+    }[request["action"]]
+
+
+def on_network():
+    client = zkp_network.Client(request["url"], request.get("api_key"), retries=request.get("retries", 6))
+    name, options = request["circuit"], {key: request.get(key) for key in ("idempotency_key", "priority", "deadline_s")}
+    return {
+        "full_prove": lambda: dataclasses.asdict(client.full_prove(name, inputs, **options, **watched)),
+        "prove": lambda: dataclasses.asdict(client.prove(name, request["witness"], **options, **watched)),
+        "register": lambda: client.register(name, file("wasm"), file("zkey"), **watched),
+        "key": lambda: client.verification_key(name),
+    }[request["action"]]
+
+
+def repeat(call):
+    for _ in range(request.get("repeat", 1)):
+        start = time.perf_counter()
+        results.append(call())
+        answer["seconds"].append(time.perf_counter() - start)
+        answer["resident_kib"].append(4 * int(Path("/proc/self/statm").read_text().split()[1]))
+
+
+with warnings.catch_warnings(record=True) as caught:
+    try:
+        threads = request.get("at_once", 1)
+        with ThreadPoolExecutor(threads) as pool:
+            list(pool.map(repeat, [on_network() if "url" in request else local()] * threads))
+        answer["results"] = list(results)
+    except zkp_network.ZkpError as error:
+        answer["error"] = {name: getattr(error, name) for name in ("code", "reason", "subject", "status", "task_id")}
+        answer["error"]["message"] = str(error)
+    except LookupError as failure:
+        answer["error"] = {"code": "callback", "message": str(failure)}
+print(json.dumps({**answer, "warnings": [str(warning.message) for warning in caught]}))

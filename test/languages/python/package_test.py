@@ -1,0 +1,92 @@
+"""What only the package for Python has. These tests run in the environment that has the wheel."""
+
+import json
+import multiprocessing
+import os
+import pickle
+import shutil
+import signal
+import subprocess
+import sys
+import threading
+from pathlib import Path
+
+import pytest
+
+zkp_network = pytest.importorskip("zkp_network", reason="scripts/ci languages installs the wheel for these tests")
+
+TOP = Path(__file__).resolve().parents[3]
+DATA = TOP / "src/prover/testdata"
+PRODUCT = (DATA / "product.wasm", DATA / "product.zkey")
+COUNT = [str(TOP / f"src/bindings/c/testdata/count.{kind}") for kind in ("wasm", "zkey")]
+
+
+def test_the_functions_are_those_of_snarkjs():
+    key = json.loads((DATA / "verification_key.json").read_text())
+    in_memory = [bytearray(path.read_bytes()) for path in PRODUCT]
+    for result in (
+        zkp_network.full_prove({"x": 5, "y": 7}, *map(str, PRODUCT)),
+        zkp_network.full_prove({"x": (5,), "y": range(7, 8)}, *in_memory),
+        zkp_network.prove(PRODUCT[1], DATA / "product.wtns"),
+    ):
+        assert zkp_network.verify(key, result.public_signals, result.proof)
+        assert zkp_network.verify(key, [178], result.proof)
+        assert not zkp_network.verify(key, [179], result.proof)
+
+
+@pytest.mark.parametrize("value", [2**200 + 1, -(2**200) - 1, 2**53 + 1])
+def test_integers_keep_their_digits(value):
+    r = 21888242871839275222246405745257275088548364400416034343698204186575808495617
+    assert zkp_network.full_prove({"x": 1, "y": value}, *PRODUCT).public_signals == [str((value + 3) % r)]
+
+
+def test_a_key_is_loaded_again_only_if_it_has_changed(tmp_path):
+    zkey = shutil.copy(DATA / "product_0000.zkey", tmp_path / "key.zkey")
+    with pytest.warns(zkp_network.ZkpWarning) as loads:
+        for _ in range(2):
+            zkp_network.full_prove({"x": 5, "y": 7}, PRODUCT[0], zkey)
+    assert len(loads) == 1
+    shutil.copy(DATA / "product_plonk.zkey", zkey)
+    assert zkp_network.full_prove({"x": 5, "y": 7}, PRODUCT[0], zkey).proof["protocol"] == "plonk"
+
+
+def test_errors_have_classes_and_can_cross_processes():
+    with pytest.raises(zkp_network.WrongInputError) as caught:
+        zkp_network.full_prove({"x": 5}, *PRODUCT)
+    copy = pickle.loads(pickle.dumps(caught.value))
+    assert (type(copy), str(copy), copy.subject) == (zkp_network.WrongInputError, str(caught.value), "inputs")
+    with pytest.raises(zkp_network.UnsatisfiedError):
+        zkp_network.full_prove({"n": 1, "index": 2}, *COUNT)
+
+
+def test_other_threads_run_during_a_call():
+    started, cancel = threading.Event(), threading.Event()
+    threading.Thread(target=lambda: started.wait() and sum(range(10**6)) and cancel.set()).start()
+    with pytest.raises(zkp_network.CancelledError):
+        zkp_network.full_prove({"n": -1, "index": 0}, *COUNT, cancel=cancel, on_progress=lambda *_: started.set())
+
+
+def test_ctrl_c_ends_a_call_and_the_process():
+    script = """if True:
+        import sys, zkp_network
+        zkp_network.full_prove({"n": -1, "index": 0}, *sys.argv[1:], on_progress=lambda *_: print("started", flush=True))"""
+    with subprocess.Popen(
+        [sys.executable, "-c", script, *COUNT],
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
+    ) as child:
+        child.stdout.readline()
+        os.kill(child.pid, signal.SIGINT)
+        assert child.communicate()[1].endswith(b"KeyboardInterrupt\n")
+    assert child.returncode == -signal.SIGINT
+
+
+def prove_product(x):
+    return zkp_network.full_prove({"x": x, "y": 1}, *PRODUCT).public_signals
+
+
+def test_a_forked_process_proves_with_the_circuit_of_its_parent():
+    assert [prove_product(x) for x in (1, 2, 3)] == [["4"], ["7"], ["12"]]
+    with multiprocessing.get_context("fork").Pool(2) as pool:
+        assert pool.map(prove_product, (1, 2, 3)) == [["4"], ["7"], ["12"]]
