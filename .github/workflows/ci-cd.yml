@@ -101,7 +101,7 @@ jobs:
       - run: |
           micromamba create --yes --prefix /opt/languages --override-channels --channel conda-forge go=1.26 rust=1.95
           echo /opt/languages/bin >>"$GITHUB_PATH"
-          echo CC=clang-19 >>"$GITHUB_ENV"
+          echo CC=gcc >>"$GITHUB_ENV"
           echo CGO_ENABLED=1 >>"$GITHUB_ENV"
         if: matrix.name == 'languages'
       - run: ${{ matrix.run }}

@@ -23,7 +23,7 @@ COPY cmake cmake/
 COPY api api/
 COPY web web/
 COPY docs docs/
-COPY clients/js/README.md clients/js/
+COPY clients clients/
 COPY include include/
 COPY src src/
 ENV PROGRAMS="zkp zkp-network zkp-coordinator zkp-worker zkp-api-gateway"

@@ -6,7 +6,7 @@ import subprocess
 import pytest
 from harness import TOP, run
 
-PATTERNS = ["README.md", "docs/*.md", "clients/js/README.md"]
+PATTERNS = ["README.md", "docs/*.md", "clients/*/README.md"]
 DOCUMENTS = run("git", "ls-files", "--cached", "--others", "--exclude-standard", *PATTERNS, cwd=TOP).splitlines()
 
 

@@ -10,7 +10,8 @@ LOSE_ANSWER = object()
 
 
 class FaultyProxy(http.server.ThreadingHTTPServer):
-    """Each fault is a pattern for "METHOD PATH" and what happens once: LOSE_ANSWER, or a status with headers and a body."""
+    """Each fault is a pattern for "METHOD PATH" and what happens once: LOSE_ANSWER, a status with headers and a body, or a function
+    that runs when the request has arrived, and may return one of these."""
 
     def __init__(self, gateway_url):
         super().__init__(("127.0.0.1", 0), Handler)
@@ -33,6 +34,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.server.requests.append((line, self.headers))
         is_due = self.server.faults and re.fullmatch(self.server.faults[0][0], line)
         answer = self.server.faults.pop(0)[1] if is_due else None
+        if callable(answer):
+            answer = answer()
         if answer in (None, LOSE_ANSWER):
             with contextlib.closing(http.client.HTTPConnection(self.server.gateway)) as gateway:
                 gateway.request(self.command, self.path, body, dict(self.headers))

@@ -1,12 +1,17 @@
 """Proofs on a cluster: the same cases for each language."""
 
+import contextlib
 import json
+import socketserver
+import ssl
 import struct
+import threading
 import time
 
 import pytest
 from drivers import COMMANDS, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, snarkjs_accepts, stages
 from faulty_proxy import LOSE_ANSWER, FaultyProxy
+from harness import ENVIRONMENT, run
 
 WITNESS = DATA / "product.wtns"
 SUBMISSION, PART = "POST /api/v1/proof", r"PUT .*/parts/\d+"
@@ -26,6 +31,10 @@ def drive(request, api, proxy):
 
 def newest_task(api):
     return api.get("/api/v1/proof?limit=1")["tasks"][0]
+
+
+def open_witnesses(api):
+    return [upload for upload in api.get("/api/v1/uploads")["uploads"] if upload["kind"] == "witness"]
 
 
 def test_snarkjs_accepts_the_proofs(drive, api):
@@ -72,7 +81,7 @@ def test_an_idempotency_key_finds_its_task_again(drive, api, action):
     key = {"idempotency_key": f"{drive.language}-{action}"}
     assert drive.result(action, **key) == drive.result(action, **key)
     assert drive.error("full_prove", **key, inputs='{"x": 1, "y": 1}')["status"] == 409
-    assert api.get("/api/v1/uploads")["uploads"] == []
+    assert open_witnesses(api) == []
 
 
 def test_waits_as_long_as_the_gateway_asks(drive, proxy):
@@ -96,11 +105,49 @@ def test_gives_up_after_its_retries(drive, proxy):
     assert drive.error("full_prove", retries=2)["code"] == "unreachable"
 
 
-@pytest.mark.parametrize("answer", [(307, {"Location": "/elsewhere"}, b""), (200, {}, b"<html>"), (200, {}, b"{}"), (404, {}, b"[]")])
+@pytest.mark.parametrize(
+    "answer",
+    [
+        (307, {"Location": "/elsewhere"}, b""),
+        (200, {}, b"<html>"),
+        (200, {}, b"{}"),
+        (404, {}, b'{"type": "about:blank", "detail": ""}'),
+    ],
+)
 def test_another_server_is_not_taken_for_a_gateway(drive, proxy, answer):
-    proxy.faults = [(SUBMISSION, answer)]
-    assert drive.error("full_prove")["code"] == "unreachable"
-    assert len(proxy.requests) == 1
+    proxy.faults = [(".*", answer)] * 2
+    assert [drive.error(action)["code"] for action in ("full_prove", "key")] == ["unreachable"] * 2
+    assert len(proxy.requests) == 2
+
+
+def test_a_broken_handshake_is_repeated_but_not_an_untrusted_one(drive, tmp_path):
+    files, handshakes = [tmp_path / "certificate.pem", tmp_path / "key.pem"], []
+    run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=localhost",
+        "-out", files[0], "-keyout", files[1])  # fmt: skip
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(*files)
+
+    class Handler(socketserver.BaseRequestHandler):
+        def handle(self):
+            handshakes.append(self)
+            if len(handshakes) == 1:
+                self.request.recv(1 << 16)
+                return
+            with contextlib.suppress(OSError):
+                context.wrap_socket(self.request, server_side=True).close()
+
+    with socketserver.TCPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+        error = drive.error("full_prove", url=f"https://127.0.0.1:{server.server_address[1]}")
+        server.shutdown()
+    assert (error["code"], len(handshakes)) == ("unreachable", 2)
+    assert "certificate" in error["message"]
+
+
+def test_plain_http_needs_no_certificates(drive, monkeypatch, tmp_path):
+    monkeypatch.setitem(ENVIRONMENT, "SSL_CERT_FILE", "/dev/null")
+    monkeypatch.setitem(ENVIRONMENT, "SSL_CERT_DIR", str(tmp_path))
+    assert drive.result("key")["protocol"] == "groth16"
 
 
 @pytest.mark.parametrize(
@@ -118,7 +165,7 @@ def test_a_refusal_is_not_repeated(drive, proxy, api, action, arguments, expecte
     assert (blame(error), error["status"]) == (expected, status)
     assert "98765" not in error["message"]
     assert len(proxy.headers_of(SUBMISSION)) <= 1
-    assert api.get("/api/v1/uploads")["uploads"] == []
+    assert open_witnesses(api) == []
 
 
 @pytest.mark.parametrize(
@@ -130,6 +177,7 @@ def test_a_refusal_is_not_repeated(drive, proxy, api, action, arguments, expecte
         ("full_prove", {"idempotency_key": ""}, "wrong_arguments"),
         ("full_prove", {"url": "localhost:8080"}, "wrong_arguments"),
         ("key", {"circuit": "../api-keys"}, "wrong_arguments"),
+        ("register", {"circuit": "my circuit", **PRODUCT}, "wrong_arguments"),
         ("key", {"circuit": "product?x="}, "wrong_arguments"),
     ],
 )
@@ -161,3 +209,35 @@ def test_cancelling_cancels_the_task(drive, proxy, api):
     assert proxy.requests == []
     assert drive.error("full_prove", circuit="count", inputs=ENDLESS, cancel="proof")["code"] == "cancelled"
     assert newest_task(api)["status"] == "cancelled"
+
+
+def test_cancelling_during_the_submission_cancels_the_task(drive, proxy, api, tmp_path):
+    def cancel_and_delay():
+        (tmp_path / "cancel").touch()
+        time.sleep(0.2)  # The outcome is the same without the delay, but the test would not reach its case.
+
+    proxy.faults = [(SUBMISSION, cancel_and_delay)]
+    assert drive.error("full_prove", circuit="count", inputs=ENDLESS, cancel=tmp_path / "cancel")["code"] == "cancelled"
+    assert newest_task(api)["status"] == "cancelled"
+
+
+def test_a_cancelled_call_does_not_send_its_inputs_again(drive, proxy, tmp_path):
+    proxy.faults = [(SUBMISSION, lambda: (tmp_path / "cancel").touch() or (503, {"Retry-After": 1}, b""))]
+    assert drive.error("full_prove", cancel=tmp_path / "cancel")["code"] == "cancelled"
+    assert len(proxy.requests) == 1
+
+
+def test_cancelling_does_not_wait_for_a_registration(drive, proxy, tmp_path):
+    has_ended = threading.Event()
+    proxy.faults = [("PUT /api/v1/circuits/.*", lambda: (tmp_path / "cancel").touch() or (has_ended.wait() and (503, {}, b"")))]
+    try:
+        assert drive.error("register", **PRODUCT, cancel=tmp_path / "cancel")["code"] == "cancelled"
+    finally:
+        has_ended.set()
+
+
+def test_a_failure_of_the_callback_leaves_nothing_behind(drive, api):
+    assert drive.error("full_prove", circuit="count", inputs=ENDLESS, fail="proof")["code"] == "callback"
+    assert newest_task(api)["status"] == "cancelled"
+    assert drive.error("prove", fail="upload")["code"] == "callback"
+    assert open_witnesses(api) == []

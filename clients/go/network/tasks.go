@@ -93,14 +93,16 @@ func (c *Client) Prove(ctx context.Context, circuit string, witness io.ReadSeeke
 	}
 	var t task
 	u := &upload{kind: "witness", circuit: circuit, content: witness}
+	defer func() {
+		if u.id != "" && t.ID == "" { // A witness is secret, so it does not wait to expire.
+			c.discard(ctx, "/uploads/"+u.id)
+		}
+	}()
 	err = c.withUploads(ctx, []*upload{u}, s.progress, func() error {
 		s.UploadID = u.id
 		return c.submit(ctx, s, &t)
 	})
 	if err != nil {
-		if u.id != "" { // A witness is secret, so it does not wait to expire.
-			c.discard(ctx, "/uploads/"+u.id)
-		}
 		return nil, err
 	}
 	return c.wait(ctx, t, s.progress)
@@ -135,18 +137,23 @@ func (c *Client) wait(ctx context.Context, t task, progress zkp.Progress) (*Resu
 	if progress == nil {
 		progress, query = func(zkp.Stage, float64) {}, "?wait=30s"
 	}
+	isAbandoned := true // This stays so if the context ends, or if the callback panics.
+	defer func() {
+		if isAbandoned {
+			c.discard(ctx, path)
+		}
+	}()
 	for t.Status == "pending" || t.Status == "assigned" || t.Status == "running" {
 		progress(zkp.StageProof, t.Progress)
 		var failure *zkp.Error
 		if errors.As(c.call(ctx, request{method: http.MethodGet, path: path + query, member: "task_id"}, &t), &failure) {
 			// After a failure of the gateway, a call with the same idempotency key can still get the proof.
-			if ctx.Err() != nil {
-				c.discard(ctx, path)
-			}
+			isAbandoned = ctx.Err() != nil
 			failure.TaskID = t.ID
 			return nil, failure
 		}
 	}
+	isAbandoned = false
 	if t.Status != "completed" {
 		failure := cmp.Or(t.Error, &zkp.Error{Code: zkp.CodeCancelled, Message: "the task was cancelled"})
 		failure.TaskID = t.ID

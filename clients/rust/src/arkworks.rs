@@ -19,20 +19,20 @@ pub trait Curve:
     type G1Config: SWCurveConfig;
     /// The parameters of the second group.
     type G2Config: SWCurveConfig;
-    /// The member `curve` of snarkjs' files.
-    const NAME: &'static str;
+    /// The names in the member `curve` of snarkjs' files. snarkjs writes the first.
+    const NAMES: &[&str];
 }
 
 impl Curve for ark_bn254::Bn254 {
     type G1Config = ark_bn254::g1::Config;
     type G2Config = ark_bn254::g2::Config;
-    const NAME: &'static str = "bn128";
+    const NAMES: &[&str] = &["bn128", "bn254", "altbn128"];
 }
 
 impl Curve for ark_bls12_381::Bls12_381 {
     type G1Config = ark_bls12_381::g1::Config;
     type G2Config = ark_bls12_381::g2::Config;
-    const NAME: &'static str = "bls12381";
+    const NAMES: &[&str] = &["bls12381"];
 }
 
 impl Proved {
@@ -56,7 +56,7 @@ impl Proved {
         Self {
             proof: json!({
                 "pi_a": json_of(&proof.a), "pi_b": json_of(&proof.b), "pi_c": json_of(&proof.c),
-                "protocol": "groth16", "curve": C::NAME,
+                "protocol": "groth16", "curve": C::NAMES[0],
             }),
             public_signals: public_inputs.iter().map(decimal).collect(),
         }
@@ -86,11 +86,15 @@ struct File<'a> {
 
 impl<'a> File<'a> {
     fn new<C: Curve>(json: &'a Value, subject: &'a str) -> Result<Self> {
-        for (member, expected, reason) in [
-            ("protocol", "groth16", Reason::WrongFile),
-            ("curve", C::NAME, Reason::UnsupportedCurve),
+        for (member, names, reason) in [
+            ("protocol", &["groth16"][..], Reason::WrongFile),
+            ("curve", C::NAMES, Reason::UnsupportedCurve),
         ] {
-            if let Some(actual) = json.get(member).filter(|&actual| actual != expected) {
+            let plain = |name: &Value| name.to_string().to_lowercase().replace(['"', '-', '_'], "");
+            if let Some(actual) =
+                json.get(member).filter(|&name| !names.contains(&plain(name).as_str()))
+            {
+                let expected = names[0];
                 return Err(Error::invalid(
                     reason,
                     Some(subject),

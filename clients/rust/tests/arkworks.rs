@@ -38,6 +38,9 @@ fn arkworks_verifies_proofs_over_both_curves() {
 #[test]
 fn refuses_other_curves_and_systems() {
     let reason = |proved: Proved| proved.to_arkworks::<Bn254>().unwrap_err().reason;
+    let (mut renamed, _) = prove("", "product");
+    renamed.proof["curve"] = "alt_BN128".into();
+    assert!(renamed.to_arkworks::<Bn254>().is_ok());
     assert_eq!(reason(prove("bls12381", "product").0), Some(Reason::UnsupportedCurve));
     assert_eq!(reason(prove("", "product_plonk").0), Some(Reason::WrongFile));
 }

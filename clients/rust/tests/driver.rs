@@ -203,15 +203,21 @@ fn on_network(request: &'static Request, url: String) -> Result<()> {
         if request.cancel == "before" {
             cancel.notify_one();
         }
+        let file_appears = async {
+            while !fs::exists(&request.cancel).unwrap() {
+                tokio::time::sleep(Duration::from_millis(5)).await;
+            }
+        };
         // Only a future that is Send can be spawned.
         let call = runtime.spawn(async move {
             tokio::select! {
                 biased;
                 () = cancel.notified() => fail_with("cancelled"),
+                () = file_appears => fail_with("cancelled"),
                 result = call_network(client, request, &cancel) => result,
             }
         });
-        runtime.block_on(call).unwrap()
+        runtime.block_on(call).unwrap_or_else(|_| fail_with("callback"))
     });
     // A dropped future cleans up in the background.
     drop(client);

@@ -189,6 +189,14 @@ func main() {
 	if request.Cancel == "before" {
 		cancel()
 	}
+	if strings.Contains(request.Cancel, "/") {
+		go func() {
+			for _, err := os.Stat(request.Cancel); err != nil; _, err = os.Stat(request.Cancel) {
+				time.Sleep(5 * time.Millisecond)
+			}
+			cancel()
+		}()
+	}
 	var warnings bytes.Buffer
 	log.SetOutput(&warnings)
 	err := run()

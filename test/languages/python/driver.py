@@ -20,6 +20,16 @@ if request.get("cancel") == "before":
     cancel.set()
 
 
+def watch(path):
+    while not path.exists():
+        time.sleep(0.005)
+    cancel.set()
+
+
+if "/" in request.get("cancel", ""):
+    threading.Thread(target=watch, args=[Path(request["cancel"])], daemon=True).start()
+
+
 def on_progress(stage, fraction):
     answer["progress"].append([stage, fraction])
     if stage == request.get("cancel"):

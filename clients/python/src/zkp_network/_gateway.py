@@ -5,7 +5,9 @@ from __future__ import annotations
 import contextlib
 import ipaddress
 import itertools
+import ssl
 import threading
+from concurrent.futures import Future, wait
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -16,9 +18,10 @@ from ._errors import ZkpError, make_error
 _PAUSES_SECONDS = (0.1, 0.3, 1.0, 2.0, 4.0, 8.0)
 _MAX_PAUSE_SECONDS = 60
 _PASSING_STATUSES = (408, 429, 502, 503, 504)
-# These limits are for connecting and for an answer. The gateway checks a large key before it answers.
-_TIMEOUTS_SECONDS = (10, 90)
-REGISTRATION_TIMEOUTS_SECONDS = (10, 3600)
+_ANSWER_SECONDS = 90
+_CLEANUP_SECONDS = 2  # A cancelled call waits this long to learn the id of its task, and as long to cancel the task.
+_POLL_SECONDS = 0.05
+_PROBLEM_PREFIX = "urn:zkp:problem:"
 
 
 def _is_this_machine(host: str) -> bool:
@@ -28,13 +31,24 @@ def _is_this_machine(host: str) -> bool:
         return host == "localhost"
 
 
-def _error_of(response: requests.Response) -> ZkpError:
+def _is_untrusted(error: BaseException | None) -> bool:
+    return error is not None and (isinstance(error, ssl.SSLCertVerificationError) or _is_untrusted(error.__context__))
+
+
+def _json_of(response: requests.Response) -> dict[str, Any]:
     try:
-        problem = response.json()
-        code = problem["type"].removeprefix("urn:zkp:problem:")
-        details = [f"{detail['pointer']}: {detail['detail']}" for detail in problem.get("errors", [])]
-        error = make_error(code, "\n".join([problem["detail"], *details]), problem.get("reason"), problem.get("subject"))
-    except (ValueError, LookupError, TypeError, AttributeError):
+        answer = response.json()
+    except ValueError:
+        return {}
+    return answer if isinstance(answer, dict) else {}
+
+
+def _error_of(response: requests.Response) -> ZkpError:
+    problem = _json_of(response)
+    if str(problem.get("type")).startswith(_PROBLEM_PREFIX):
+        lines = [problem["detail"], *(f"{wrong['pointer']}: {wrong['detail']}" for wrong in problem.get("errors", []))]
+        error = make_error(problem["type"].removeprefix(_PROBLEM_PREFIX), "\n".join(lines), problem.get("reason"), problem.get("subject"))
+    else:
         error = make_error("unreachable", f"{response.url}: the answer with status {response.status_code} is not from a gateway")
     error.status = response.status_code
     return error
@@ -58,31 +72,52 @@ class Gateway:
     def call(self, method: str, path: str, member: str, cancel: threading.Event, **request: Any) -> dict[str, Any]:
         """Returns the answer, which must have this member. Requests may be repeated, because submissions have an Idempotency-Key."""
         for attempt in itertools.count():
-            if cancel.is_set():
-                break
             pause = _PAUSES_SECONDS[min(attempt, len(_PAUSES_SECONDS) - 1)]
             try:
-                response = self._send(method, path, **{"timeout": _TIMEOUTS_SECONDS, **request})
+                response = self._send_until_cancelled(method, path, cancel, {"timeout": _ANSWER_SECONDS, **request})
             except requests.RequestException as cause:
-                if attempt >= self._retries or isinstance(cause, requests.exceptions.SSLError):
+                if attempt >= self._retries or _is_untrusted(cause):
                     raise make_error("unreachable", f"{self._url} does not answer: {cause}") from None
             else:
-                with contextlib.suppress(ValueError):
-                    if response.status_code < 300 and isinstance(answer := response.json(), dict) and member in answer:
-                        return answer
+                if response.status_code < 300 and member in (answer := _json_of(response)):
+                    break
                 if attempt >= self._retries or response.status_code not in _PASSING_STATUSES:
                     raise _error_of(response)
                 with contextlib.suppress(ValueError):
                     pause = max(pause, min(int(response.headers.get("Retry-After", "")), _MAX_PAUSE_SECONDS))
             cancel.wait(pause)
-        raise make_error("cancelled", "the call was cancelled")
+        return answer
 
     def discard(self, path: str) -> None:
         """Tries once to delete something that would otherwise run to its end or expire."""
         with contextlib.suppress(requests.RequestException):
-            self._send("DELETE", path, timeout=5)
+            self._send("DELETE", path, {"timeout": _CLEANUP_SECONDS})
 
-    def _send(self, method: str, path: str, **request: Any) -> requests.Response:
+    def _send_until_cancelled(self, method: str, path: str, cancel: threading.Event, request: dict[str, Any]) -> requests.Response:
+        """requests cannot be interrupted, so it runs in a thread that a cancelled call leaves behind."""
+        outcome: Future[requests.Response] = Future()
+
+        def send() -> None:
+            try:
+                outcome.set_result(self._send(method, path, request))
+            except Exception as failure:
+                outcome.set_exception(failure)
+
+        if cancel.is_set():
+            raise make_error("cancelled", "the call was cancelled")
+        try:
+            threading.Thread(target=send, name="zkp-network", daemon=True).start()
+            while not wait([outcome], _POLL_SECONDS).done:
+                if cancel.is_set():
+                    raise make_error("cancelled", "the call was cancelled")
+        except BaseException:
+            is_submission = (method, path) == ("POST", "/proof")
+            if is_submission and wait([outcome], _CLEANUP_SECONDS).done and not outcome.exception() and outcome.result().status_code == 202:
+                self.discard(f"/proof/{_json_of(outcome.result()).get('task_id')}")
+            raise
+        return outcome.result()
+
+    def _send(self, method: str, path: str, request: dict[str, Any]) -> requests.Response:
         # A redirect could lead the inputs elsewhere.
         return self._session.request(
             method, f"{self._url}/api/v1{path}", auth=self._authorize, allow_redirects=False, proxies=self._proxies, **request

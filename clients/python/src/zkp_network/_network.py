@@ -14,9 +14,11 @@ from typing import Any
 import requests
 
 from ._errors import ZkpError, ZkpWarning, make_error
-from ._gateway import REGISTRATION_TIMEOUTS_SECONDS, Gateway
+from ._gateway import Gateway
 from ._uploads import Uploads
 from ._values import File, Inputs, Progress, Result, encode_inputs
+
+_REGISTRATION_SECONDS = 3600  # The gateway checks all points of a key before it answers.
 
 
 @dataclass(frozen=True)
@@ -78,11 +80,11 @@ class Client:
         self, name: str, wasm: File, zkey: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None
     ) -> str:
         """Registers a circuit, and returns its version, such as "vote@1". The same files get the same version again."""
-        stop = cancel or threading.Event()
+        path, stop = _circuit_path(name), cancel or threading.Event()
 
         def put(ids: dict[str, str]) -> dict[str, Any]:
             form = {f"{kind}_upload": (None, upload) for kind, upload in ids.items()}
-            return self._gateway.call("PUT", _circuit_path(name), "circuit", stop, files=form, timeout=REGISTRATION_TIMEOUTS_SECONDS)
+            return self._gateway.call("PUT", path, "circuit", stop, files=form, timeout=_REGISTRATION_SECONDS)
 
         answer = Uploads(self._gateway, None, on_progress, stop).send({"wasm": wasm, "zkey": zkey}, put)
         for text in answer.get("key_warnings", []):

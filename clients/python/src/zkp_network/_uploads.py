@@ -2,32 +2,36 @@
 
 from __future__ import annotations
 
-import contextlib
 import hashlib
-import io
 import os
 import threading
-from collections.abc import Iterator
-from typing import Any, BinaryIO, Callable
+from typing import Any, Callable
 
 from ._errors import ZkpError
 from ._gateway import Gateway
-from ._values import File, Progress, unreadable
+from ._values import File, Progress, read, unreadable
 
 # Calls with the same file share an upload, and in each round only one of them gets it.
 _MAX_ROUNDS = 64
+_HASHED_AT_ONCE = 1 << 20
 
 
-@contextlib.contextmanager
-def _opened(file: File, kind: str) -> Iterator[BinaryIO]:
-    if not isinstance(file, (str, os.PathLike)):
-        yield io.BytesIO(file)
-        return
-    try:
-        with open(file, "rb") as content:
-            yield content if content.seekable() else io.BytesIO(content.read())
-    except OSError as error:
-        raise unreadable(error, "wtns" if kind == "witness" else kind) from error
+class _Reader:
+    """Reads parts of a file. What cannot be read twice, such as a pipe, is kept in memory."""
+
+    def __init__(self, file: File, kind: str) -> None:
+        self._subject = "wtns" if kind == "witness" else kind
+        self._file = file if isinstance(file, (str, os.PathLike)) and os.path.isfile(file) else read(file, self._subject)
+
+    def read(self, offset: int, limit: int) -> bytes:
+        if isinstance(self._file, bytes):
+            return self._file[offset : offset + limit]
+        try:
+            with open(self._file, "rb") as content:
+                content.seek(offset)
+                return content.read(limit)
+        except OSError as error:
+            raise unreadable(error, self._subject) from error
 
 
 class Uploads:
@@ -39,40 +43,41 @@ class Uploads:
 
     def send(self, files: dict[str, File], use: Callable[[dict[str, str]], dict[str, Any]]) -> dict[str, Any]:
         """Uploads the files, and returns what `use` makes of the ids of their uploads."""
+        readers = {kind: _Reader(file, kind) for kind, file in files.items()}
         try:
             for _ in range(_MAX_ROUNDS - 1):
                 try:
-                    return use(self._send_files(files))
+                    return use(self._send_files(readers))
                 except ZkpError as error:
                     if error.reason != "upload_lost":
                         raise
-            return use(self._send_files(files))
+            return use(self._send_files(readers))
         except BaseException:
             # A later call can continue with the files of a circuit, but a witness is secret.
             if "witness" in self._ids:
                 self._gateway.discard(f"/uploads/{self._ids['witness']}")
             raise
 
-    def _send_files(self, files: dict[str, File]) -> dict[str, str]:
-        for kind, file in files.items():
-            with _opened(file, kind) as content:
-                self._send_file(kind, content)
+    def _send_files(self, readers: dict[str, _Reader]) -> dict[str, str]:
+        for kind, reader in readers.items():
+            self._send_file(kind, reader)
         return self._ids
 
-    def _send_file(self, kind: str, content: BinaryIO) -> None:
-        digest = hashlib.sha256()
-        while block := content.read(1 << 20):
+    def _send_file(self, kind: str, reader: _Reader) -> None:
+        digest, size = hashlib.sha256(), 0
+        while block := reader.read(size, _HASHED_AT_ONCE):
             digest.update(block)
-        request = {"kind": kind, "size_bytes": content.tell(), "sha256": digest.hexdigest()}
+            size += len(block)
+        request = {"kind": kind, "size_bytes": size, "sha256": digest.hexdigest()}
         if self._circuit is not None:
             request["circuit_type"] = self._circuit
         upload = self._gateway.call("POST", "/uploads", "upload_id", self._cancel, json=request)
         self._ids[kind] = upload["upload_id"]
         for sent, number in enumerate(upload["missing_parts"], 1):
-            content.seek(number * upload["part_bytes"])
+            part = reader.read(number * upload["part_bytes"], upload["part_bytes"])
             path, headers = f"/uploads/{upload['upload_id']}/parts/{number}", {"Content-Type": "application/octet-stream"}
             try:
-                self._gateway.call("PUT", path, "upload_id", self._cancel, data=content.read(upload["part_bytes"]), headers=headers)
+                self._gateway.call("PUT", path, "upload_id", self._cancel, data=part, headers=headers)
             except ZkpError as error:
                 if error.status == 404:  # Another call has used the upload.
                     error.reason = "upload_lost"

@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
-use std::{env, fmt, iter};
+use std::{env, fmt, io, iter};
 
 use reqwest::header::{AUTHORIZATION, HeaderMap, HeaderValue, RETRY_AFTER};
 use reqwest::{ClientBuilder, RequestBuilder, Url, redirect};
@@ -94,7 +94,10 @@ impl Gateway {
             headers.insert(AUTHORIZATION, value);
         }
         // A redirect could lead the inputs elsewhere.
-        let builder = config.http.default_headers(headers).redirect(redirect::Policy::none());
+        let mut builder = config.http.default_headers(headers).redirect(redirect::Policy::none());
+        if url.scheme() == "http" {
+            builder = builder.tls_certs_only([]); // The machine then needs no certificates.
+        }
         let http = if is_local { builder.no_proxy() } else { builder }.build();
         Ok(Self {
             base: url.as_str().trim_end_matches('/').to_owned(),
@@ -112,30 +115,41 @@ impl Gateway {
         &self,
         request: impl Fn(&reqwest::Client) -> RequestBuilder,
     ) -> Result<T> {
+        self.call_while(|| true, request).await
+    }
+
+    /// Begins no further attempt once `is_wanted` returns false.
+    pub async fn call_while<T: DeserializeOwned>(
+        &self,
+        is_wanted: impl Fn() -> bool,
+        request: impl Fn(&reqwest::Client) -> RequestBuilder,
+    ) -> Result<T> {
         let mut attempt = 0;
-        loop {
+        while is_wanted() {
             let mut pause = Duration::from_millis(PAUSES_MS[attempt.min(PAUSES_MS.len() - 1)]);
-            let error = match exchange(request(&self.http)).await {
-                Err(cause) => Error::new(
-                    Code::Unreachable,
-                    format!("{} does not answer: {}", self.base, with_causes(&cause)),
-                ),
+            let (error, is_passing) = match exchange(request(&self.http)).await {
+                Err(cause) => {
+                    let message = format!("{} does not answer: {}", self.base, with_causes(&cause));
+                    (Error::new(Code::Unreachable, message), !is_untrusted(&cause))
+                }
                 Ok((status, retry_after, body)) => {
                     if let (..300, Ok(answer)) = (status, serde_json::from_slice(&body)) {
                         return Ok(answer);
                     }
                     pause = retry_after.clamp(pause, MAX_PAUSE);
-                    Error { status: Some(status), ..self.error_of(status, &body) }
+                    (
+                        Error { status: Some(status), ..self.error_of(status, &body) },
+                        PASSING_STATUSES.contains(&status),
+                    )
                 }
             };
-            if attempt == self.retries
-                || error.status.is_some_and(|status| !PASSING_STATUSES.contains(&status))
-            {
+            if attempt == self.retries || !is_passing {
                 return Err(error);
             }
             tokio::time::sleep(pause).await;
             attempt += 1;
         }
+        Err(Error::new(Code::Cancelled, "the call was cancelled"))
     }
 
     fn error_of(&self, status: u16, body: &[u8]) -> Error {
@@ -180,6 +194,17 @@ async fn exchange(request: RequestBuilder) -> reqwest::Result<(u16, Duration, Ve
         Duration::from_secs(seconds.unwrap_or(0)),
         response.bytes().await?.into(),
     ))
+}
+
+/// A refused certificate arrives as an I/O error of this kind, inside another I/O error.
+fn is_untrusted(error: &(dyn std::error::Error + 'static)) -> bool {
+    match error.downcast_ref::<io::Error>() {
+        Some(error) => {
+            error.kind() == io::ErrorKind::InvalidData
+                || error.get_ref().is_some_and(|inner| is_untrusted(inner))
+        }
+        None => error.source().is_some_and(is_untrusted),
+    }
 }
 
 fn with_causes(error: &dyn std::error::Error) -> String {

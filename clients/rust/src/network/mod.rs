@@ -73,8 +73,16 @@ impl Client {
 
     /// Returns the verification key of a circuit, such as the one that a result names.
     pub async fn verification_key(&self, circuit: &str) -> Result<serde_json::Value> {
+        #[derive(Deserialize)]
+        struct Key {
+            protocol: String,
+            #[serde(flatten)]
+            others: serde_json::Value,
+        }
         let url = self.circuit_url(circuit)? + "/verification_key.json";
-        self.gateway.call(|http| http.get(&url)).await
+        let Key { protocol, others: mut key } = self.gateway.call(|http| http.get(&url)).await?;
+        key["protocol"] = protocol.into();
+        Ok(key)
     }
 
     /// A built-in circuit's sizes are a second part of the path, as in `merkle_tree/3,2`.

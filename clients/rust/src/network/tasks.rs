@@ -1,5 +1,6 @@
 //! A task from its submission to its end.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use reqwest::header::CONTENT_TYPE;
@@ -135,7 +136,9 @@ impl Client {
         let body = serde_json::to_vec(&Submission { circuit_type: circuit, secret, options })
             .map_err(|error| Error::new(Code::Internal, error.to_string()))?;
 
-        // This goes on if the future is dropped, because only its answer names the task to cancel.
+        // A request goes on if the future is dropped, because only its answer names the task to cancel.
+        let caller = Arc::new(());
+        let waiting = Arc::downgrade(&caller);
         let (gateway, key) = (self.gateway.clone(), key.to_owned());
         let submitting = tokio::spawn(async move {
             let url = gateway.url("/proof");
@@ -145,7 +148,7 @@ impl Client {
                     .header("Idempotency-Key", &key)
                     .body(body.clone())
             };
-            let task: Task = gateway.call(request).await?;
+            let task: Task = gateway.call_while(|| waiting.strong_count() > 0, request).await?;
             let cleanup = Cleanup::new(&gateway, &format!("/proof/{}", task.task_id));
             Ok((task, cleanup))
         });
