@@ -1,6 +1,8 @@
 """Runs the drivers that scripts/jobs/languages has built, and names the files that the cases use."""
 
+import functools
 import json
+import subprocess
 
 import pytest
 from harness import TOP, run
@@ -29,7 +31,7 @@ class Driver:
 
     def __call__(self, action, **request):
         text = json.dumps({"action": action, **self.defaults, **request}, default=str)
-        return json.loads(run(*COMMANDS[self.language], input=text))
+        return json.loads(run(*COMMANDS[self.language], input=text, settings={"GORACE": "atexit_sleep_ms=0"}))
 
     def result(self, action, **request):
         answer = self(action, **request)
@@ -56,10 +58,21 @@ def stages(progress):
     return list(fractions)
 
 
-def snarkjs_accepts(key, results):
-    """One process verifies all, because snarkjs takes long to start."""
+@functools.cache
+def snarkjs_process():
+    """One process verifies all proofs, because snarkjs takes long to start. It ends with its standard input."""
     script = """
-        const [key, results] = JSON.parse(require("fs").readFileSync(0));
-        Promise.all(results.map((each) => require("snarkjs")[key.protocol].verify(key, each.public_signals, each.proof)))
-          .then((verdicts) => { console.log(verdicts.length > 0 && verdicts.every(Boolean)); process.exit(); });"""
-    return run("node", "-e", script, input=json.dumps([key, results]), cwd=TOP / "test/interop") == "true\n"
+        for await (const line of (await import("readline")).createInterface(process.stdin)) {
+          const [key, { public_signals, proof }] = JSON.parse(line);
+          console.log(await (await import("snarkjs"))[key.protocol].verify(key, public_signals, proof));
+        }
+        process.exit();"""
+    command = ["node", "--input-type=module", "-e", script]
+    return subprocess.Popen(command, cwd=TOP / "test/interop", stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+
+
+def snarkjs_accepts(key, results):
+    process = snarkjs_process()
+    for result in results:
+        print(json.dumps([key, result]), file=process.stdin, flush=True)
+    return {process.stdout.readline() for _ in results} == {"true\n"}
