@@ -101,6 +101,9 @@ ZKP_API void zkp_job_set_threads(zkp_job* job, unsigned threads);
 ZKP_API void zkp_job_set_progress(zkp_job* job, zkp_progress_callback callback, void* context);
 /* Without this callback, log lines are dropped. */
 ZKP_API void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* context);
+/* Gets a line for each of the first inputs that may not be what was meant, such as one that is
+ * reduced modulo r. The line names the input, but not its value. By default, they are dropped. */
+ZKP_API void zkp_job_set_warning(zkp_job* job, zkp_log_callback callback, void* context);
 /* Limits the time for calculating one witness. The default, 0, means ten minutes. */
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
 /* Limits the memory of witness programs that this job loads. The default, 0, means 4 GiB, which is

@@ -70,7 +70,7 @@ def test_inputs_keep_their_values(drive, inputs, z):
         ({"values": {"x": 1, "y": [987654321.5]}}, "invalid_argument wrong_input inputs"),
         ({"values": {"x": 987654321, "y": None}}, "invalid_argument wrong_input inputs"),
         ({"inputs": '{"x": 987654321,'}, "invalid_argument wrong_input inputs"),
-        ({"inputs": ""}, "invalid_argument wrong_file inputs"),
+        ({"inputs_file": "/dev/null"}, "invalid_argument wrong_file inputs"),
         ({**COUNT, "inputs": UNSATISFIED}, "unsatisfied unsatisfied inputs"),
         ({"wasm": None}, "invalid_argument missing_file wasm"),
         ({"wasm": "absent.wasm"}, "not_found missing_file wasm"),
@@ -84,6 +84,12 @@ def test_errors_have_reasons_and_no_secrets(drive, arguments, expected):
     error = drive.error("full_prove", **arguments)
     assert blame(error) == expected
     assert "98765" not in error["message"]
+
+
+def test_a_reduced_input_warns(drive):
+    answer = drive("full_prove", values={"x": str(R + 5), "y": 7})
+    assert answer["results"][0]["public_signals"] == ["178"]
+    assert [warning.strip() for warning in answer["warnings"]] == ["/x: the value is outside the field, and was reduced modulo its prime"]
 
 
 def test_a_wrong_witness_gives_no_proof(drive, tmp_path):

@@ -53,6 +53,17 @@ def test_inputs_keep_their_values(drive):
     assert "reduced" in drive("full_prove", values={"x": 1, "y": str(2**256)})["warnings"][0]
 
 
+@pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be"])
+def test_takes_inputs_as_windows_saves_them(drive, tmp_path, encoding):
+    (tmp_path / "input.json").write_text(f"\ufeff{INPUTS}\r\n", encoding)
+    assert drive.result("full_prove", inputs_file=tmp_path / "input.json")["public_signals"] == ["178"]
+
+
+def test_an_error_names_its_place_once(drive):
+    assert "line 3" in drive.error("full_prove", inputs='{"x": 5,\n"y": 7\n"z": 1}')["message"]
+    assert drive.error("full_prove", priority=10)["message"].count("/options/priority") == 1
+
+
 def test_registers_a_large_key_and_continues_its_upload(drive, proxy, tmp_path):
     key, padding = PRODUCT["zkey"].read_bytes(), drive.language.encode().ljust(9 << 20)
     (tmp_path / "large.zkey").write_bytes(key[:8] + bytes([key[8] + 1]) + key[9:] + struct.pack("<IQ", 99, len(padding)) + padding)

@@ -56,7 +56,7 @@ type Client struct {
 // NewClient checks the configuration, but sends nothing.
 func NewClient(config Config) (*Client, error) {
 	c := &Client{
-		url:     strings.TrimRight(cmp.Or(config.URL, os.Getenv("ZKP_URL"), "http://localhost:8080"), "/"),
+		url:     strings.TrimRight(cmp.Or(config.URL, os.Getenv("ZKP_URL"), "http://localhost:8080"), "/ \r\n"),
 		apiKey:  strings.TrimSpace(cmp.Or(config.APIKey, os.Getenv("ZKP_API_KEY"))),
 		retries: cmp.Or(config.Retries, len(pauses)),
 		http:    *cmp.Or(config.HTTPClient, http.DefaultClient),

@@ -140,7 +140,9 @@ func (c *Client) errorOf(status int, body []byte) *zkp.Error {
 	}
 	message := problem.Detail
 	for _, wrong := range problem.Errors {
-		message += "\n" + wrong.String()
+		if wrong.String() != problem.Detail {
+			message += "\n" + wrong.String()
+		}
 	}
 	return &zkp.Error{Code: zkp.Code(code), Reason: problem.Reason, Subject: problem.Subject, Message: message, Status: status}
 }

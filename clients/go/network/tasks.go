@@ -1,7 +1,6 @@
 package network
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/rand"
@@ -73,10 +72,8 @@ func (c *Client) FullProve(ctx context.Context, circuit string, inputs any, opti
 	if err != nil {
 		return nil, err
 	}
-	if s.Inputs = bytes.TrimPrefix(text, []byte("\ufeff")); !json.Valid(s.Inputs) {
-		return nil, &zkp.Error{
-			Code: zkp.CodeInvalidArgument, Reason: zkp.ReasonWrongInput, Subject: "inputs", Message: "the inputs are not JSON in UTF-8",
-		}
+	if s.Inputs, err = encode.Text(text); err != nil {
+		return nil, err
 	}
 	var t task
 	if err := c.submit(ctx, s, &t); err != nil {
@@ -155,7 +152,7 @@ func (c *Client) wait(ctx context.Context, t task, progress zkp.Progress) (*Resu
 	}
 	isAbandoned = false
 	if t.Status != "completed" {
-		failure := cmp.Or(t.Error, &zkp.Error{Code: zkp.CodeCancelled, Message: "the task was cancelled"})
+		failure := cmp.Or(t.Error, &zkp.Error{Code: zkp.CodeCancelled, Message: "the task was cancelled; a new one needs another idempotency key"})
 		failure.TaskID = t.ID
 		return nil, failure
 	}

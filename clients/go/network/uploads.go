@@ -45,6 +45,9 @@ func (c *Client) withUploads(ctx context.Context, uploads []*upload, progress zk
 }
 
 func (c *Client) sendFile(ctx context.Context, u *upload, progress zkp.Progress) error {
+	if u.content == nil {
+		return wrongArgument("the %s is nil", u.kind)
+	}
 	digest := sha256.New()
 	size, err := u.copy(digest, 0, math.MaxInt64)
 	if err != nil {
@@ -94,7 +97,7 @@ func (u *upload) copy(to io.Writer, offset, limit int64) (size int64, err error)
 	}
 	if err != nil {
 		subject := strings.Replace(u.kind, "witness", "wtns", 1)
-		return 0, &zkp.Error{Code: zkp.CodeIOError, Reason: zkp.ReasonIOError, Subject: subject, Message: err.Error(), Cause: err}
+		return 0, &zkp.Error{Code: zkp.CodeIOError, Reason: zkp.ReasonIOError, Subject: subject, Message: subject + ": " + err.Error(), Cause: err}
 	}
 	return size, nil
 }

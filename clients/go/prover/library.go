@@ -5,12 +5,14 @@ package prover
 #include <zkp.h>
 
 void zkpGoProgress(void* context, zkp_stage stage, double fraction);
+void zkpGoWarning(void* context, char* line, size_t size);
 */
 import "C"
 
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"runtime"
 	"runtime/cgo"
 	"unsafe"
@@ -101,6 +103,11 @@ func zkpGoProgress(reference unsafe.Pointer, stage C.zkp_stage, fraction C.doubl
 	}
 }
 
+//export zkpGoWarning
+func zkpGoWarning(_ unsafe.Pointer, line *C.char, size C.size_t) {
+	slog.Warn(C.GoStringN(line, C.int(size)))
+}
+
 // runJob runs the work with a job that has these options, and that the context cancels.
 func runJob(ctx context.Context, options []Option, work func(*C.zkp_job) error) error {
 	if ctx.Err() != nil {
@@ -111,6 +118,7 @@ func runJob(ctx context.Context, options []Option, work func(*C.zkp_job) error) 
 		return err
 	}
 	defer C.zkp_job_free(handle)
+	C.zkp_job_set_warning(handle, C.zkp_log_callback(C.zkpGoWarning), nil)
 	j := &job{handle: handle, ctx: ctx}
 	for _, option := range options {
 		option(j)

@@ -21,6 +21,7 @@ struct Request {
     key: String,
     in_memory: bool,
     inputs: String,
+    inputs_file: Option<String>,
     values: Option<Value>,
     proof: Value,
     public_signals: Vec<String>,
@@ -71,6 +72,9 @@ fn on_progress(stage: Stage, fraction: f64) -> bool {
 }
 
 fn inputs() -> Result<Inputs> {
+    if let Some(path) = &REQUEST.inputs_file {
+        return Ok(Inputs::from_json(fs::read(path).unwrap()));
+    }
     REQUEST
         .values
         .as_ref()

@@ -27,6 +27,8 @@ struct zkp_job {
   void* progress_context = nullptr;
   zkp_log_callback log = nullptr;
   void* log_context = nullptr;
+  zkp_log_callback warning = nullptr;
+  void* warning_context = nullptr;
   std::stop_source stop = {};
 };
 

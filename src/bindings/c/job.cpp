@@ -27,6 +27,12 @@ void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* context) {
   job->log_context = context;
 }
 
+void zkp_job_set_warning(zkp_job* job, zkp_log_callback callback, void* context) {
+  if (job == nullptr) return;
+  job->warning = callback;
+  job->warning_context = context;
+}
+
 void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms) {
   // Longer times are reduced to these 35 years, so that deadlines do not overflow.
   constexpr std::uint64_t kMaxMs = std::uint64_t{1} << 40;

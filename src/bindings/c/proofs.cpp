@@ -1,4 +1,6 @@
 // Implements the functions of zkp.h for witnesses, proofs and verification.
+#include <fmt/format.h>
+
 #include "bindings/c/handles.h"
 
 namespace zkp::bindings {
@@ -7,9 +9,17 @@ namespace {
 namespace engine = prover::engine;
 
 base::Result<prover::witness::Inputs> read_inputs(const zkp_program& program, const char* json,
-                                                  std::size_t size_bytes) {
+                                                  std::size_t size_bytes, const zkp_job* job) {
   ZKP_TRY(const auto file, borrow_json(json, size_bytes, base::Subject::inputs, "inputs_json"));
-  return program.program->curve().read_inputs(file.text(), nullptr);
+  const bool is_heard = job != nullptr && job->warning != nullptr;
+  std::vector<base::ErrorDetail> warnings;
+  auto inputs = program.program->curve().read_inputs(file.text(), is_heard ? &warnings : nullptr);
+  if (!is_heard) return inputs;
+  for (const auto& [pointer, detail] : warnings) {
+    const std::string line = fmt::format("{}: {}", pointer, detail);
+    job->warning(job->warning_context, line.c_str(), line.size());
+  }
+  return inputs;
 }
 
 // Loads the program's unrolled form from the key's cache, if the program still needs it.
@@ -27,7 +37,7 @@ zkp_error* zkp_calculate_witness(const zkp_program* program, const char* inputs_
                                  size_t inputs_size, const zkp_job* job, zkp_buffer** wtns) {
   const auto work = [&]() -> zkp::base::Status {
     ZKP_CHECK(require(program, "program"));
-    ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size));
+    ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size, job));
     const auto step = [&](const engine::Options& options) {
       return engine::calculate_witness(*program->program, inputs, options);
     };
@@ -59,7 +69,7 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
   const auto work = [&]() -> zkp::base::Status {
     ZKP_CHECK(require(key, "key"));
     ZKP_CHECK(require(program, "program"));
-    ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size));
+    ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size, job));
     const auto step = [&](const engine::Options& options) {
       offer_cache(*key, *program->program);
       return engine::full_prove(*key->held.key, *program->program, inputs, options);

@@ -29,6 +29,7 @@ var request struct {
 	Retries, Priority *int
 	Repeat            int
 	AtOnce            int      `json:"at_once"`
+	InputsFile        string   `json:"inputs_file"`
 	InMemory          bool     `json:"in_memory"`
 	PublicSignals     []string `json:"public_signals"`
 	AllowUnsafeKey    bool     `json:"allow_unsafe_key"`
@@ -71,6 +72,9 @@ func onProgress(stage zkp.Stage, fraction float64) {
 }
 
 func inputs() any {
+	if request.InputsFile != "" {
+		return must(os.ReadFile(request.InputsFile))
+	}
 	if request.Values != nil {
 		return request.Values
 	}

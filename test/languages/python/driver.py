@@ -42,7 +42,7 @@ def file(name):
     return Path(request[name]).read_bytes() if name in request and request.get("in_memory") else request.get(name)
 
 
-inputs = request.get("values", request.get("inputs"))
+inputs = Path(request["inputs_file"]) if "inputs_file" in request else request.get("values", request.get("inputs"))
 watched = {"cancel": cancel, "on_progress": None if "repeat" in request else on_progress}
 
 

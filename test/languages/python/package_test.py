@@ -34,10 +34,30 @@ def test_the_functions_are_those_of_snarkjs():
         assert not zkp_network.verify(key, [179], result.proof)
 
 
-@pytest.mark.parametrize("value", [2**200 + 1, -(2**200) - 1, 2**53 + 1])
+@pytest.mark.filterwarnings("error")
+@pytest.mark.parametrize("value", [2**200 + 1, -(2**52) - 1, 2**53 + 1])
 def test_integers_keep_their_digits(value):
     r = 21888242871839275222246405745257275088548364400416034343698204186575808495617
     assert zkp_network.full_prove({"x": 1, "y": value}, *PRODUCT).public_signals == [str((value + 3) % r)]
+
+
+def test_verifies_files():
+    assert zkp_network.verify(*(DATA / name for name in ("verification_key.json", "public.json", "proof.json")))
+
+
+@pytest.mark.parametrize(
+    ("arguments", "advice"),
+    [
+        (("input.json", *PRODUCT), "pathlib.Path"),
+        (({"x": b"98765", "y": 1}, *PRODUCT), "decode"),
+        (({"x": {98765, 1}, "y": 1}, *PRODUCT), "set"),
+        ((str(PRODUCT[0]), '{"x": 98765}', PRODUCT[1]), "got JSON"),
+    ],
+)
+def test_mistaken_arguments_are_named_but_not_shown(arguments, advice):
+    with pytest.raises(zkp_network.ZkpError, match=advice) as caught:
+        zkp_network.full_prove(*arguments)
+    assert "98765" not in str(caught.value)
 
 
 def test_a_key_is_loaded_again_only_if_it_has_changed(tmp_path):

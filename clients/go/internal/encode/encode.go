@@ -2,13 +2,19 @@
 package encode
 
 import (
+	"bytes"
 	"context"
 	"encoding"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"reflect"
+	"regexp"
+	"strings"
+	"unicode/utf16"
 
 	"github.com/zkp-network/zkp-network/clients/go/zkp"
 )
@@ -21,7 +27,12 @@ func Inputs(inputs any) ([]byte, error) {
 	case []byte:
 		return text, nil
 	case string:
+		if !strings.HasPrefix(strings.TrimLeft(text, "\ufeff \t\r\n"), "{") {
+			return nil, wrongInput("inputs: a string must be the text of a JSON object, and not a path")
+		}
 		return []byte(text), nil
+	case io.Reader:
+		return nil, wrongInput("inputs: want the content of the file, and not a reader")
 	}
 	// This comes first because it detects cycles. Its message could quote a secret.
 	text, err := json.Marshal(inputs)
@@ -30,6 +41,37 @@ func Inputs(inputs any) ([]byte, error) {
 	}
 	if place, problem := findPitfall(reflect.ValueOf(inputs)); problem != "" {
 		return nil, wrongInput(fmt.Sprintf("inputs%s: %s", place, problem))
+	}
+	return stringOrNumber.ReplaceAllFunc(text, quoteIfLarge), nil
+}
+
+var stringOrNumber = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|[-\d][-+.\deE]*`)
+
+// quoteIfLarge avoids the warning that a large number without quotes may have been rounded.
+func quoteIfLarge(token []byte) []byte {
+	if len(token) > 15 && len(bytes.Trim(token, "0123456789")) == 0 {
+		return fmt.Appendf(nil, `"%s"`, token)
+	}
+	return token
+}
+
+// Text returns JSON in UTF-8 without a byte order mark, so that a request can contain it.
+func Text(content []byte) (json.RawMessage, error) {
+	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
+		if len(content) >= 2 && len(content)%2 == 0 && order.Uint16(content) == '\ufeff' {
+			units := make([]uint16, len(content)/2)
+			for i := range units {
+				units[i] = order.Uint16(content[2*i:])
+			}
+			content = []byte(string(utf16.Decode(units)))
+		}
+	}
+	content = bytes.TrimPrefix(content, []byte("\ufeff"))
+	var text json.RawMessage
+	var syntax *json.SyntaxError
+	if errors.As(json.Unmarshal(content, &text), &syntax) {
+		line := 1 + bytes.Count(content[:syntax.Offset], []byte("\n"))
+		return nil, wrongInput(fmt.Sprintf("inputs: line %d is not valid JSON; a network takes no compressed inputs", line))
 	}
 	return text, nil
 }
@@ -40,8 +82,14 @@ func wrongInput(message string) error {
 
 // findPitfall looks for a value whose JSON could be read as another number than the caller means.
 func findPitfall(value reflect.Value) (place, problem string) {
-	if !value.IsValid() || encodesItself(value) {
+	if !value.IsValid() || encodesItself(value.Type()) {
 		return "", ""
+	}
+	if encodesItself(reflect.PointerTo(value.Type())) {
+		if value.CanAddr() {
+			return "", ""
+		}
+		return "", fmt.Sprintf("encoding/json needs a pointer to a %s", value.Type())
 	}
 	visit := func(name any, part reflect.Value) {
 		if place, problem = findPitfall(part); problem != "" {
@@ -76,9 +124,9 @@ func findPitfall(value reflect.Value) (place, problem string) {
 	return place, problem
 }
 
-func encodesItself(value reflect.Value) bool {
-	return value.Type().Implements(reflect.TypeFor[json.Marshaler]()) ||
-		value.Type().Implements(reflect.TypeFor[encoding.TextMarshaler]())
+func encodesItself(t reflect.Type) bool {
+	return t.Implements(reflect.TypeFor[json.Marshaler]()) ||
+		t.Implements(reflect.TypeFor[encoding.TextMarshaler]())
 }
 
 // Cancellation returns the error of a call whose context is done.

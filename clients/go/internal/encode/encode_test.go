@@ -18,7 +18,7 @@ func TestEncodesGoValues(t *testing.T) {
 		Ignored float64     `json:"-"`
 	}
 	text, err := Inputs(&inputs{new(big.Int).Lsh(big.NewInt(1), 70), [2]byte{1, 2}, "18446744073709551617", 1e30})
-	if want := `{"large":1180591620717411303424,"bytes":[1,2],"number":18446744073709551617}`; err != nil || string(text) != want {
+	if want := `{"large":"1180591620717411303424","bytes":[1,2],"number":"18446744073709551617"}`; err != nil || string(text) != want {
 		t.Errorf("got %s and %v", text, err)
 	}
 }
@@ -28,14 +28,28 @@ func TestRefusesValuesThatJSONWouldChange(t *testing.T) {
 	cycle["x"] = cycle
 	type embedded struct{ X float64 }
 	for start, inputs := range map[string]any{
-		"inputs/x/1: the float": map[string]any{"x": []any{1.0, float64(1 << 53)}},
-		"inputs/X: the float":   struct{ X float32 }{1 << 24},
-		"inputs/embedded/X: ":   struct{ embedded }{embedded{-1e19}},
-		"inputs/x: encoding":    map[string][]byte{"x": {0xd7, 0x6d, 0xf8}}, // In base64, this is "1234".
-		"inputs: encoding":      cycle,
+		"inputs/x/1: the float":                   map[string]any{"x": []any{1.0, float64(1 << 53)}},
+		"inputs/X: the float":                     struct{ X float32 }{1 << 24},
+		"inputs/embedded/X: ":                     struct{ embedded }{embedded{-1e19}},
+		"inputs/x: encoding":                      map[string][]byte{"x": {0xd7, 0x6d, 0xf8}}, // In base64, this is "1234".
+		"inputs/y: encoding/json needs a pointer": map[string]any{"y": *big.NewInt(1)},
+		"inputs: a string":                        "input.json",
+		"inputs: want the content":                strings.NewReader("{}"),
+		"inputs: encoding":                        cycle,
 	} {
 		if _, err := Inputs(inputs); !errors.Is(err, zkp.ReasonWrongInput) || !strings.HasPrefix(err.Error(), start) {
 			t.Errorf("%s: got %v", start, err)
 		}
 	}
+}
+
+func FuzzText(f *testing.F) {
+	for _, seed := range []string{"", "{}", "\ufeff{\n,", "\xff\xfe{\x00}\x00", "\xfe\xff\x00[\xd8\x00"} {
+		f.Add([]byte(seed))
+	}
+	f.Fuzz(func(t *testing.T, content []byte) {
+		if text, err := Text(content); (err == nil) != json.Valid(text) {
+			t.Errorf("got %q and %v", text, err)
+		}
+	})
 }

@@ -47,7 +47,8 @@ def _error_of(response: requests.Response) -> ZkpError:
     problem = _json_of(response)
     if str(problem.get("type")).startswith(_PROBLEM_PREFIX):
         lines = [problem["detail"], *(f"{wrong['pointer']}: {wrong['detail']}" for wrong in problem.get("errors", []))]
-        error = make_error(problem["type"].removeprefix(_PROBLEM_PREFIX), "\n".join(lines), problem.get("reason"), problem.get("subject"))
+        message = "\n".join(dict.fromkeys(lines))
+        error = make_error(problem["type"].removeprefix(_PROBLEM_PREFIX), message, problem.get("reason"), problem.get("subject"))
     else:
         error = make_error("unreachable", f"{response.url}: the answer with status {response.status_code} is not from a gateway")
     error.status = response.status_code

@@ -5,12 +5,13 @@ from __future__ import annotations
 import ctypes
 import functools
 import threading
+import warnings
 import weakref
 from ctypes import CFUNCTYPE, POINTER, c_char_p, c_double, c_int, c_size_t, c_uint, c_void_p
 from pathlib import Path
 from typing import Any, Callable, TypeVar
 
-from ._errors import make_error
+from ._errors import ZkpWarning, make_error
 from ._values import Progress
 
 T = TypeVar("T")
@@ -23,6 +24,7 @@ _STAGES = ("witness", "proof", "preparation")
 _POLL_SECONDS = 0.02
 
 _ProgressCallback = CFUNCTYPE(None, c_void_p, c_int, c_double)
+_LineCallback = CFUNCTYPE(None, c_void_p, c_char_p, c_size_t)
 _HANDLE, _OUTPUT, _BYTES = c_void_p, POINTER(c_void_p), (c_char_p, c_size_t)
 # Each function has the type of its result, and then those of its parameters.
 _SIGNATURES: dict[str, tuple[Any, ...]] = {
@@ -34,6 +36,7 @@ _SIGNATURES: dict[str, tuple[Any, ...]] = {
     "job_new": (_HANDLE, _OUTPUT),
     "job_set_threads": (None, _HANDLE, c_uint),
     "job_set_progress": (None, _HANDLE, _ProgressCallback, c_void_p),
+    "job_set_warning": (None, _HANDLE, _LineCallback, c_void_p),
     "job_cancel": (None, _HANDLE),
     **{f"{kind}_open": (_HANDLE, c_char_p, _HANDLE, _OUTPUT) for kind in ("key", "program")},
     **{f"{kind}_from_memory": (_HANDLE, *_BYTES, _HANDLE, _OUTPUT) for kind in ("key", "program")},
@@ -85,6 +88,7 @@ def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | N
     zkp, (job,) = _functions(), call("job_new", outputs=("job",))
     results: list[T] = []
     failures: list[BaseException] = []
+    lines: list[str] = []
     done = threading.Event()
 
     def report(_context: object, stage: int, fraction: float) -> None:
@@ -98,6 +102,8 @@ def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | N
 
     def run() -> None:
         callback = _ProgressCallback(report)
+        keep_line = _LineCallback(lambda _context, line, _size: lines.append(line.decode(errors="replace")))
+        zkp["job_set_warning"](job, keep_line, None)
         zkp["job_set_threads"](job, threads)
         if on_progress:
             zkp["job_set_progress"](job, callback, None)
@@ -115,6 +121,8 @@ def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | N
         while not done.wait(_POLL_SECONDS):
             if cancel and cancel.is_set():
                 zkp["job_cancel"](job)
+        for line in lines:
+            warnings.warn(line, ZkpWarning, stacklevel=3)
         if failures:
             raise failures[0]
         return results.pop()

@@ -12,7 +12,7 @@ from typing import Any
 
 from ._errors import UnsafeKeyError, ZkpError, ZkpWarning, make_error
 from ._library import Handle, bytes_of, call, run_job
-from ._values import File, Inputs, Progress, Result, encode_inputs, read
+from ._values import File, Inputs, Progress, Result, encode_inputs, path_of, read
 
 _KEPT_CIRCUITS = 4
 
@@ -21,10 +21,16 @@ def _load(kind: str, file: File, subject: str, job: Handle) -> Handle:
     if not isinstance(file, (str, os.PathLike)):
         content = read(file, subject)
         return call(f"{kind}_from_memory", content, len(content), job, outputs=(kind,))[0]
-    path = os.fsencode(file)
+    path = os.fsencode(path_of(file, subject))
     if b"\0" in path:
         raise ValueError("embedded null byte")
     return call(f"{kind}_open", path, job, outputs=(kind,))[0]
+
+
+def _json_of(value: Mapping[str, Any] | Sequence[str | int] | File, subject: str) -> bytes:
+    if isinstance(value, (str, os.PathLike, bytes, bytearray, memoryview)):
+        return read(value, subject)
+    return json.dumps(value).encode()
 
 
 def _result_of(name: str, *arguments: object) -> Result:
@@ -90,7 +96,7 @@ class Verifier:
     """
 
     def __init__(self, key: Mapping[str, Any] | File, *, allow_unsafe_key: bool = False) -> None:
-        text = json.dumps(dict(key)).encode() if isinstance(key, Mapping) else read(key, "verification_key")
+        text = _json_of(key, "verification_key")
         (self._verifier,) = call("verifier_from_memory", text, len(text), outputs=("verifier",))
         try:
             call("verifier_check_safety", self._verifier)
@@ -98,9 +104,9 @@ class Verifier:
             if isinstance(flaw, UnsafeKeyError) and not allow_unsafe_key:
                 raise
 
-    def verify(self, public_signals: Sequence[str | int], proof: Mapping[str, Any]) -> bool:
+    def verify(self, public_signals: Sequence[str | int] | File, proof: Mapping[str, Any] | File) -> bool:
         """Returns whether the proof is valid. A malformed proof or list of signals raises ZkpError."""
-        proof_json, signals = json.dumps(proof).encode(), json.dumps(public_signals).encode()
+        proof_json, signals = _json_of(proof, "proof"), _json_of(public_signals, "public_signals")
         try:
             call("verify", self._verifier, proof_json, len(proof_json), signals, len(signals))
         except ZkpError as error:
@@ -146,6 +152,6 @@ def prove(zkey: File, witness: File, *, on_progress: Progress | None = None, can
     return _circuit_of(None, zkey).prove(witness, on_progress=on_progress, cancel=cancel)
 
 
-def verify(key: Mapping[str, Any] | File, public_signals: Sequence[str | int], proof: Mapping[str, Any]) -> bool:
+def verify(key: Mapping[str, Any] | File, public_signals: Sequence[str | int] | File, proof: Mapping[str, Any] | File) -> bool:
     """Works like snarkjs' verify(), but refuses an unsafe key. A Verifier is faster for many proofs."""
     return Verifier(key).verify(public_signals, proof)

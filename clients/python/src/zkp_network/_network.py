@@ -16,7 +16,7 @@ import requests
 from ._errors import ZkpError, ZkpWarning, make_error
 from ._gateway import Gateway
 from ._uploads import Uploads
-from ._values import File, Inputs, Progress, Result, encode_inputs
+from ._values import File, Inputs, Progress, Result, encode_inputs, wrong_input
 
 _REGISTRATION_SECONDS = 3600  # The gateway checks all points of a key before it answers.
 
@@ -36,13 +36,14 @@ def _json_text(inputs: Inputs) -> str:
     try:
         text = content.decode(json.detect_encoding(content))
         json.loads(text, parse_int=str)
-    except ValueError:
-        raise make_error("invalid_argument", "the inputs are not JSON", "wrong_input", "inputs") from None
+    except ValueError as error:
+        line = getattr(error, "lineno", 1)
+        raise wrong_input(f"inputs: line {line} is not valid JSON; a network takes no compressed inputs") from None
     return text
 
 
 def _headers(idempotency_key: str | None) -> dict[str, str]:
-    key = str(uuid.uuid4()) if idempotency_key is None else idempotency_key
+    key = str(uuid.uuid4() if idempotency_key is None else idempotency_key)
     if not re.fullmatch("[!-~]{1,255}", key):
         raise make_error("invalid_argument", "an idempotency key has 1 to 255 visible ASCII characters", "wrong_arguments")
     return {"Content-Type": "application/json", "Idempotency-Key": key}
@@ -74,7 +75,7 @@ class Client:
     ) -> None:
         url = os.environ.get("ZKP_URL") or "http://localhost:8080" if url is None else url
         api_key = os.environ.get("ZKP_API_KEY") if api_key is None else api_key
-        self._gateway = Gateway(url, api_key, allow_http, retries, session or requests.Session())
+        self._gateway = Gateway(url.strip(), api_key, allow_http, retries, session or requests.Session())
 
     def register(
         self, name: str, wasm: File, zkey: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None
@@ -150,7 +151,7 @@ class Client:
                 interruption.task_id = task["task_id"]
             raise
         if task["status"] != "completed":
-            failure = task.get("error", {"code": "cancelled", "message": "the task was cancelled"})
+            failure = task.get("error", {"code": "cancelled", "message": "the task was cancelled; a new one needs another idempotency key"})
             error = make_error(failure["code"], failure["message"], failure.get("reason"), failure.get("subject"))
             error.task_id = task["task_id"]
             raise error

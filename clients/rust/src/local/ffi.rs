@@ -32,6 +32,8 @@ objects!(
 
 pub const STAGE_WITNESS: c_int = 0;
 pub type ProgressCallback = unsafe extern "C" fn(context: *mut c_void, stage: c_int, fraction: f64);
+pub type LineCallback =
+    unsafe extern "C" fn(context: *mut c_void, line: *const c_char, size: usize);
 type Out<T> = *mut *mut T;
 
 unsafe extern "C" {
@@ -45,6 +47,7 @@ unsafe extern "C" {
     pub fn zkp_job_new(job: Out<Job>) -> *mut Failure;
     pub fn zkp_job_set_threads(job: *mut Job, threads: c_uint);
     pub fn zkp_job_set_progress(job: *mut Job, callback: ProgressCallback, context: *mut c_void);
+    pub fn zkp_job_set_warning(job: *mut Job, callback: LineCallback, context: *mut c_void);
     pub fn zkp_job_cancel(job: *mut Job);
 
     pub fn zkp_key_open(path: *const c_char, job: *const Job, key: Out<Key>) -> *mut Failure;

@@ -1,6 +1,7 @@
 use std::any::Any;
-use std::ffi::{c_int, c_void};
+use std::ffi::{CStr, c_char, c_int, c_void};
 use std::panic::{self, AssertUnwindSafe};
+use std::ptr;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::ffi::{self, Owned};
@@ -28,6 +29,8 @@ impl<'a> Job<'a> {
         // SAFETY: The output is a valid place.
         unsafe { ffi::check(ffi::zkp_job_new(&mut handle.0)) }
             .expect("only its allocation can fail");
+        // SAFETY: No call uses the job, and the callback needs no context.
+        unsafe { ffi::zkp_job_set_warning(handle.0, warn, ptr::null_mut()) };
         Self {
             state: Arc::new(State { handle, progress: Mutex::default(), panic: Mutex::default() }),
         }
@@ -77,6 +80,11 @@ impl State<'_> {
 
 fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+unsafe extern "C" fn warn(_context: *mut c_void, line: *const c_char, _size: usize) {
+    // SAFETY: The line ends with a zero, and is valid during this call.
+    log::warn!("{}", unsafe { CStr::from_ptr(line) }.to_string_lossy());
 }
 
 unsafe extern "C" fn report(context: *mut c_void, stage: c_int, fraction: f64) {

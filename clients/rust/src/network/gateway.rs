@@ -166,10 +166,10 @@ impl Gateway {
             let code =
                 serde_json::from_value(problem.r#type.strip_prefix("urn:zkp:problem:")?.into())
                     .ok()?;
-            let message = problem
-                .errors
-                .iter()
-                .fold(problem.detail, |text, wrong| format!("{text}\n{wrong}"));
+            let details =
+                problem.errors.iter().map(Detail::to_string).filter(|line| *line != problem.detail);
+            let message =
+                details.fold(problem.detail.clone(), |text, line| format!("{text}\n{line}"));
             Some(Error {
                 reason: problem.reason,
                 subject: problem.subject,

@@ -85,11 +85,8 @@ impl Client {
         options: Options<'_>,
     ) -> Result<Completed> {
         let key = idempotency_key(options)?;
-        let text = inputs.0.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&inputs.0);
-        let json = serde_json::from_slice(text).map_err(|_| {
-            Error::invalid(Reason::WrongInput, Some("inputs"), "the inputs are not JSON in UTF-8")
-        })?;
-        let (task, cleanup) = self.submit(circuit, Secret::Inputs(json), &key, options).await?;
+        let json = json_of(&inputs.0)?;
+        let (task, cleanup) = self.submit(circuit, Secret::Inputs(&json), &key, options).await?;
         self.wait(task, cleanup, options.progress).await
     }
 
@@ -180,13 +177,37 @@ impl Client {
             task = self.gateway.call(|http| http.get(&url)).await?;
         }
         let Some(Outcome { proved, receipt }) = task.result else {
-            return Err(task
-                .error
-                .unwrap_or_else(|| Error::new(Code::Cancelled, "the task was cancelled")));
+            return Err(task.error.unwrap_or_else(|| {
+                Error::new(
+                    Code::Cancelled,
+                    "the task was cancelled; a new one needs another idempotency key",
+                )
+            }));
         };
         progress(Stage::Proof, 1.0);
         Ok(Completed { proved, circuit: task.circuit, task_id: task.task_id, receipt })
     }
+}
+
+/// Returns the inputs as one JSON value in UTF-8, with their numbers as they are written.
+fn json_of(content: &[u8]) -> Result<Box<RawValue>> {
+    let utf16 = |unit: fn([u8; 2]) -> u16| {
+        String::from_utf16_lossy(
+            &content.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>(),
+        )
+    };
+    let text = match content {
+        [0xff, 0xfe, ..] => utf16(u16::from_le_bytes).into(),
+        [0xfe, 0xff, ..] => utf16(u16::from_be_bytes).into(),
+        _ => String::from_utf8_lossy(content),
+    };
+    serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
+        let message = format!(
+            "inputs: line {} is not valid JSON; a network takes no compressed inputs",
+            error.line()
+        );
+        Error::invalid(Reason::WrongInput, Some("inputs"), message)
+    })
 }
 
 fn idempotency_key(options: Options) -> Result<String> {
