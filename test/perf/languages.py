@@ -1,7 +1,7 @@
 #!/usr/bin/python3 -B
 """Measures repeated proofs from inputs in C, Python, Go and Rust in turn, and the memory of many small proofs.
 
-    test/perf/languages.py FOLDER [--rounds 7] [--peer NAME=COMMAND ...]
+    test/perf/languages.py FOLDER [--rounds 21] [--peer NAME=COMMAND ...]
 
 FOLDER has circuit.wasm, circuit.zkey and input.json. Run `scripts/ci languages` first. A peer runs in that folder, and prints the
 seconds of each of its proofs.
@@ -46,7 +46,7 @@ def watch_memory():
 
 parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
 parser.add_argument("folder", type=Path)
-parser.add_argument("--rounds", type=int, default=7)
+parser.add_argument("--rounds", type=int, default=21)
 parser.add_argument("--peer", action="append", default=[])
 arguments = parser.parse_args()
 ENVIRONMENT["LD_LIBRARY_PATH"] = os.fspath(BUILT / "prefix/lib")
