@@ -86,6 +86,11 @@ def test_other_threads_run_during_a_call():
         zkp_network.full_prove({"n": -1, "index": 0}, *COUNT, cancel=cancel, on_progress=lambda *_: started.set())
 
 
+def test_repeated_calls_share_their_threads():
+    used = {zkp_network._library.run_job(lambda _job: threading.get_native_id(), 0, None, None) for _ in range(50)}
+    assert len(used) < 25
+
+
 def test_ctrl_c_ends_a_call_and_the_process():
     script = """if True:
         import sys, zkp_network

@@ -11,6 +11,7 @@ from ctypes import CFUNCTYPE, POINTER, c_char_p, c_double, c_int, c_size_t, c_ui
 from pathlib import Path
 from typing import Any, Callable, TypeVar
 
+from . import _threads
 from ._errors import ZkpWarning, make_error
 from ._values import Progress
 
@@ -116,8 +117,11 @@ def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | N
     try:
         if cancel and cancel.is_set():
             zkp["job_cancel"](job)
-        # At its exit, Python kills a daemon thread that calls back, which would abort the process.
-        threading.Thread(target=run, name="zkp-network", daemon=on_progress is None).start()
+        if on_progress:
+            # At its exit, Python kills a daemon thread that calls back, which would abort the process.
+            threading.Thread(target=run, name="zkp-network", daemon=False).start()
+        else:
+            _threads.start(run)
         while not done.wait(_POLL_SECONDS):
             if cancel and cancel.is_set():
                 zkp["job_cancel"](job)
