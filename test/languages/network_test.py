@@ -15,6 +15,7 @@ from harness import ENVIRONMENT, run
 
 WITNESS = DATA / "product.wtns"
 SUBMISSION, PART = "POST /api/v1/proof", r"PUT .*/parts/\d+"
+LOST_UPLOAD = (409, {}, json.dumps({"type": "urn:zkp:problem:conflict", "detail": "", "reason": "upload_lost"}).encode())
 
 
 @pytest.fixture
@@ -102,9 +103,13 @@ def test_waits_as_long_as_the_gateway_asks(drive, proxy):
 
 
 def test_repeats_a_part_and_a_lost_upload(drive, proxy):
-    lost = json.dumps({"type": "urn:zkp:problem:conflict", "detail": "", "reason": "upload_lost"}).encode()
-    proxy.faults = [(PART, LOSE_ANSWER), (SUBMISSION, (409, {}, lost))]
+    proxy.faults = [(PART, LOSE_ANSWER), (SUBMISSION, LOST_UPLOAD)]
     assert drive.result("prove")["public_signals"] == ["178"]
+
+
+def test_uploads_a_key_at_most_three_times(drive, proxy):
+    proxy.faults = [("PUT /api/v1/circuits/.*", LOST_UPLOAD)] * 3
+    assert drive.error("register", **PRODUCT)["reason"] == "upload_lost"
 
 
 def test_calls_with_one_witness_get_a_task_each(drive):
@@ -137,12 +142,14 @@ def test_a_broken_handshake_is_repeated_but_not_an_untrusted_one(drive, tmp_path
         "-out", files[0], "-keyout", files[1])  # fmt: skip
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(*files)
+    answers = [b"", bytes.fromhex("15 0303 0002 02 50")]  # The second is the alert internal_error.
 
     class Handler(socketserver.BaseRequestHandler):
         def handle(self):
             handshakes.append(self)
-            if len(handshakes) == 1:
+            if len(handshakes) <= len(answers):
                 self.request.recv(1 << 16)
+                self.request.sendall(answers[len(handshakes) - 1])
                 return
             with contextlib.suppress(OSError):
                 context.wrap_socket(self.request, server_side=True).close()
@@ -151,7 +158,7 @@ def test_a_broken_handshake_is_repeated_but_not_an_untrusted_one(drive, tmp_path
         threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
         error = drive.error("full_prove", url=f"https://127.0.0.1:{server.server_address[1]}")
         server.shutdown()
-    assert (error["code"], len(handshakes)) == ("unreachable", 2)
+    assert (error["code"], len(handshakes)) == ("unreachable", 3)
     assert "certificate" in error["message"]
 
 

@@ -89,7 +89,7 @@ func (c *Client) Register(ctx context.Context, name string, wasm, zkey io.ReadSe
 		KeyWarnings []string `json:"key_warnings"`
 	}
 	uploads := []*upload{{kind: "wasm", content: wasm}, {kind: "zkey", content: zkey}}
-	err = c.withUploads(ctx, uploads, progress, func() error {
+	err = c.withUploads(ctx, uploads, roundsForCircuits, progress, func() error {
 		var body bytes.Buffer
 		form := multipart.NewWriter(&body)
 		for _, u := range uploads {

@@ -95,7 +95,7 @@ func (c *Client) Prove(ctx context.Context, circuit string, witness io.ReadSeeke
 			c.discard(ctx, "/uploads/"+u.id)
 		}
 	}()
-	err = c.withUploads(ctx, []*upload{u}, s.progress, func() error {
+	err = c.withUploads(ctx, []*upload{u}, roundsForWitnesses, s.progress, func() error {
 		s.UploadID = u.id
 		return c.submit(ctx, s, &t)
 	})

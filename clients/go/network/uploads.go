@@ -13,11 +13,16 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/zkp-network/zkp-network/clients/go/internal/encode"
 	"github.com/zkp-network/zkp-network/clients/go/zkp"
 )
 
-// Calls with the same file share an upload, and in each round only one of them gets it.
-const maxRounds = 64
+const (
+	// Calls with the same witness share an upload, and in each round only one of them gets it.
+	roundsForWitnesses = 64
+	roundsForCircuits  = 3
+	copiedAtOnce       = 1 << 20
+)
 
 // upload is a file that goes to the gateway in parts. The gateway knows an open upload by the
 // file's SHA-256, so a repeated call sends only what is missing.
@@ -28,7 +33,7 @@ type upload struct {
 }
 
 // withUploads sends the files, and then calls use, which needs their ids.
-func (c *Client) withUploads(ctx context.Context, uploads []*upload, progress zkp.Progress, use func() error) error {
+func (c *Client) withUploads(ctx context.Context, uploads []*upload, rounds int, progress zkp.Progress, use func() error) error {
 	attempt := func() error {
 		for _, u := range uploads {
 			if err := c.sendFile(ctx, u, progress); err != nil {
@@ -38,7 +43,7 @@ func (c *Client) withUploads(ctx context.Context, uploads []*upload, progress zk
 		return use()
 	}
 	for round := 1; ; round++ {
-		if err := attempt(); round == maxRounds || !errors.Is(err, zkp.ReasonUploadLost) {
+		if err := attempt(); round == rounds || !errors.Is(err, zkp.ReasonUploadLost) {
 			return err
 		}
 	}
@@ -49,7 +54,7 @@ func (c *Client) sendFile(ctx context.Context, u *upload, progress zkp.Progress)
 		return wrongArgument("the %s is nil", u.kind)
 	}
 	digest := sha256.New()
-	size, err := u.copy(digest, 0, math.MaxInt64)
+	size, err := u.copy(ctx, digest, 0, math.MaxInt64)
 	if err != nil {
 		return err
 	}
@@ -70,7 +75,7 @@ func (c *Client) sendFile(ctx context.Context, u *upload, progress zkp.Progress)
 
 	for i, number := range open.MissingParts {
 		var part bytes.Buffer
-		if _, err := u.copy(&part, number*open.PartBytes, open.PartBytes); err != nil {
+		if _, err := u.copy(ctx, &part, number*open.PartBytes, open.PartBytes); err != nil {
 			return err
 		}
 		var failure *zkp.Error
@@ -91,11 +96,17 @@ func (c *Client) sendFile(ctx context.Context, u *upload, progress zkp.Progress)
 }
 
 // copy writes at most limit bytes of the file, from the offset on.
-func (u *upload) copy(to io.Writer, offset, limit int64) (size int64, err error) {
-	if _, err = u.content.Seek(offset, io.SeekStart); err == nil {
-		size, err = io.Copy(to, io.LimitReader(u.content, limit))
+func (u *upload) copy(ctx context.Context, to io.Writer, offset, limit int64) (size int64, err error) {
+	_, err = u.content.Seek(offset, io.SeekStart)
+	for err == nil && size < limit {
+		if ctx.Err() != nil {
+			return 0, encode.Cancellation(ctx)
+		}
+		var copied int64
+		copied, err = io.CopyN(to, u.content, min(limit-size, copiedAtOnce))
+		size += copied
 	}
-	if err != nil {
+	if err != nil && err != io.EOF {
 		subject := strings.Replace(u.kind, "witness", "wtns", 1)
 		return 0, &zkp.Error{Code: zkp.CodeIOError, Reason: zkp.ReasonIOError, Subject: subject, Message: subject + ": " + err.Error(), Cause: err}
 	}

@@ -60,6 +60,11 @@ def test_mistaken_arguments_are_named_but_not_shown(arguments, advice):
     assert "98765" not in str(caught.value)
 
 
+def test_threads_must_be_an_integer():
+    with pytest.raises(TypeError, match="integer"):
+        zkp_network.Circuit(*PRODUCT, threads=2 / 2)
+
+
 def test_a_key_is_loaded_again_only_if_it_has_changed(tmp_path):
     zkey = shutil.copy(DATA / "product_0000.zkey", tmp_path / "key.zkey")
     with pytest.warns(zkp_network.ZkpWarning) as loads:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ctypes
 import functools
+import operator
 import threading
 import warnings
 import weakref
@@ -84,6 +85,7 @@ def bytes_of(buffer: Handle) -> bytes:
 
 def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | None, cancel: threading.Event | None) -> T:
     """Runs `work` with a new job in another thread, because Python handles signals such as Ctrl-C only between calls of C."""
+    threads = operator.index(threads)
     if threads < 0:
         raise ValueError(f"threads is {threads}, expected 0 for all cores, or more")
     zkp, (job,) = _functions(), call("job_new", outputs=("job",))
@@ -104,11 +106,11 @@ def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | N
     def run() -> None:
         callback = _ProgressCallback(report)
         keep_line = _LineCallback(lambda _context, line, _size: lines.append(line.decode(errors="replace")))
-        zkp["job_set_warning"](job, keep_line, None)
-        zkp["job_set_threads"](job, threads)
-        if on_progress:
-            zkp["job_set_progress"](job, callback, None)
         try:
+            zkp["job_set_warning"](job, keep_line, None)
+            zkp["job_set_threads"](job, threads)
+            if on_progress:
+                zkp["job_set_progress"](job, callback, None)
             results.append(work(job))
         except BaseException as failure:
             failures.append(failure)
@@ -118,7 +120,8 @@ def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | N
         if cancel and cancel.is_set():
             zkp["job_cancel"](job)
         if on_progress:
-            # At its exit, Python kills a daemon thread that calls back, which would abort the process.
+            # At its exit, Python kills a daemon thread that calls back, which aborts the process. Progress is reported all
+            # the time, but warnings only while the inputs are read.
             threading.Thread(target=run, name="zkp-network", daemon=False).start()
         else:
             _threads.start(run)

@@ -135,7 +135,7 @@ class Client:
         return self._gateway.call("GET", f"{_circuit_path(circuit)}/verification_key.json", "protocol", threading.Event())
 
     def _wait(self, task: dict[str, Any], on_progress: Progress | None, cancel: threading.Event | None) -> NetworkResult:
-        path, wait = f"/proof/{task['task_id']}", "500ms" if on_progress or cancel else "30s"
+        path, wait = f"/proof/{task['task_id']}", "500ms" if on_progress else "30s"
         try:
             for warning in task.get("warnings", []):
                 warnings.warn(f"{warning['pointer']}: {warning['detail']}", ZkpWarning, stacklevel=3)

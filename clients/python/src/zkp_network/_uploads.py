@@ -7,12 +7,13 @@ import os
 import threading
 from typing import Any, Callable
 
-from ._errors import ZkpError
+from ._errors import ZkpError, make_error
 from ._gateway import Gateway
 from ._values import File, Progress, read, unreadable
 
-# Calls with the same file share an upload, and in each round only one of them gets it.
-_MAX_ROUNDS = 64
+# Calls with the same witness share an upload, and in each round only one of them gets it.
+_ROUNDS_FOR_WITNESSES = 64
+_ROUNDS_FOR_CIRCUITS = 3
 _HASHED_AT_ONCE = 1 << 20
 
 
@@ -44,8 +45,9 @@ class Uploads:
     def send(self, files: dict[str, File], use: Callable[[dict[str, str]], dict[str, Any]]) -> dict[str, Any]:
         """Uploads the files, and returns what `use` makes of the ids of their uploads."""
         readers = {kind: _Reader(file, kind) for kind, file in files.items()}
+        rounds = _ROUNDS_FOR_WITNESSES if "witness" in files else _ROUNDS_FOR_CIRCUITS
         try:
-            for _ in range(_MAX_ROUNDS - 1):
+            for _ in range(rounds - 1):
                 try:
                     return use(self._send_files(readers))
                 except ZkpError as error:
@@ -66,6 +68,8 @@ class Uploads:
     def _send_file(self, kind: str, reader: _Reader) -> None:
         digest, size = hashlib.sha256(), 0
         while block := reader.read(size, _HASHED_AT_ONCE):
+            if self._cancel.is_set():
+                raise make_error("cancelled", "the call was cancelled")
             digest.update(block)
             size += len(block)
         request = {"kind": kind, "size_bytes": size, "sha256": digest.hexdigest()}

@@ -196,14 +196,14 @@ async fn exchange(request: RequestBuilder) -> reqwest::Result<(u16, Duration, Ve
     ))
 }
 
-/// A refused certificate arrives as an I/O error of this kind, inside another I/O error.
+/// A refused certificate arrives inside I/O errors, whose `source` would skip it.
 fn is_untrusted(error: &(dyn std::error::Error + 'static)) -> bool {
     match error.downcast_ref::<io::Error>() {
-        Some(error) => {
-            error.kind() == io::ErrorKind::InvalidData
-                || error.get_ref().is_some_and(|inner| is_untrusted(inner))
+        Some(error) => error.get_ref().is_some_and(|inner| is_untrusted(inner)),
+        None => {
+            matches!(error.downcast_ref(), Some(rustls::Error::InvalidCertificate(_)))
+                || error.source().is_some_and(is_untrusted)
         }
-        None => error.source().is_some_and(is_untrusted),
     }
 }
 

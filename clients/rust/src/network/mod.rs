@@ -51,7 +51,7 @@ impl Client {
             key_warnings: Vec<String>,
         }
         let url = self.circuit_url(name)?;
-        let registered: Registered = uploads::until_used(|| async {
+        let registered: Registered = uploads::until_used(uploads::ROUNDS_FOR_CIRCUITS, || async {
             let mut ids = Vec::new();
             for (kind, file) in [("wasm", wasm), ("zkey", zkey)] {
                 let mut upload = Upload::begin(&self.gateway, kind, None, file).await?;

@@ -98,7 +98,7 @@ impl Client {
         options: Options<'_>,
     ) -> Result<Completed> {
         let key = idempotency_key(options)?;
-        let (task, cleanup) = uploads::until_used(|| async {
+        let (task, cleanup) = uploads::until_used(uploads::ROUNDS_FOR_WITNESSES, || async {
             let mut upload =
                 Upload::begin(&self.gateway, "witness", Some(circuit), witness).await?;
             // A witness is secret, so after a failure it does not wait to expire.

@@ -15,8 +15,9 @@ use super::Progress;
 use super::gateway::Gateway;
 use crate::{Code, Error, Reason, Result, Stage};
 
-/// Calls with the same file share an upload, and in each round only one of them gets it.
-const MAX_ROUNDS: usize = 64;
+/// Calls with the same witness share an upload, and in each round only one of them gets it.
+pub const ROUNDS_FOR_WITNESSES: usize = 64;
+pub const ROUNDS_FOR_CIRCUITS: usize = 3;
 const HASHED_AT_ONCE: u64 = 1 << 20;
 
 /// A file to send.
@@ -142,9 +143,10 @@ impl<'a> Upload<'a> {
 
 /// Repeats `round`, which uploads files and uses them, while the gateway loses one of the uploads.
 pub async fn until_used<T, Round: Future<Output = Result<T>>>(
+    rounds: usize,
     round: impl Fn() -> Round,
 ) -> Result<T> {
-    for _ in 1..MAX_ROUNDS {
+    for _ in 1..rounds {
         match round().await {
             Err(error) if error.reason == Some(Reason::UploadLost) => {}
             result => return result,
