@@ -19,7 +19,8 @@ function readHelp(text) {
     help.flags.add(flag);
     help.variables.add(variable);
     if (kind.includes("(required)")) help.required.add(variable);
-    const value = kind.match(/=\[?([^\] ]+)/);
+    // CLI11 2.1 writes a default as =5, and later versions as [5]. A range follows the word "in".
+    const value = kind.match(/(?:=|(?<! in) \[)\[?([^\] ]+)/);
     if (value) help.defaults[variable] = value[1];
   }
   return help;

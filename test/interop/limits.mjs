@@ -33,7 +33,8 @@ function numberOf({ value }) {
 function defaultsOfPrograms() {
   const helpOf = (name) => spawnSync(join(dirname(zkpProgram), name), ["--help"], { encoding: "utf8" }).stdout;
   const helps = [...["zkp-api-gateway", "zkp-coordinator", "zkp-worker"].map(helpOf), zkpOk("dev", "--help")];
-  return [...helps.join().matchAll(/=(\d+) \(Env:(\w+)\)/g)].map(([, digits, name]) => ({
+  // CLI11 2.1 writes a default as =5, and later versions as [5].
+  return [...helps.join().matchAll(/[=[](\d+)\]? +\(Env:(\w+)\)/g)].map(([, digits, name]) => ({
     name,
     value: Number(digits) * (unitOf(name.split("_").at(-1)) ?? 1),
   }));
@@ -54,7 +55,7 @@ function checkSettings() {
   }
   assert.match(
     zkpOk("keys", "create", "--help"),
-    RegExp(`pending UINT=${numberOf(rowOf("Waiting tasks of a project"))}\\b`),
+    RegExp(`pending UINT(=| \\[)${numberOf(rowOf("Waiting tasks of a project"))}\\b`),
   );
 }
 
