@@ -63,6 +63,7 @@ def test_takes_inputs_as_windows_saves_them(drive, tmp_path, encoding):
 def test_an_error_names_its_place_once(drive):
     assert "line 3" in drive.error("full_prove", inputs='{"x": 5,\n"y": 7\n"z": 1}')["message"]
     assert drive.error("full_prove", priority=10)["message"].count("/options/priority") == 1
+    assert drive.error("full_prove", circuit="absent")["message"] == "/circuit_type: there is no circuit of this name"
 
 
 def test_registers_a_large_key_and_continues_its_upload(drive, proxy, tmp_path):

@@ -140,7 +140,9 @@ func (c *Client) errorOf(status int, body []byte) *zkp.Error {
 	}
 	message := problem.Detail
 	for _, wrong := range problem.Errors {
-		if wrong.String() != problem.Detail {
+		if wrong.Detail == message {
+			message = wrong.String()
+		} else if wrong.String() != problem.Detail {
 			message += "\n" + wrong.String()
 		}
 	}

@@ -46,8 +46,13 @@ def _json_of(response: requests.Response) -> dict[str, Any]:
 def _error_of(response: requests.Response) -> ZkpError:
     problem = _json_of(response)
     if str(problem.get("type")).startswith(_PROBLEM_PREFIX):
-        lines = [problem["detail"], *(f"{wrong['pointer']}: {wrong['detail']}" for wrong in problem.get("errors", []))]
-        message = "\n".join(dict.fromkeys(lines))
+        message = problem["detail"]
+        for wrong in problem.get("errors", []):
+            line = f"{wrong['pointer']}: {wrong['detail']}"
+            if wrong["detail"] == message:
+                message = line
+            elif line != problem["detail"]:
+                message += f"\n{line}"
         error = make_error(problem["type"].removeprefix(_PROBLEM_PREFIX), message, problem.get("reason"), problem.get("subject"))
     else:
         error = make_error("unreachable", f"{response.url}: the answer with status {response.status_code} is not from a gateway")

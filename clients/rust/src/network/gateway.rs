@@ -166,10 +166,10 @@ impl Gateway {
             let code =
                 serde_json::from_value(problem.r#type.strip_prefix("urn:zkp:problem:")?.into())
                     .ok()?;
-            let details =
-                problem.errors.iter().map(Detail::to_string).filter(|line| *line != problem.detail);
-            let message =
-                details.fold(problem.detail.clone(), |text, line| format!("{text}\n{line}"));
+            let details = problem.errors.iter().filter(|each| each.to_string() != problem.detail);
+            let message = details.fold(problem.detail.clone(), |text, each| {
+                if each.detail == text { each.to_string() } else { format!("{text}\n{each}") }
+            });
             Some(Error {
                 reason: problem.reason,
                 subject: problem.subject,

@@ -202,10 +202,8 @@ fn json_of(content: &[u8]) -> Result<Box<RawValue>> {
         _ => String::from_utf8_lossy(content),
     };
     serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
-        let message = format!(
-            "inputs: line {} is not valid JSON; a network takes no compressed inputs",
-            error.line()
-        );
+        let message =
+            format!("inputs: want uncompressed JSON, but line {} is not valid", error.line());
         Error::invalid(Reason::WrongInput, Some("inputs"), message)
     })
 }
