@@ -25,6 +25,8 @@ import (
 // The gateway checks all points of a key before it answers.
 const registrationTimeout = time.Hour
 
+const nameRule = "a name begins with a letter, and has only letters, digits, '_', '-' and '.'"
+
 var (
 	visibleText = regexp.MustCompile(`^[!-~]{1,255}$`)
 	// A built-in circuit's sizes are a second part of the path, as in merkle_tree/3,2.
@@ -118,7 +120,7 @@ func (c *Client) VerificationKey(ctx context.Context, circuit string) (key json.
 
 func circuitPath(circuit string) (string, error) {
 	if !circuitName.MatchString(circuit) {
-		return "", wrongArgument("%q cannot be the name of a circuit", circuit)
+		return "", wrongArgument("%q cannot be the name of a circuit: %s", circuit, nameRule)
 	}
 	return "/circuits/" + circuit, nil
 }

@@ -45,7 +45,10 @@ zkp_error* to_handle(const base::Status& status, zkp_code precondition_code) noe
   if (status.ok()) return nullptr;
   try {
     const base::Error& error = status.error();
-    return new zkp_error{code_of(error.code, precondition_code), text_of(error), error.reason,
+    // The step that has noticed a cancellation means nothing to the caller.
+    const bool is_cancelled = error.code == ErrorCode::cancelled;
+    return new zkp_error{code_of(error.code, precondition_code),
+                         is_cancelled ? "the call was cancelled" : text_of(error), error.reason,
                          error.subject};
   } catch (const std::exception&) {
     return out_of_memory_error();

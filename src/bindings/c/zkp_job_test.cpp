@@ -252,7 +252,9 @@ TEST_F(Job, TheProgressCallbackCanCancel) {
 
 TEST_F(Job, AnotherThreadCancelsAProofWithoutWaitingForIt) {
   on_progress = [&](Step) { std::thread(zkp_job_cancel, job.handle.get()).join(); };
-  EXPECT_EQ(prove(key, wtns, job), ZKP_CANCELLED);
+  const auto outcome = prove(key, wtns, job);
+  EXPECT_EQ(outcome, ZKP_CANCELLED);
+  EXPECT_EQ(outcome.message, "the call was cancelled");
 }
 
 TEST_F(Job, CancellingEndsAllCallsThatShareTheJob) {

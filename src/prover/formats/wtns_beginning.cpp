@@ -19,8 +19,8 @@ struct BegunSection {
   base::ByteView known;  // The part of the section that has arrived.
 };
 
-base::Error wtns_error(const std::string& message) {
-  return fault_in(base::Subject::wtns, base::Reason::malformed, message);
+base::Error wtns_error(const std::string& message, base::Reason reason = base::Reason::malformed) {
+  return fault_in(base::Subject::wtns, reason, message);
 }
 
 // Returns the sections that start in `beginning`, by their ids. container.h describes the format.
@@ -36,7 +36,13 @@ base::Result<std::map<std::uint32_t, BegunSection>> sections_in(base::ByteView b
   std::map<std::uint32_t, BegunSection> sections;
   std::uint64_t offset = kHeadBytes;
   auto left = base::load_le<std::uint32_t>(&beginning[8]);
-  for (; left > 0 && offset + kHeadBytes <= beginning.size() && sections.size() < 64; --left) {
+  for (; left > 0 && sections.size() < 64; --left) {
+    if (offset + kHeadBytes > file_bytes) {
+      return wtns_error(
+          fmt::format("file ends after {} sections: it is incomplete", sections.size()),
+          base::Reason::damaged_file);
+    }
+    if (offset + kHeadBytes > beginning.size()) break;
     const base::ByteView rest = beginning.subspan(base::to_size(offset));
     const auto id = base::load_le<std::uint32_t>(rest.data());
     const auto size = base::load_le<std::uint64_t>(&rest[4]);
@@ -44,7 +50,8 @@ base::Result<std::map<std::uint32_t, BegunSection>> sections_in(base::ByteView b
     if (size > file_bytes - offset) {
       return wtns_error(
           fmt::format("section {} has {} bytes left of the file, want {}: it is incomplete", id,
-                      file_bytes - offset, size));
+                      file_bytes - offset, size),
+          base::Reason::damaged_file);
     }
     const auto known = std::min<std::uint64_t>(size, rest.size() - kHeadBytes);
     if (!sections

@@ -28,6 +28,15 @@ TEST(WtnsBeginning, NeedsNoMoreThanTheValuesThatItReturns) {
   EXPECT_FALSE(read_first_values(base::ByteView(file).first(200), file.size() - 1, 2).ok());
 }
 
+TEST(WtnsBeginning, CallsAFileDamagedWhereverItIsCut) {
+  const base::Bytes file = counting_wtns(5);
+  for (std::size_t size = 0; size < file.size(); ++size) {
+    const auto first = read_first_values(base::ByteView(file).first(size), size, 2);
+    ASSERT_FALSE(first.ok()) << size;
+    EXPECT_EQ(first.error().reason, base::Reason::damaged_file) << size;
+  }
+}
+
 TEST(WtnsBeginning, AgreesWithTheWholeFileAfterAnyChange) {
   base::SeededRandom random(32);
   for (int round = 0; round < 5000; ++round) {

@@ -132,7 +132,7 @@ TEST(Unroll, AcceptsInputsInAnyOrderAndReportsMissingOnes) {
               testing::ElementsAreArray(test_file("weigh.wtns")));
   EXPECT_EQ(
       calculate(program, parsed(R"({"b": 7})")).error().message,
-      "inputs are missing: got 1 values, want 7 (Not all inputs have been set. Only 1 out of 7)");
+      "inputs are missing: got 1 value, want 7 (Not all inputs have been set. Only 1 out of 7)");
 }
 
 TEST(Unroll, CanBeCancelledAndLimited) {

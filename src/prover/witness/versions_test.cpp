@@ -64,7 +64,7 @@ TEST_P(OldVersion, WrongInputsAreNamed) {
             "input a has 5 values, want 6 (Not enough values for input signal a)");
   EXPECT_EQ(
       wire(program_, 1, R"({"b": 7})"),
-      "inputs are missing: got 1 values, want 7 (Not all inputs have been set. Only 1 out of 7)");
+      "inputs are missing: got 1 value, want 7 (Not all inputs have been set. Only 1 out of 7)");
   for (const std::string name : {"other", "product", "range"}) {
     EXPECT_EQ(
         wire(program_, 1, "{\"" + name + "\": 7}"),

@@ -164,5 +164,6 @@ class Client:
 def _circuit_path(circuit: str) -> str:
     """A built-in circuit's sizes are a second part of the path, as in merkle_tree/3,2."""
     if not re.fullmatch(r"[A-Za-z][\w.@:-]*(/[\d,]+)?", circuit, re.ASCII):
-        raise make_error("invalid_argument", f"{circuit!r} cannot be the name of a circuit", "wrong_arguments")
+        rule = "a name begins with a letter, and has only letters, digits, '_', '-' and '.'"
+        raise make_error("invalid_argument", f"{circuit!r} cannot be the name of a circuit: {rule}", "wrong_arguments")
     return f"/circuits/{circuit}"

@@ -94,6 +94,7 @@ impl Client {
         {
             return Ok(self.gateway.url(&format!("/circuits/{circuit}")));
         }
-        Err(wrong_argument(format!("{circuit:?} cannot be the name of a circuit")))
+        let rule = "a name begins with a letter, and has only letters, digits, '_', '-' and '.'";
+        Err(wrong_argument(format!("{circuit:?} cannot be the name of a circuit: {rule}")))
     }
 }

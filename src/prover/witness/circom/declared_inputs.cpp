@@ -129,8 +129,8 @@ base::Error DeclaredInputs::missing_inputs_error(const Inputs& inputs) const {
   }
   for (const auto& [name, count] : counts) {
     if (const DeclaredInput* bus = find(hash_of_name(name)); bus != nullptr && count < bus->size) {
-      return wrong_inputs(fmt::format("fields of input {} are missing: got {} values, want {} {}",
-                                      name, count, bus->size,
+      return wrong_inputs(fmt::format("fields of input {} are missing: got {}, want {} {}", name,
+                                      values_text(count), bus->size,
                                       snarkjs_missing_text(sum, value_count_)));
     }
   }
@@ -175,6 +175,10 @@ statement::InputSignals DeclaredInputs::signals() const {
   return outer;
 }
 
+std::string values_text(std::uint64_t count) {
+  return fmt::format("{} value{}", count, count == 1 ? "" : "s");
+}
+
 std::string snarkjs_missing_text(std::size_t given_values, std::size_t wanted_values) {
   return fmt::format("(Not all inputs have been set. Only {} out of {})", given_values,
                      wanted_values);
@@ -191,13 +195,13 @@ base::Status check_size(const Input& input, std::uint32_t size) {
   const std::string words = snarkjs_size_text(input.name, input.values.size(), size);
   if (size == 0)
     return wrong_inputs(fmt::format("the circuit has no input {} {}", input.name, words));
-  return wrong_inputs(fmt::format("input {} has {} values, want {} {}", input.name,
-                                  input.values.size(), size, words));
+  return wrong_inputs(fmt::format("input {} has {}, want {} {}", input.name,
+                                  values_text(input.values.size()), size, words));
 }
 
 base::Error missing_inputs(std::size_t given_values, std::uint32_t wanted_values) {
-  return wrong_inputs(fmt::format("inputs are missing: got {} values, want {} {}", given_values,
-                                  wanted_values,
+  return wrong_inputs(fmt::format("inputs are missing: got {}, want {} {}",
+                                  values_text(given_values), wanted_values,
                                   snarkjs_missing_text(given_values, wanted_values)));
 }
 

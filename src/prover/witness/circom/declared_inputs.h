@@ -72,6 +72,9 @@ constexpr std::string_view outer_name(std::string_view name) {
 }
 constexpr bool is_field(std::string_view name) { return name.find('.') != std::string_view::npos; }
 
+// Returns "1 value", "2 values", and so on.
+std::string values_text(std::uint64_t count);
+
 // These functions return snarkjs' error texts. Our errors about inputs end with these texts,
 // because the tests of applications search for them.
 std::string snarkjs_missing_text(std::size_t given_values, std::size_t wanted_values);

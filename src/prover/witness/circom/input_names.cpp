@@ -50,16 +50,12 @@ class SignalIndex {
   std::unordered_map<std::uint64_t, std::size_t> places_;
 };
 
-std::string count_text(std::uint64_t count) {
-  return fmt::format("{} value{}", count, count == 1 ? "" : "s");
-}
-
 void report_missing(const InputSignal& signal, base::InputErrors& errors) {
   if (signal.name.empty()) {
-    errors.add("", fmt::format("an input of {} is missing", count_text(signal.value_count)));
+    errors.add("", fmt::format("an input of {} is missing", values_text(signal.value_count)));
   } else {
     errors.add(base::pointer_to("", signal.name),
-               fmt::format("is missing: want {}", count_text(signal.value_count)));
+               fmt::format("is missing: want {}", values_text(signal.value_count)));
   }
 }
 
@@ -162,7 +158,7 @@ base::Result<InputSignals> match_inputs(const Inputs& inputs, InputSignals signa
     } else if (input.value_count != signal.value_count) {
       errors.add(base::pointer_to("", input.name),
                  fmt::format("{} {}, want {}", input.has_fields ? "its fields have" : "has",
-                             count_text(input.value_count), signal.value_count));
+                             values_text(input.value_count), signal.value_count));
       if (errors.count() == 1)
         snarkjs_text = snarkjs_size_text(input.name, input.value_count, signal.value_count);
     } else if (signal.name.empty()) {

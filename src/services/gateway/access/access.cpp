@@ -35,7 +35,8 @@ const char* what_is_missing(const http::Request& request, bool has_credentials, 
     return "pages of other websites need a token, in the header `Authorization: Bearer ...`. Your "
            "server gets it from POST /api/v1/tokens with its API key";
   }
-  return "this operation needs an API key, in the header `Authorization: Bearer zkp_...`";
+  return "this operation needs an API key, in the header `Authorization: Bearer zkp_...`. "
+         "The command zkp and the packages read it from the variable ZKP_API_KEY";
 }
 
 // Builds the response with status 401, as in RFC 6750, section 3.

@@ -12,6 +12,8 @@ export interface Witness {
   values: Uint8Array;
 }
 
+const values = (count: number): string => (count === 1 ? "1 value" : `${count} values`);
+
 // Programs do not notice a value that is set twice, and old ones not even a wrong size. The errors end with snarkjs'
 // words, because the tests of applications look for them.
 function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
@@ -21,7 +23,7 @@ function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
     const size = program.sizeOf(name) ?? length;
     if (length !== size) {
       const what =
-        size === 0 ? `the circuit has no input '${name}'` : `the input '${name}' has ${length} values, want ${size}`;
+        size === 0 ? `the circuit has no input '${name}'` : `the input '${name}' has ${values(length)}, want ${size}`;
       throw wrongInput(`${what} (${length < size ? "Not enough" : "Too many"} values for input signal ${name})`);
     }
     count += length;
@@ -36,11 +38,11 @@ function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
   for (const [bus, given] of buses) {
     const size = program.sizeOf(bus) ?? given;
     if (given < size) {
-      throw wrongInput(`fields of the input '${bus}' are missing: got ${given} values, want ${size} ${notAll}`);
+      throw wrongInput(`fields of the input '${bus}' are missing: got ${values(given)}, want ${size} ${notAll}`);
     }
   }
   if (count < program.inputCount) {
-    throw wrongInput(`the inputs have ${count} values, want ${program.inputCount}: some inputs are missing ${notAll}`);
+    throw wrongInput(`the inputs have ${values(count)}, want ${program.inputCount}: some inputs are missing ${notAll}`);
   }
 }
 
