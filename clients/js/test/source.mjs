@@ -44,6 +44,7 @@ export async function load(module, changes = {}) {
 
 /** split() of private proving, for the values of a witness of `product`. */
 export async function loadShares() {
-  const { split } = await load("node/index.ts", { "node/index.ts": [["../api.js", "../network/private/shares.js"]] });
-  return { split: (witness, r1cs = readFileSync(product.r1cs)) => split(r1cs, toWtns(bytesOf(witness))) };
+  const exported = '"../network/private/shares.js"; export { BN254 } from "../base/curves.js"';
+  const { split, BN254 } = await load("node/index.ts", { "node/index.ts": [['"../api.js"', exported]] });
+  return { split: (witness, r1cs = readFileSync(product.r1cs)) => split(r1cs, toWtns(bytesOf(witness)), BN254) };
 }
