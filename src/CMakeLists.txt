@@ -20,8 +20,8 @@ zkp_module(prover/backend PER_CURVE EACH_CURVE kernels_test kernels_fuzz DEPS pr
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   set_source_files_properties(prover/backend/adx.cpp PROPERTIES
     COMPILE_OPTIONS "-mbmi2;-madx" SKIP_PRECOMPILE_HEADERS ON)
-  # Without optimisation, or with counters for the coverage, Clang warns that it has not unrolled loops.
-  set(not_unrolled $<$<OR:$<CONFIG:Debug>,$<BOOL:${ZKP_COVERAGE}>>:-Wno-pass-failed>)
+  # Without optimisation, Clang warns that it has not unrolled loops.
+  set(not_unrolled $<$<CONFIG:Debug>:-Wno-pass-failed>)
   file(GLOB avx2fma CONFIGURE_DEPENDS prover/backend/*_avx2fma.cpp)
   # In the order of the source, multiplications need fewer registers: additions of points take 15 % less time.
   # GCC must be told that the kernels change the rounding mode.
