@@ -3,9 +3,9 @@
 summaries=build/ci/summary-${0##*/}
 rm -rf "$summaries"
 mkdir -p "$summaries"
-lanes=() # their process ids
+lanes=0 # how many were started
 failed=0
-trap 'kill "${lanes[@]}" 2>/dev/null; exit 130' INT TERM
+trap 'jobs -p | xargs -r kill 2>/dev/null; exit 130' INT TERM
 
 # job NAME [ARGUMENT ...]: what it prints is also kept for the summary.
 job() {
@@ -23,6 +23,7 @@ job() {
 # lane NICENESS JOB ...: in the background, runs one job after the other, also after a failure. A job is one word with its
 # arguments, such as "unit dev". Jobs that only compute get a high niceness, so that the time limits of servers hold.
 lane() {
+  lanes=$((lanes + 1))
   (
     trap 'exit 130' INT TERM
     renice -n "$1" "$BASHPID" >/dev/null
@@ -30,15 +31,16 @@ lane() {
       read -ra words <<<"$name"
       job "${words[@]}"
     done
-    exit "$failed"
+    [[ $failed == 0 ]] && touch "$summaries/passed-$lanes"
   ) &
-  lanes+=("$!")
 }
 
+# Each lane that passed has left a file. `wait` cannot tell, because bash loses a child's status when a later child gets its
+# process id, and the tests start more processes than some machines have ids.
 wait_for_lanes() {
-  local id
-  for id in "${lanes[@]}"; do wait "$id" || failed=1; done
-  lanes=()
+  local number
+  wait
+  for ((number = 1; number <= lanes; number++)); do [[ -e $summaries/passed-$number ]] || failed=1; done
 }
 
 # total WORDS: the sum of the numbers that the jobs printed before these words.

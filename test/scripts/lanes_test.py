@@ -32,6 +32,10 @@ def start(tmp_path):
         ("job false\nlane 0 true", 1, "FAILED: false"),
         ("lane 0 false\nwait_for_lanes\nlane 0 true", 1, "FAILED: false"),
         ('lane 0 "rm -r build" false', 1, "0 tests ran"),
+        # After a bare `wait`, bash has forgotten the lanes' statuses, as it has when their process ids were used again.
+        ("lane 0 true\nwait", 0, "all passed"),
+        ("lane 0 false\nlane 0 true\nwait", 1, "FAILED: false"),
+        ("lane 0 true\nwait_for_lanes\nlane 0 'kill -KILL $PPID'", 1, "0 tests ran"),
     ],
 )
 def test_the_status_is_that_of_all_jobs(start, lines, status, said):
