@@ -1,7 +1,9 @@
 """What `scripts/ci images` asks of Docker."""
 
+import re
 import shutil
 
+from harness import TOP
 from machine import MachineTest
 
 # A build writes the folders that its options name, and puts $RUN into them.
@@ -16,6 +18,15 @@ case $* in
   *Size*) echo 1 ;;
   *Healthcheck*) echo health ;;
 esac"""
+
+
+def test_the_context_has_all_that_the_dockerfile_copies():
+    """Each is named without a wildcard, because Docker without BuildKit does not search an ignored folder for matches."""
+    exceptions = re.findall(r"^!(.*)", (TOP / ".dockerignore").read_text(), re.MULTILINE)
+    lines = re.findall(r"^COPY ([^-].*) \S+$", (TOP / "deployments/docker/Dockerfile").read_text(), re.MULTILINE)
+    sources = set(" ".join(lines).split())
+    assert "src" in sources
+    assert sources <= set(exceptions)
 
 
 class ImagesTest(MachineTest):
