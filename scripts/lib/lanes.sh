@@ -5,6 +5,8 @@ rm -rf "$summaries"
 mkdir -p "$summaries"
 lanes=0 # how many were started
 failed=0
+passed=$(mktemp -d) || exit
+trap 'rm -r "$passed"' EXIT
 trap 'jobs -p | xargs -r kill 2>/dev/null; exit 130' INT TERM
 
 # job NAME [ARGUMENT ...]: what it prints is also kept for the summary.
@@ -31,16 +33,16 @@ lane() {
       read -ra words <<<"$name"
       job "${words[@]}"
     done
-    [[ $failed == 0 ]] && touch "$summaries/passed-$lanes"
+    [[ $failed == 0 ]] && touch "$passed/$lanes"
   ) &
 }
 
-# Each lane that passed has left a file. `wait` cannot tell, because bash loses a child's status when a later child gets its
-# process id, and the tests start more processes than some machines have ids.
+# Each lane that passed has left a file in $passed. `wait` cannot tell, because bash loses a child's status when a later child
+# gets its process id, and the tests start more processes than some machines have ids.
 wait_for_lanes() {
   local number
   wait
-  for ((number = 1; number <= lanes; number++)); do [[ -e $summaries/passed-$number ]] || failed=1; done
+  for ((number = 1; number <= lanes; number++)); do [[ -e $passed/$number ]] || failed=1; done
 }
 
 # total WORDS: the sum of the numbers that the jobs printed before these words.

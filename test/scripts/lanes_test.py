@@ -46,6 +46,19 @@ def test_the_status_is_that_of_all_jobs(start, lines, status, said):
     assert ("all passed" in output) == (status == 0)
 
 
+def test_a_run_does_not_count_the_lanes_of_another_one(start, tmp_path):
+    for name in ("first", "second"):
+        os.mkfifo(tmp_path / name)
+    passing = start('lane 0 "cat first"')
+    with (tmp_path / "first").open("w"):
+        failing = start('lane 0 "cat second; false"')
+        second = (tmp_path / "second").open("w")
+    passing.communicate()
+    second.close()
+    failing.communicate()
+    assert (passing.returncode, failing.returncode) == (0, 1)
+
+
 def test_ctrl_c_ends_the_lanes(start, tmp_path):
     script = start('lane 0 "touch began; exec sleep 600" "touch continued"')
     wait_until("the first job", (tmp_path / "began").exists)
