@@ -112,6 +112,41 @@ def test_ctrl_c_ends_a_call_and_the_process():
     assert child.returncode == -signal.SIGINT
 
 
+def test_python_exits_while_a_daemon_thread_reads_inputs_that_get_a_warning():
+    """The inputs are long and the exit is slow, so that the warning comes during the exit."""
+    script = """if True:
+        import sys, threading, time, zkp_network
+        circuit, started = zkp_network.Circuit(*sys.argv[1:]), threading.Event()
+        functions = zkp_network._library._functions()
+        full_prove = functions["full_prove"]
+        functions["full_prove"] = lambda *arguments: started.set() or full_prove(*arguments)
+        class Slow:
+            def __del__(self, sleep=time.sleep): sleep(1)
+        sys.slow = Slow()
+        threading.Thread(target=circuit.full_prove, args=({"x": -2**60, "y": [1] * 500_000},), daemon=True).start()
+        started.wait()"""
+    assert subprocess.run([sys.executable, "-c", script, *PRODUCT], check=False).returncode == 0
+
+
+@pytest.mark.parametrize("on_progress", ["None", "lambda *_: None"])
+def test_the_exit_neither_waits_for_the_call_of_a_daemon_thread_nor_fails_it(on_progress):
+    """The call never ends by itself. The script's own handler runs after that of the package, and waits until the call goes on."""
+    script = """if True:
+        import atexit, sys, threading
+        calls = threading.Semaphore(0)
+        atexit.register(lambda: print(calls.acquire(timeout=60)))
+        import zkp_network
+        circuit = zkp_network.Circuit(*sys.argv[1:])
+        functions = zkp_network._library._functions()
+        full_prove = functions["full_prove"]
+        functions["full_prove"] = lambda *arguments: calls.release() or full_prove(*arguments)
+        threading.Thread(target=lambda: circuit.full_prove({"n": -1, "index": 0}, on_progress=PROGRESS), daemon=True).start()
+        calls.acquire()""".replace("PROGRESS", on_progress)
+    result = subprocess.run([sys.executable, "-c", script, *COUNT], capture_output=True, text=True, check=False, timeout=120)
+    assert (result.returncode, result.stdout) == (0, "True\n")
+    assert "Traceback" not in result.stderr
+
+
 def prove_product(x):
     return zkp_network.full_prove({"x": x, "y": 1}, *PRODUCT).public_signals
 

@@ -12,7 +12,7 @@ from ctypes import CFUNCTYPE, POINTER, c_char_p, c_double, c_int, c_size_t, c_ui
 from pathlib import Path
 from typing import Any, Callable, TypeVar
 
-from . import _threads
+from . import _exit, _threads
 from ._errors import ZkpWarning, make_error
 from ._values import Progress
 
@@ -83,8 +83,14 @@ def bytes_of(buffer: Handle) -> bytes:
     return ctypes.string_at(_functions()["buffer_data"](buffer), _functions()["buffer_size"](buffer))
 
 
-def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | None, cancel: threading.Event | None) -> T:
-    """Runs `work` with a new job in another thread, because Python handles signals such as Ctrl-C only between calls of C."""
+def run_job(
+    work: Callable[[Handle], T], threads: int, on_progress: Progress | None, cancel: threading.Event | None, *, warns: bool = False
+) -> T:
+    """Runs `work` with a new job in another thread, because Python handles signals such as Ctrl-C only between calls of C.
+
+    `warns` passes on the library's warnings about inputs. Python's exit stops a job that has warnings or progress to report, and
+    the work then starts again without them.
+    """
     threads = operator.index(threads)
     if threads < 0:
         raise ValueError(f"threads is {threads}, expected 0 for all cores, or more")
@@ -92,7 +98,12 @@ def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | N
     results: list[T] = []
     failures: list[BaseException] = []
     lines: list[str] = []
-    done = threading.Event()
+    done, stopped = threading.Event(), threading.Event()
+
+    def stop() -> None:
+        stopped.set()
+        zkp["job_cancel"](job)
+        done.wait()
 
     def report(_context: object, stage: int, fraction: float) -> None:
         try:
@@ -107,29 +118,30 @@ def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | N
         callback = _ProgressCallback(report)
         keep_line = _LineCallback(lambda _context, line, _size: lines.append(line.decode(errors="replace")))
         try:
-            zkp["job_set_warning"](job, keep_line, None)
             zkp["job_set_threads"](job, threads)
-            if on_progress:
+            if warns or on_progress:
+                _exit.stoppers.add(stop)
+            if warns and not _exit.has_begun.is_set():
+                zkp["job_set_warning"](job, keep_line, None)
+            if on_progress and not _exit.has_begun.is_set():
                 zkp["job_set_progress"](job, callback, None)
             results.append(work(job))
         except BaseException as failure:
             failures.append(failure)
+        _exit.stoppers.discard(stop)
         done.set()
 
     try:
         if cancel and cancel.is_set():
             zkp["job_cancel"](job)
-        if on_progress:
-            # At its exit, Python kills a daemon thread that calls back, which aborts the process. Progress is reported all
-            # the time, but warnings only while the inputs are read.
-            threading.Thread(target=run, name="zkp-network", daemon=False).start()
-        else:
-            _threads.start(run)
+        _threads.start(run)
         while not done.wait(_POLL_SECONDS):
             if cancel and cancel.is_set():
                 zkp["job_cancel"](job)
         for line in lines:
             warnings.warn(line, ZkpWarning, stacklevel=3)
+        if failures and stopped.is_set():
+            return run_job(work, threads, on_progress, cancel)
         if failures:
             raise failures[0]
         return results.pop()

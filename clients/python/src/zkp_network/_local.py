@@ -65,7 +65,7 @@ class Circuit:
         """Calculates the witness and proves it. The proof is verified before it is returned."""
         program, text = self._require_program(), encode_inputs(inputs)
         work = functools.partial(_result_of, "full_prove", self._key, program, text, len(text))
-        return run_job(work, self._threads, on_progress, cancel)
+        return run_job(work, self._threads, on_progress, cancel, warns=True)
 
     def prove(self, witness: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None) -> Result:
         """Proves a .wtns. The proof is verified before it is returned."""
@@ -76,7 +76,7 @@ class Circuit:
         """Returns the content of a .wtns, which is as secret as the inputs."""
         program, text = self._require_program(), encode_inputs(inputs)
         work = functools.partial(call, "calculate_witness", program, text, len(text), outputs=("buffer",))
-        return bytes_of(run_job(work, self._threads, on_progress, cancel)[0])
+        return bytes_of(run_job(work, self._threads, on_progress, cancel, warns=True)[0])
 
     def verification_key(self) -> dict[str, Any]:
         """Returns the content of snarkjs' verification_key.json."""

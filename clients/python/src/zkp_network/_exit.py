@@ -1,0 +1,21 @@
+"""Keeps libzkp from calling back while Python exits. Python would kill the daemon thread that does, which aborts the process."""
+
+from __future__ import annotations
+
+import atexit
+import os
+import threading
+from typing import Callable
+
+has_begun = threading.Event()
+# Each job that may call back has a function here, which ends the job and waits for it. A job first adds its function, and then
+# installs its callback unless the exit has begun.
+stoppers: set[Callable[[], None]] = set()
+os.register_at_fork(after_in_child=stoppers.clear)
+
+
+@atexit.register
+def _stop_jobs() -> None:
+    has_begun.set()
+    for stop in stoppers.copy():
+        stop()
