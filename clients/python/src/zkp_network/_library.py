@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any, Callable, TypeVar
 
 from . import _exit, _threads
-from ._errors import ZkpWarning, make_error
+from ._errors import CancelledError, ZkpWarning, make_error
 from ._values import Progress
 
 T = TypeVar("T")
@@ -98,7 +98,8 @@ def run_job(
     results: list[T] = []
     failures: list[BaseException] = []
     lines: list[str] = []
-    done, stopped = threading.Event(), threading.Event()
+    done, stopped, abandoned = threading.Event(), threading.Event(), threading.Event()
+    in_main_thread = threading.current_thread() is threading.main_thread()
 
     def stop() -> None:
         stopped.set()
@@ -107,7 +108,7 @@ def run_job(
 
     def report(_context: object, stage: int, fraction: float) -> None:
         try:
-            if on_progress and not failures:
+            if on_progress and not failures and not abandoned.is_set():
                 on_progress(_STAGES[stage], fraction)
         except BaseException as failure:
             failures.append(failure)
@@ -121,15 +122,18 @@ def run_job(
             zkp["job_set_threads"](job, threads)
             if warns or on_progress:
                 _exit.stoppers.add(stop)
-            if warns and not _exit.has_begun.is_set():
+            may_call_back = in_main_thread or not _exit.has_begun.is_set()  # The exit waits for the main thread.
+            if warns and may_call_back:
                 zkp["job_set_warning"](job, keep_line, None)
-            if on_progress and not _exit.has_begun.is_set():
+            if on_progress and may_call_back:
                 zkp["job_set_progress"](job, callback, None)
             results.append(work(job))
         except BaseException as failure:
             failures.append(failure)
         _exit.stoppers.discard(stop)
         done.set()
+        if abandoned.is_set():
+            failures.clear()
 
     try:
         if cancel and cancel.is_set():
@@ -140,16 +144,15 @@ def run_job(
                 zkp["job_cancel"](job)
         for line in lines:
             warnings.warn(line, ZkpWarning, stacklevel=3)
-        if failures and stopped.is_set():
+        if failures and stopped.is_set() and isinstance(failures[0], CancelledError):
             return run_job(work, threads, on_progress, cancel)
         if failures:
             raise failures[0]
         return results.pop()
-    except BaseException as interruption:
+    except BaseException:
         # The thread ends soon by itself, and does not report progress any more.
-        if not done.is_set():
-            failures.append(interruption)
-            zkp["job_cancel"](job)
+        abandoned.set()
+        zkp["job_cancel"](job)
         raise
     finally:
         # A traceback refers to this frame, so the list would keep the key alive until the next collection of cycles.
