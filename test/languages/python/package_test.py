@@ -12,6 +12,7 @@ import threading
 from pathlib import Path
 
 import pytest
+from harness import run
 
 zkp_network = pytest.importorskip("zkp_network", reason="scripts/ci languages installs the wheel for these tests")
 
@@ -112,12 +113,6 @@ def test_ctrl_c_ends_a_call_and_the_process():
     assert child.returncode == -signal.SIGINT
 
 
-def output_of(script, files):
-    result = subprocess.run([sys.executable, "-c", script, *files], capture_output=True, text=True, check=False, timeout=120)
-    assert result.returncode == 0, result.stderr
-    return result.stdout
-
-
 def test_python_exits_while_a_daemon_thread_reads_inputs_that_get_a_warning():
     """The inputs are long and the exit is slow, so that the warning comes during the exit."""
     script = """if True:
@@ -131,7 +126,7 @@ def test_python_exits_while_a_daemon_thread_reads_inputs_that_get_a_warning():
         sys.slow = Slow()
         threading.Thread(target=circuit.full_prove, args=({"x": -2**60, "y": [1] * 500_000},), daemon=True).start()
         started.wait()"""
-    assert output_of(script, PRODUCT) == ""
+    assert run(sys.executable, "-c", script, *PRODUCT) == ""
 
 
 @pytest.mark.parametrize("on_progress", ["None", "lambda *_: None"])
@@ -148,7 +143,7 @@ def test_the_exit_neither_waits_for_the_call_of_a_daemon_thread_nor_fails_it(on_
         functions["full_prove"] = lambda *arguments: calls.release() or full_prove(*arguments)
         threading.Thread(target=lambda: circuit.full_prove({"n": -1, "index": 0}, on_progress=PROGRESS), daemon=True).start()
         calls.acquire()""".replace("PROGRESS", on_progress)
-    assert output_of(script, COUNT) == "True\n"
+    assert run(sys.executable, "-c", script, *COUNT) == "True\n"
 
 
 def test_the_exit_does_not_swallow_the_exception_of_a_callback():
@@ -165,7 +160,7 @@ def test_the_exit_does_not_swallow_the_exception_of_a_callback():
         thread = threading.Thread(target=lambda: zkp_network.full_prove({"x": 5, "y": 7}, *sys.argv[1:], on_progress=fail), daemon=True)
         thread.start()
         started.wait()"""
-    assert output_of(script, PRODUCT) == "enough\n"
+    assert run(sys.executable, "-c", script, *PRODUCT) == "enough\n"
 
 
 def test_a_handler_of_the_exit_gets_progress():
@@ -176,7 +171,7 @@ def test_a_handler_of_the_exit_gets_progress():
         atexit.register(lambda: stages.clear() or prove() and print("proof" in stages))
         import zkp_network
         prove()"""
-    assert output_of(script, PRODUCT) == "True\n"
+    assert run(sys.executable, "-c", script, *PRODUCT) == "True\n"
 
 
 def test_ctrl_c_leaves_no_cycle_that_keeps_the_key():
@@ -191,7 +186,7 @@ def test_ctrl_c_leaves_no_cycle_that_keeps_the_key():
         except KeyboardInterrupt:
             del circuit
         print(freed.wait(30))"""
-    assert output_of(script, COUNT) == "True\n"
+    assert run(sys.executable, "-c", script, *COUNT) == "True\n"
 
 
 def prove_product(x):

@@ -8,8 +8,8 @@ import threading
 from typing import Callable
 
 has_begun = threading.Event()
-# Each job that may call back has a function here, which ends the job and waits for it. A job adds its function before it asks
-# whether the exit has begun.
+# Each job that may call back has a function here, which cancels the job and waits for it. A job adds its function before it
+# reads `has_begun`, so either the exit stops the job, or the job sees the exit and installs no callbacks.
 stoppers: set[Callable[[], None]] = set()
 os.register_at_fork(after_in_child=stoppers.clear)
 
