@@ -113,18 +113,20 @@ def test_ctrl_c_ends_a_call_and_the_process():
     assert child.returncode == -signal.SIGINT
 
 
-def test_python_exits_while_a_daemon_thread_reads_inputs_that_get_a_warning():
-    """The inputs are long and the exit is slow, so that the warning comes during the exit."""
-    script = """if True:
+@pytest.mark.parametrize(("setter", "arguments"), [("warning", "{'x': -2**60, 'y': 1}"), ("progress", "{'x': 5, 'y': 7}, on_progress=max")])
+def test_python_exits_while_the_library_calls_back_in_a_daemon_thread(setter, arguments):
+    """The exit begins during a slow callback, and a slower finalizer keeps the process alive until the callback goes on."""
+    script = f"""if True:
         import sys, threading, time, zkp_network
         circuit, started = zkp_network.Circuit(*sys.argv[1:]), threading.Event()
         functions = zkp_network._library._functions()
-        full_prove = functions["full_prove"]
-        functions["full_prove"] = lambda *arguments: started.set() or full_prove(*arguments)
-        class Slow:
-            def __del__(self, sleep=time.sleep): sleep(1)
-        sys.slow = Slow()
-        threading.Thread(target=circuit.full_prove, args=({"x": -2**60, "y": [1] * 500_000},), daemon=True).start()
+        install = functions["job_set_{setter}"]
+        slow = install.argtypes[1](lambda *_: started.is_set() or started.set() or time.sleep(0.3))
+        functions["job_set_{setter}"] = lambda job, _callback, context: install(job, slow, context)
+        class Finalizer:
+            def __del__(self, sleep=time.sleep): sleep(0.6)
+        sys.finalizer = Finalizer()
+        threading.Thread(target=lambda: circuit.full_prove({arguments}), daemon=True).start()
         started.wait()"""
     assert run(sys.executable, "-c", script, *PRODUCT) == ""
 
