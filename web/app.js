@@ -43,7 +43,7 @@ function pageOf({ page, name }) {
 const main = document.getElementById("main");
 let session = null; // null until somebody is logged in
 let health = { problems: [] };
-let view = null; // the open page: { page, route, state, data, loadedAt, problem, isLoading, isStale, stop }
+let view = null; // the open page: { page, route, state, data, loadedAt, problem, isLoading, isStale, takesFocus, stop }
 let timer = 0;
 
 function open() {
@@ -56,18 +56,12 @@ function open() {
     return;
   }
   view?.stop?.();
-  const opened = { page, route, state: {} };
+  const opened = { page, route, state: {}, takesFocus: view !== null };
   opened.stop = page.follow?.(route, () => opened === view && refresh());
-  const isFirst = view === null;
   view = opened;
   document.title = `${page.title(route)} · zkp-network`;
   const skeleton = setTimeout(() => opened === view && draw(), SKELETON_AFTER_MS);
-  refresh().then(() => {
-    clearTimeout(skeleton);
-    if (opened !== view || isFirst) return;
-    scrollTo(0, 0);
-    main.querySelector("h1")?.focus();
-  });
+  refresh().then(() => clearTimeout(skeleton));
 }
 
 // Loads again what the page shows. A call while it loads makes it load once more.
@@ -116,6 +110,11 @@ function draw() {
   update(document.getElementById("header"), ...accountView({ route: view.route, session, health, logOut: showLogin }));
   update(document.getElementById("problems"), problemsView(health, view.route, since && clockTime(since)));
   update(main, ...content());
+  if (!view.takesFocus) return;
+  // The focus moves as soon as the page replaces another one, even without its data, and then stays where the user puts it.
+  view.takesFocus = false;
+  scrollTo(0, 0);
+  main.querySelector("h1").focus();
 }
 
 function content() {
@@ -126,7 +125,7 @@ function content() {
   if (view.problem)
     return [
       head(view.problem.status === 404 ? "Not found" : "This page cannot be shown"),
-      h("p", {}, view.problem.message),
+      h("p", { id: "page-problem", role: "alert" }, view.problem.message),
     ];
   const blocks = [1, 2, 3].map((i) => h("div", { class: "skeleton", "data-key": `skeleton-${i}` }));
   return [head(view.page.title(view.route)), h("p", { class: "hidden", role: "status" }, "Loading"), ...blocks];

@@ -34,11 +34,15 @@ export async function look(page, { width, height, scheme }) {
 export const shows = (page, selector, text) =>
   page.waitForFunction((where, what) => document.querySelector(where)?.textContent.includes(what), {}, selector, text);
 
-// Opens a page of the dashboard, and waits until it has its title and its data.
+// Waits until a page of the dashboard has its title and its data. A slow page shows its title first.
+export function hasLoaded(page, title) {
+  const isOpen = (text) => document.querySelector("h1")?.textContent === text && !document.querySelector(".skeleton");
+  return page.waitForFunction(isOpen, {}, title);
+}
+
 export async function open(page, address, title) {
   await page.goto(address);
-  const isOpen = (text) => document.querySelector("h1")?.textContent === text && !document.querySelector(".skeleton");
-  await page.waitForFunction(isOpen, {}, title);
+  await hasLoaded(page, title);
 }
 
 export async function logIn(page, key) {

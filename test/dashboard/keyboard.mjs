@@ -1,7 +1,27 @@
 // The dashboard without a mouse.
 import { strict as assert } from "node:assert";
-import { inspect, logIn, open, shows, tabTo } from "./browser.mjs";
+import { hasLoaded, inspect, logIn, open, shows, tabTo } from "./browser.mjs";
 import { url } from "./cluster.mjs";
+
+const hasFocus = (page, selector) => page.$eval(selector, (element) => element === document.activeElement);
+
+// Goes from the overview to the circuits, whose request waits until `whileLoading` has ended.
+async function openSlowly(page, whileLoading) {
+  await open(page, url, "Overview");
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.setRequestInterception(true);
+  page.on("request", async (request) => {
+    if (new URL(request.url()).pathname === "/api/v1/circuits") await released;
+    await request.continue();
+  });
+  await tabTo(page, 'nav a[href="#/circuits"]');
+  await page.keyboard.press("Enter");
+  await page.waitForSelector(".skeleton");
+  await whileLoading();
+  release();
+  await hasLoaded(page, "Circuits");
+}
 
 export async function testKeyboard(inPage) {
   await inPage("the login works with the keyboard alone", async ({ page, errors, allowErrors }) => {
@@ -23,11 +43,11 @@ export async function testKeyboard(inPage) {
     await open(page, url, "Overview");
     await tabTo(page, 'nav a[href="#/circuits"]');
     await page.keyboard.press("Enter");
-    await shows(page, "h1", "Circuits");
+    await hasLoaded(page, "Circuits");
     await tabTo(page, 'a[href="#/circuits/addition"]');
     await page.keyboard.press("Enter");
-    await shows(page, "h1", "addition");
-    assert.equal(await page.evaluate(() => document.activeElement.textContent), "addition");
+    await hasLoaded(page, "addition");
+    assert.ok(await hasFocus(page, "h1"));
     await tabTo(page, '[name="a"]');
     await page.keyboard.type("2");
     await tabTo(page, '[name="b"]');
@@ -40,5 +60,18 @@ export async function testKeyboard(inPage) {
     await page.keyboard.press("Enter");
     await shows(page, "#verdict", "Valid");
     await inspect(page);
+  });
+  await inPage("the title of a slow page has the focus before and after its data arrives", async ({ page }) => {
+    await openSlowly(page, async () => assert.ok(await hasFocus(page, "h1")));
+    assert.ok(await hasFocus(page, "h1"));
+  });
+  await inPage("the focus stays where it was moved while a page loaded", async ({ page }) => {
+    await openSlowly(page, () => tabTo(page, "#logout"));
+    assert.ok(await hasFocus(page, "#logout"));
+  });
+  await inPage("screen readers are told why a page cannot be shown", async ({ page, allowErrors }) => {
+    allowErrors(/status of 404 .*circuits\/missing$/);
+    await open(page, `${url}/#/circuits/missing`, "Not found");
+    assert.match(await page.$eval('main [role="alert"]', (message) => message.textContent), /no circuit/);
   });
 }
