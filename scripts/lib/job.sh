@@ -18,12 +18,19 @@ skip() {
   exit 77
 }
 
+# failures_in LOG: the tests that failed. Those of node:test come with the start of their report, and with their diagnostics.
+failures_in() {
+  awk '/^ *not ok / {failed = 1; left = 30}
+    /^ *(ok [0-9]|# Subtest|1\.\.[0-9])/ {failed = 0}
+    /^FAILED / || failed && (left-- > 0 || /^ *# /)' "$1"
+}
+
 # quietly LOG COMMAND...: shows the end of the log, and all checks that failed, only if the command fails.
 quietly() {
   local log=$logs/$1.log
   shift
   if ! "$@" >"$log" 2>&1; then
-    { tail -n 60 "$log"; grep -E '^FAILED |^ *not ok ' "$log" || true; } >&2
+    { tail -n 60 "$log"; failures_in "$log"; } >&2
     echo "ci: '$*' failed; the whole output is in $log" >&2
     return 1
   fi

@@ -1,4 +1,4 @@
-"""What the jobs of scripts/ci do on a machine that lacks a tool."""
+"""What the jobs of scripts/ci do on a machine that lacks a tool, and what they print when a test fails."""
 
 import os
 import shutil
@@ -28,3 +28,15 @@ def test_a_job_fails_if_the_installation_of_emscripten_does(tmp_path):
     result = attempt(TOP / "scripts/ci", "wasm", settings=settings)
     assert result.returncode == 1, result.stdout + result.stderr
     assert "micromamba could not install emscripten" in result.stderr
+
+
+def test_a_failure_shows_its_reason_even_if_many_tests_follow(tmp_path):
+    (tmp_path / "scripts").mkdir()
+    shutil.copytree(TOP / "scripts/lib", tmp_path / "scripts/lib")
+    report = "not ok 1 - early\n  ---\n  error: |-\n    ...\n    the reason\n" + "    a frame\n" * 50 + "  ...\n# a diagnostic\n"
+    (tmp_path / "output").write_text(report + "ok 2 - hidden\n# hidden\nFAILED a_test.py::test_b\n" + "ok 3 - late\n" * 100)
+    result = attempt("bash", "-c", 'source "$0"; quietly tests cat output missing', tmp_path / "scripts/lib/job.sh")
+    assert result.returncode == 1
+    for part in ("not ok 1 - early", "the reason", "a diagnostic", "FAILED a_test.py::test_b"):
+        assert part in result.stderr
+    assert "hidden" not in result.stderr
