@@ -97,8 +97,8 @@ TEST_F(ServiceTest, CountsRequestsAndTasks) {
     return metrics;
   };
   start();
-  submit(kAddition);
-  auto client = this->client();
+  auto client = this->client();  // A request is counted before the next one of its connection.
+  client.post("/api/v1/proof", kAddition);
   client.get("/no/such/path");
   client.request("BREW", "/also/none", "");
   const std::string text = client.get("/metrics").body;
