@@ -5,7 +5,7 @@ import json
 import shutil
 
 import pytest
-from fixture import releases_with, unpack
+from fixture import FILES, SYSTEMS, releases_with, unpack
 from harness import TOP, attempt, program, run
 from libzkp import Key
 
@@ -13,13 +13,19 @@ PROVE_IN_NODE = """
 const { writeFileSync } = require("node:fs");
 require(process.argv[1]).groth16.prove("chain.zkey", "chain.wtns").then(({ proof }) => writeFileSync("proof.json", JSON.stringify(proof)));
 """
+ARCHIVES = [(release, curve) for curve, archive in FILES.items() for release in releases_with(archive)]
 
 
-@pytest.fixture(params=releases_with("files"))
+def name_of(archive):
+    return "-".join(map(str, archive))
+
+
+@pytest.fixture(params=ARCHIVES, ids=name_of)
 def expected(request, tmp_path, monkeypatch):
     """The files are in the current folder."""
     monkeypatch.chdir(tmp_path)
-    return unpack(request.param, "files", tmp_path)
+    release, curve = request.param
+    return {**unpack(release, FILES[curve], tmp_path), "systems": SYSTEMS[curve]}
 
 
 def zkp(line):
@@ -43,12 +49,12 @@ def test_an_interrupted_preparation_continues(expected, tmp_path):
     assert continued != zkp(prepare), "it does not say that it has continued"
 
 
-@pytest.mark.parametrize("system", ["groth16", "plonk", "fflonk"])
-def test_old_and_new_proofs_verify_with_the_old_key(expected, tmp_path, system):
-    zkp(f"{system} fullprove vote.json vote.wasm {system}.zkey proof.json public.json")
-    for proof in (f"{system}_proof.json", "proof.json"):
-        zkp(f"{system} verify {system}_key.json vote_public.json {proof}")
-    assert json.loads(zkp(f"zkey export verificationkey {system}.zkey -")) == json.loads((tmp_path / f"{system}_key.json").read_text())
+def test_old_and_new_proofs_verify_with_the_old_key(expected, tmp_path):
+    for system in expected["systems"]:
+        zkp(f"{system} fullprove vote.json vote.wasm {system}.zkey proof.json public.json")
+        for proof in (f"{system}_proof.json", "proof.json"):
+            zkp(f"{system} verify {system}_key.json vote_public.json {proof}")
+        assert json.loads(zkp(f"zkey export verificationkey {system}.zkey -")) == json.loads((tmp_path / f"{system}_key.json").read_text())
 
 
 def warns(*command):
@@ -81,8 +87,19 @@ PROVERS = {
 @pytest.mark.parametrize("prover", PROVERS)
 def test_a_prepared_key_is_used(expected, tmp_path, prover):
     """Only a proof with the cache `refutable` shows that it is wrong. So a prover that silently ignores old caches fails."""
-    for cache in ("command", "library", "refutable"):
+    caches = sorted(file.stem for file in tmp_path.glob("*.prepared"))
+    assert {"command", "library", "refutable"} <= set(caches)
+    for cache in caches:
         shutil.copy(f"{cache}.prepared", "chain.zkey.prepared")
-        assert PROVERS[prover](tmp_path) == (cache == "refutable"), cache
+        assert PROVERS[prover](tmp_path) == cache.startswith("refutable"), cache
         zkp("groth16 verify chain_key.json chain_public.json proof.json")
         (tmp_path / "proof.json").unlink()
+
+
+@pytest.mark.parametrize("expected", [(release, curve) for release, curve in ARCHIVES if release >= 4], indirect=True, ids=name_of)
+def test_a_cache_proves_a_witness_that_is_unlike_its_reference(expected):
+    """Such a proof reads other points of the cache."""
+    for cache in ("command", "library"):
+        shutil.copy(f"{cache}_with_reference.prepared", "chain.zkey.prepared")
+        assert not zkp_warns("groth16 prove chain.zkey unlike.wtns proof.json public.json"), cache
+        zkp("groth16 verify chain_key.json public.json proof.json")

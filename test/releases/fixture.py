@@ -8,6 +8,9 @@ from harness import TOP, attempt, run
 
 HERE = Path(__file__).resolve().parent
 RELEASES = sorted(int(file.parent.name) for file in HERE.glob("*/commit"))
+# Each curve has its own archive of files, and its proof systems.
+FILES = {"bn128": "files", "bls12381": "bls12381"}
+SYSTEMS = {"bn128": ["groth16", "plonk", "fflonk"], "bls12381": ["groth16", "plonk"]}
 
 
 def tree_of(release):

@@ -1,8 +1,12 @@
 """A key in libzkp, which is loaded by its soname as a program of release 3 would load it."""
 
-from ctypes import CDLL, byref, c_char_p, c_size_t, c_void_p
+from ctypes import CDLL, Structure, byref, c_char_p, c_size_t, c_void_p
 
 from harness import TOP
+
+
+class Reference(Structure):
+    _fields_ = [("data", c_char_p), ("size", c_size_t)]
 
 
 class Key:
@@ -28,8 +32,13 @@ class Key:
     def has_cache(self):
         return self.attempt("zkp_key_check_cache", self.handle)[0] == 0
 
-    def prepare(self, path):
-        self.call("zkp_key_prepare", self.handle, None, c_size_t(0), None, None)
+    def prepare(self, path, reference=None):
+        """`reference` is the content of a .wtns."""
+        if reference:
+            references = byref(Reference(reference, len(reference))), c_size_t(1)
+            self.call("zkp_key_prepare_with_references", self.handle, None, c_size_t(0), None, *references, None, None)
+        else:
+            self.call("zkp_key_prepare", self.handle, None, c_size_t(0), None, None)
         self.call("zkp_key_save_cache", self.handle, bytes(path))
 
     def prove(self, witness):

@@ -15,6 +15,9 @@ from stored_network import StoredNetwork
 # The stored logs of Raft have the addresses of the coordinators.
 pytestmark = pytest.mark.default_ports
 HELD = "FROM tasks WHERE not_before = '2200-01-01Z'"
+MIGRATIONS = {line for line in surface.migrations(TOP) if "/postgres/" in line}
+# Release 1 is converted instead, and the latest releases may have all migrations already.
+MIGRATED_RELEASES = [release for release in RELEASES[1:] if MIGRATIONS - surface.recorded(surface.migrations, range(2, release + 1))]
 
 
 def restore(cluster, release, archive="postgres"):
@@ -22,7 +25,12 @@ def restore(cluster, release, archive="postgres"):
     stored = StoredNetwork(release, archive, cluster.folder)
     cluster.settings.update(stored.settings, **surface.CLUSTER_SETTINGS)
     cluster("start", "postgres")
-    cluster.sql((cluster.folder / "database.sql").read_text())
+    dump = (cluster.folder / "database.sql").read_text()
+    if oid := stored.expected.get("database_oid"):
+        # The bucket's marker names the original database. With its OID and no sign of a restore, this one counts as the original.
+        cluster.sql(f"DROP DATABASE zkp_network; CREATE DATABASE zkp_network OWNER zkp_user OID {oid}", "user=postgres dbname=postgres")
+        dump += "UPDATE public.origin SET table_oid = tableoid, written_by = pg_current_xact_id()::xid"
+    cluster.sql(dump)
     if "uploads" in stored.expected:
         cluster.sql(f"UPDATE uploads SET expires_at = expires_at + interval '{stored.age_s()} seconds'")
     return stored
@@ -33,7 +41,8 @@ def expect_whole_cluster(cluster, stored):
     api = cluster.up()
     stored.expect_projects(api, "--database", cluster.database)
     stored.expect_whole(api)
-    stored.expect_prepared_key(api, cluster.api)
+    stored.expect_limits(api)
+    stored.expect_prepared_keys(api, cluster.api)
     stored.expect_receipts(api)
     assert api.get("/api/v1/cluster")["term"] > old_term
 
@@ -84,12 +93,14 @@ def test_a_cluster_with_a_bucket_opens_whole(cluster, release):
             file.unlink()
     assert json.loads(cluster("zkp", "storage", "check", "--json"))["in_database"] == 0
     expect_whole_cluster(cluster, stored)
+    if release >= 4:
+        assert cluster("rclone", "cat", "s3:zkp/.zkp/owner") == (cluster.folder / "bucket/.zkp/owner").read_text()
 
 
-@pytest.mark.parametrize("release", RELEASES[1:])
+@pytest.mark.parametrize("release", MIGRATED_RELEASES)
 def test_the_migration_gets_its_locks_from_busy_programs_and_fails_none(cluster, release):
     def use_until_migrated(first, second):
-        cluster.sql(f"""DO $$ BEGIN WHILE to_regclass('project_files') IS NULL LOOP
+        cluster.sql(f"""DO $$ BEGIN WHILE (SELECT version FROM schema_version) < {len(MIGRATIONS)} LOOP
             LOCK TABLE {first} IN ACCESS SHARE MODE;
             PERFORM pg_sleep(0.005 * random());
             LOCK TABLE {first}, {second} IN ROW EXCLUSIVE MODE;

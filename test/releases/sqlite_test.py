@@ -37,13 +37,25 @@ def test_the_folder_opens_whole(release, tmp_path):
         api = service.api()
         stored.expect_projects(api, "--data-dir", stored.folder)
         result = stored.expect_whole(api)["result"]
-        stored.expect_prepared_key(api, lambda _: api)
+        stored.expect_prepared_keys(api, lambda _: api)
         stored.expect_receipts(api)
     old_key = stored.expected["answers"]["/api/v1/circuits/vote/verification_key.json"]
     files = {"key": old_key, "public": result["public_signals"], "proof": result["proof"]}
     for name, content in files.items():
         (tmp_path / name).write_text(json.dumps(content))
     snarkjs("groth16", "verify", *(tmp_path / name for name in files))
+
+
+@pytest.mark.parametrize("release", RELEASES[3:])
+def test_a_lost_cache_is_made_again_from_the_stored_references(release, tmp_path):
+    stored = StoredNetwork(release, "sqlite", tmp_path / "data")
+    for cache in stored.folder.rglob("*.prepared"):
+        cache.unlink()
+    # A worker prepares keys only while it is idle.
+    run("sqlite3", stored.folder / "zkp.db", "UPDATE tasks SET status = 'cancelled', finished_at = created_at WHERE finished_at IS NULL")
+    with dev(stored.folder, settings={"ZKP_PREPARE_AFTER": "1"}) as service:
+        service.api().submit(stored.expected["prepared_with_references"]["task"])
+        assert "with its references" in service.says("is prepared.*")[0]
 
 
 def test_a_converted_database_is_like_a_new_one(release_1, tmp_path):

@@ -4,6 +4,7 @@ import json
 import re
 import time
 
+import pytest
 import uploads
 from certificates import prolong_certificates
 from fixture import unpack
@@ -42,6 +43,9 @@ class StoredNetwork:
         prolong_certificates(self.authority)
         # No key is prepared anew, so a key that has a cache has that of the release.
         self.settings = {"ZKP_COMPATIBILITY": str(min(release, 2)), "ZKP_PREPARE_AFTER": "1000000"}
+        if "versions" in self.expected:
+            # This leaves room only for the version that expect_uploads() registers.
+            self.settings["ZKP_MAX_PROJECT_VERSIONS"] = str(self.expected["versions"] + 1)
 
     def age_s(self):
         """Open uploads expire within a day. Whoever restores the database adds this to their time."""
@@ -57,6 +61,8 @@ class StoredNetwork:
             assert outcome_of(task) == wanted["outcome"], task
             assert all("outcome" in attempt for attempt in task["history"]), task
         self.expect_repeated_requests(api)
+        if verdict := self.expected.get("verdict"):
+            expect_kept(verdict["answer"], api.call("POST", "/api/v1/verify", verdict["body"].encode()))
 
         cluster = api.get("/api/v1/cluster")
         assert sum(cluster["tasks"].values()) == self.expected["total"]
@@ -108,13 +114,28 @@ class StoredNetwork:
         assert uploads.register(api, "gone", wasm=ids["half.wasm"], zkey=ids["whole.zkey"])["circuit"] == "gone@2"
         assert outcome_of(api.result_of(api.submit({"circuit_type": "gone", "inputs": {"a": 2, "b": 4, "rounds": 0}}))) == ["8", "2"]
 
-    def expect_prepared_key(self, api, api_of_worker):
-        """The worker proves with the cache that the release has left on its disk."""
-        if prepared := self.expected.get("prepared"):
+    def expect_limits(self, api):
+        """The wires and the versions that the release has counted still limit a cluster. Call it after expect_whole()."""
+        if "versions" not in self.expected:
+            return
+        witness, wasm, zkey = ((self.folder / "uploaded" / name).read_bytes() for name in ("whole.wtns", "half.wasm", "whole.zkey"))
+        with pytest.raises(AssertionError, match=": 422 "):
+            uploads.begin(api, uploads.padded_witness(witness, 8192), kind="witness", circuit_type="vote")
+        ids = {kind: uploads.send(api, uploads.begin(api, file, kind=kind), file) for kind, file in [("wasm", wasm), ("zkey", zkey)]}
+        with pytest.raises(AssertionError, match=": 429 "):
+            uploads.register(api, "further", **ids)
+
+    def expect_prepared_keys(self, api, api_of_worker):
+        """The workers prove with the caches that the release has left on their disks."""
+        workers = []
+        for prepared in filter(None, map(self.expected.get, ["prepared", "prepared_with_references"])):
             task = api.result_of(api.submit(prepared["task"]))
             assert outcome_of(task) == prepared["outcome"]
-            metrics = api_of_worker(task["worker_id"]).send("GET", "/metrics")[1].splitlines()
-            assert {'zkp_worker_prepared_keys{state="ready"} 1', "zkp_worker_discarded_caches_total 0"} <= set(metrics)
+            workers.append(task["worker_id"])
+        for worker in set(workers):
+            metrics = api_of_worker(worker).send("GET", "/metrics")[1].splitlines()
+            assert f'zkp_worker_prepared_keys{{state="ready"}} {workers.count(worker)}' in metrics
+            assert "zkp_worker_discarded_caches_total 0" in metrics
 
     def expect_projects(self, api, *database):
         """`database`: the arguments of `zkp keys`."""
@@ -127,6 +148,8 @@ class StoredNetwork:
             expect_kept(shop["task"], Api(api.url, shop["key"]).get(path))
             assert Api(api.url, shop["revoked"]).send("GET", path)[0] == 401
             assert api.send("GET", path)[0] == 404
+        if key := self.expected.get("monitoring_key"):
+            assert 'project="shop"' in Api(api.url, key).send("GET", "/metrics")[1]
 
     def expect_receipts(self, api):
         results = [api.result_of(task).get("result", {}) for task in self.expected["tasks"]]

@@ -7,6 +7,8 @@ import uploads
 from harness import Api, program, run, wait_until
 
 BUSY_ROUNDS = 3_000_000
+PROOFS_BEFORE_PREPARING = 20
+BLS12_381_R = 0x73EDA753299D7D483339D80809A1D80553BDA402FFFE5BFEFFFFFFFF00000001
 
 
 def vote(a, b, rounds=0, circuit="vote"):
@@ -16,12 +18,13 @@ def vote(a, b, rounds=0, circuit="vote"):
 class Users:
     """`expected` becomes the file expected.json, which fixture.py reads.
 
-    circuits: the folder of make_circuits(). folder: the one that is stored. database: the arguments of `zkp keys`.
+    circuits: has a folder of make_circuits() for each curve. folder: the one that is stored. database: the arguments of `zkp keys`.
     """
 
     def __init__(self, tree, api, circuits, folder, database):
-        self.tree, self.api, self.circuits, self.folder, self.database = tree, api, circuits, folder, database
-        self.witness = (circuits / "vote.wtns").read_bytes()
+        self.tree, self.api, self.circuits, self.folder, self.database = tree, api, circuits / "bn128", folder, database
+        self.bls_circuits = circuits / "bls12381"
+        self.witness = (self.circuits / "vote.wtns").read_bytes()
         self.expected = {"tasks": {}, "answers": {}, "batches": {}, "deleted": [], "uploads": {}}
 
     def zkp(self, *arguments):
@@ -60,6 +63,9 @@ class Users:
             self.submit("unsatisfied", vote(2, 0)),
             self.submit(["20", "4"], vote(4, 5, circuit="plonk")),
             self.submit(["35", "5"], {"circuit_type": "fflonk"}, witness=self.witness.hex()),
+            # The prime of BN254 would change these values.
+            self.submit([str(BLS12_381_R - 2), "2"], vote(2, str(BLS12_381_R - 1), circuit="bls-groth16")),
+            self.submit(["35", "5"], {"circuit_type": "bls-plonk"}, witness=(self.bls_circuits / "vote.wtns").read_bytes().hex()),
             *self.submit_batch(),
         ]
 
@@ -75,12 +81,20 @@ class Users:
         files = ["--r1cs", "vote.r1cs", "--wasm", "vote.wasm", "--zkey", f"{key}.zkey"]
         self.zkp("circuit", "add", name, *files, "--allow-insecure-setup", *trial)
 
+    def register_over_bls(self, name, circuit, key, *options):
+        files = [f"--{kind}={self.bls_circuits / stem}.{kind}" for kind, stem in [("r1cs", circuit), ("wasm", circuit), ("zkey", key)]]
+        self.zkp("circuit", "add", name, *files, *options)
+
     def register_circuits(self):
         for key in ("first", "groth16", "untried", "insecure", "deleted"):
             self.register("vote", key, is_tried=key != "untried")
         for name, key in [("Weak.only", "insecure"), ("plonk", "plonk"), ("fflonk", "fflonk"), ("gone", "deleted")]:
             self.register(name, key)
-        self.zkp("circuit", "add", "chain", "--r1cs", "chain.r1cs", "--wasm", "chain.wasm", "--zkey", "chain.zkey")
+        for change in ("--reference=unlike.json", "--remove-references"):
+            self.zkp("circuit", "add", "chain", "--r1cs", "chain.r1cs", "--wasm", "chain.wasm", "--zkey", "chain.zkey", change)
+        for system in ("groth16", "plonk"):
+            self.register_over_bls(f"bls-{system}", "vote", system)
+        self.register_over_bls("bls-chain", "chain", "chain", "--reference=reference.json", "--reference=chain.json")
         self.zkp("circuit", "use", "vote@2")
 
     def delete_circuits(self):
@@ -92,38 +106,53 @@ class Users:
             self.expected["deleted"].append(f"/api/v1/circuits/{name}")
         self.finish(task)
         self.remember(self.api.result_of(task)["verification_key"])
+        result = self.api.result_of(task)["result"]
+        body = json.dumps({"circuit_type": "gone@1", "proof": result["proof"], "public_signals": result["public_signals"]})
+        self.expected["verdict"] = {"body": body, "answer": self.api.call("POST", "/api/v1/verify", body.encode())}
 
-    def prepare_key(self, workers):
-        """Proves `chain` until each worker has its prepared key and its unrolled program on the disk."""
-        task = {"circuit_type": "chain", "inputs": json.loads((self.circuits / "chain.json").read_text())}
+    def prepare_key(self, circuit, workers):
+        """Proves the circuit until each worker has its prepared key and an unrolled program on the disk. Returns a task and its outcome."""
+        task = {"circuit_type": circuit, "inputs": json.loads((self.circuits / "chain.json").read_text())}
+        before = set(self.folder.rglob("*.prepared"))
+        ended = []
+
+        def has_enough_proofs():
+            results = self.api.call("POST", "/api/v1/proofs", json.dumps({"tasks": [task] * 10}).encode())["results"]
+            ended.extend(self.api.result_of(result["task"]["task_id"]) for result in results)
+            return all([each["worker_id"] for each in ended].count(worker.name) > PROOFS_BEFORE_PREPARING for worker in workers)
 
         def is_prepared():
-            results = self.api.call("POST", "/api/v1/proofs", json.dumps({"tasks": [task] * 10}).encode())["results"]
-            ended = [self.api.result_of(result["task"]["task_id"]) for result in results]
-            self.expected["prepared"] = {"task": task, "outcome": ended[0]["result"]["public_signals"]}
-            return all(list(worker.glob("artifacts/*.prepared")) for worker in workers) and list(self.folder.rglob("programs/*"))
+            return all(set(worker.glob("artifacts/*.prepared")) - before for worker in workers) and list(self.folder.rglob("programs/*"))
 
-        wait_until("the workers have prepared the key", is_prepared, pause_s=1)
+        wait_until("each worker has proved often enough", has_enough_proofs)
+        wait_until("the workers have prepared the key", is_prepared)
+        return {"task": task, "outcome": ended[0]["result"]["public_signals"]}
 
     def make_projects(self):
         kept, revoked = (json.loads(self.zkp("keys", "create", "--project", "shop", "--json", *self.database)) for _ in range(2))
         self.zkp("keys", "revoke", revoked["id"], *self.database)
-        self.zkp("projects", "set", "shop", "--weight", "3", "--most-slots", "2", *self.database)
+        self.zkp("projects", "set", "shop", "--weight", "3", "--max-slots", "2", *self.database)
+        monitoring = self.zkp("keys", "create", "--project", "monitoring", "--role", "read", "--all-metrics", *self.database).strip()
         self.expected["keys"] = {name: json.loads(self.zkp("keys", name, "--json", *self.database)) for name in ("list", "log")}
         self.expected["projects"] = json.loads(self.zkp("projects", "list", "--json", *self.database))
         if self.api.key:
             shop = Api(self.api.url, kept["key"])
             task = shop.result_of(shop.submit({"circuit_type": "addition", "inputs": {"a": 1, "b": 1}}))
             self.expected["shop"] = {"key": kept["key"], "revoked": revoked["key"], "task": task}
+            self.expected["monitoring_key"] = monitoring
 
     def finish_work(self, workers):
         self.register_circuits()
-        self.prepare_key(workers)
+        self.expected["prepared"] = self.prepare_key("chain", workers)
+        self.expected["prepared_with_references"] = self.prepare_key("bls-chain", workers)
         self.finish(*self.submit_all_kinds())
         self.delete_circuits()
         self.make_projects()
-        names = ["addition", "vote@1", "vote@2", "vote@3", "vote@4", "Weak.only@1", "plonk@1", "fflonk@1", "chain@1"]
-        names += [f"{name}/verification_key.json" for name in ("vote", "plonk", "fflonk")]
+        versions = ["vote@1", "vote@2", "vote@3", "vote@4", "Weak.only@1", "plonk@1", "fflonk@1", "chain@1"]
+        versions += ["bls-groth16@1", "bls-plonk@1", "bls-chain@1"]
+        self.expected["versions"] = len(versions)
+        names = ["addition", *versions]
+        names += [f"{name}/verification_key.json" for name in ("vote", "plonk", "fflonk", "bls-groth16", "bls-plonk")]
         self.remember(*(f"/api/v1/circuits/{name}" for name in names))
         # No later task is for these circuits, so their usage stays as it is.
         usage = self.api.get("/api/v1/usage?by=circuit")
@@ -141,8 +170,9 @@ class Users:
         self.expected["uploads"][name] = {"fields": fields, "answer": answer}
 
     def leave_uploads(self):
-        """Of the large witness, only the small last part is sent, because an encrypted part does not compress."""
-        self.leave_upload("half.wtns", uploads.padded_witness(self.witness), [1], kind="witness", circuit_type="vote")
+        """A witness of these small circuits can have only one part, so the unfinished one has none yet."""
+        # The padding keeps later tasks with the same witness from using up this upload.
+        self.leave_upload("half.wtns", uploads.padded_witness(self.witness, 64), [], kind="witness", circuit_type="vote")
         self.leave_upload("whole.wtns", self.witness, [0], kind="witness", circuit_type="plonk")
         self.leave_upload("half.wasm", uploads.padded_program((self.circuits / "vote.wasm").read_bytes()), [0], kind="wasm")
         self.leave_upload("whole.zkey", (self.circuits / "deleted.zkey").read_bytes(), [0], kind="zkey")
@@ -153,7 +183,8 @@ class Users:
     def leave_work(self, slots):
         """Keeps all slots busy, and lets further tasks wait. Returns the worker that has the running task of Groth16."""
         self.leave_uploads()
-        busy = [self.submit(["16", "4"], vote(4, 4, BUSY_ROUNDS, circuit)) for circuit in ["vote", "plonk", "fflonk", "plonk"][:slots]]
+        circuits = ["vote", "bls-plonk", "fflonk", "bls-groth16"][:slots]
+        busy = [self.submit(["16", "4"], vote(4, 4, BUSY_ROUNDS, circuit)) for circuit in circuits]
         wait_until("all slots are busy", lambda: all(self.api.status_of(task) == "running" for task in busy))
         waiting = self.submit_all_kinds()
         cancelled = f"/api/v1/proof/{self.api.submit(vote(9, 9))}"

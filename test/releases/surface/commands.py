@@ -72,7 +72,8 @@ def aliases(tree):
 
 def variables(name, *files):
     named = {variable for file in files for variable in re.findall(rb"\0(ZKP_[A-Z0-9_]+)(?=\0)", file.read_bytes())}
-    return [f"variable {name} {variable.decode()}" for variable in named]
+    # The programs build the old names of settings from this prefix.
+    return [f"variable {name} {variable.decode()}" for variable in named - {b"ZKP_MOST"}]
 
 
 def commands(tree):
