@@ -15,14 +15,15 @@ const old = require(join(tree, "clients/js/dist/cjs/node.js"));
 const client = new old.Client({ url: process.env.ZKP_URL, key: process.env.ZKP_API_KEY });
 const inputs = { a: 5, b: 7, rounds: 0 };
 
-async function expectValid(system, { proof, publicSignals }) {
+async function expectValid(system, { proof, publicSignals }, folder = ".") {
   assert.deepEqual(publicSignals, ["35", "5"]);
-  const key = JSON.parse(readFileSync(`${system}_key.json`, "utf8"));
+  const key = JSON.parse(readFileSync(`${folder}/${system}_key.json`, "utf8"));
   assert.ok(await snarkjs[system].verify(key, publicSignals, proof));
 }
 
-// The threads of snarkjs' curve would keep the process alive.
-const check = (name, body) => test(name, () => body().finally(() => globalThis.curve_bn128?.terminate?.()));
+// The threads of snarkjs' curves would keep the process alive.
+const endCurves = () => Promise.all([globalThis.curve_bn128, globalThis.curve_bls12381].map((curve) => curve?.terminate?.()));
+const check = (name, body) => test(name, () => body().finally(endCurves));
 
 check("Client gets a proof with a receipt", async () => {
   const made = await client.prove("groth16", inputs);
@@ -52,5 +53,12 @@ if (Number(release) >= 3) {
     const { usage } = await client.usage({ by: "circuit" });
     assert.equal(usage.find((row) => row.circuit === "batch@1").proofs, 2);
     assert.deepEqual((await client.deleteCircuit("batch")).deleted, ["batch@1"]);
+  });
+}
+
+if (Number(release) >= 4) {
+  check("a circuit over BLS12-381 is registered with a reference, and proves", async () => {
+    const circuit = await client.register("referenced", "bls/vote.wasm", "bls/groth16.zkey", { references: [inputs] });
+    await expectValid("groth16", await client.prove(circuit, inputs), "bls");
   });
 }

@@ -28,8 +28,14 @@ class Clients:
         self.systems = ["groth16", "plonk", "fflonk"] if release >= 3 else ["groth16"]
         for system in self.systems:
             self.old_zkp(f"circuit add {system} --wasm vote.wasm --zkey {system}.zkey --input vote.json")
-        # The release does not record their wires, so this makes them circuits whose witnesses can have several parts.
-        self.cluster.sql("UPDATE circuits SET memory_bytes = 64 << 20 WHERE version IS NOT NULL")
+        # Without a number of wires, the memory limits a witness. So these circuits now take witnesses of several parts.
+        no_wires = ", wire_count = 0" if release >= 4 else ""
+        self.cluster.sql(f"UPDATE circuits SET memory_bytes = 64 << 20{no_wires} WHERE version IS NOT NULL")
+        self.circuits = list(self.systems)
+        if release >= 4:
+            unpack(4, "bls12381", files / "bls")
+            self.old_zkp("circuit add bls --r1cs bls/vote.r1cs --wasm bls/vote.wasm --zkey bls/groth16.zkey --reference vote.json")
+            self.circuits.append("bls")
 
     def old_zkp(self, line, *arguments):
         return run(program("zkp", tree_of(self.release)), *line.split(), *arguments, settings=self.settings, cwd=self.files)
@@ -52,7 +58,7 @@ class Clients:
 
     def work(self):
         """One round of the calls that the release has. None is repeated if it fails."""
-        tasks = [{"circuit_type": system, "inputs": self.inputs} for system in self.systems]
+        tasks = [{"circuit_type": circuit, "inputs": self.inputs} for circuit in self.circuits]
         if self.release < 3:
             self.expect_proofs(*map(self.api.submit, tasks))
             return
@@ -86,7 +92,7 @@ class Clients:
 
         before, script = count_tasks(), Path(__file__).with_name("old_client.mjs")
         run("node", script, str(self.release), tree_of(self.release), self.certificates / "ca.crt", settings=self.settings, cwd=self.files)
-        assert count_tasks() - before == (6 if self.release >= 3 else 2), "some proofs were not made on the network"
+        assert count_tasks() - before == {2: 2, 3: 6}.get(self.release, 7), "some proofs were not made on the network"
 
 
 @pytest.mark.parametrize(("release", "storage"), CASES, ids=[f"release_{release}-{storage}" for release, storage in CASES])
