@@ -9,16 +9,20 @@ Two kinds of lines end with a list of words, which may change in one direction:
 import re
 from pathlib import Path
 
+from .chart import chart
 from .commands import commands
+from .go import gnark, go
 from .javascript import exports, types
 from .library import library
 from .network import CLUSTER_SETTINGS, circuits, messages, migrations, status_pages
+from .python import python
 from .routes import routes
+from .rust import rust
 
 __all__ = ["CLUSTER_SETTINGS", "PARTS", "broken", "migrations", "recorded", "status_pages"]
 
 # Each is a function of a tree, and has a file in the folder of a release. So has status_pages, which needs a cluster.
-PARTS = [commands, routes, messages, migrations, exports, types, library, circuits]
+PARTS = [commands, routes, messages, migrations, exports, types, library, circuits, python, go, gnark, rust, chart]
 LIST = re.compile(r"(.* at (least|most)):(.*)")
 
 

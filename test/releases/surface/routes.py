@@ -32,8 +32,10 @@ class Description:
     def resolve(self, node):
         if "$ref" not in node:
             return node
-        *_, kind, name = node["$ref"].split("/")
-        return self.resolve(self.api["components"][kind][name])
+        target = self.api
+        for name in node["$ref"].split("/")[1:]:
+            target = target[name]
+        return self.resolve(target)
 
     def variants(self, schema):
         """The forms that a value may have. Each is a list of schemas that all apply."""
