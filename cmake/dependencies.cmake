@@ -5,6 +5,17 @@ if(EMSCRIPTEN)
   return()
 endif()
 
+# zkp_want_versions(MODE LIBRARY VERSION ...): a message of this mode for each library that is older. The versions below are those
+# of Debian 12, where the tests run. find_package() would also refuse some newer ones.
+function(zkp_want_versions mode)
+  while(ARGN)
+    list(POP_FRONT ARGN library oldest)
+    if(${library}_VERSION AND ${library}_VERSION VERSION_LESS oldest)
+      message(${mode} "The oldest tested version of ${library} is ${oldest}, but this system has ${${library}_VERSION}")
+    endif()
+  endwhile()
+endfunction()
+
 # Of the prover's libraries: scripts/setup library.
 find_package(Threads REQUIRED)
 find_package(fmt)
@@ -23,6 +34,7 @@ foreach(found fmt_FOUND nlohmann_json_FOUND TBB_FOUND Boost_FOUND ZLIB_FOUND Lib
       "libtbb-dev libboost-dev zlib1g-dev liblzma-dev libbz2-dev libzstd-dev libxxhash-dev")
   endif()
 endforeach()
+zkp_want_versions(WARNING fmt 9.1 nlohmann_json 3.11 TBB 2021.8 Boost 1.74)
 find_path(ZKP_NODE_API_INCLUDE node_api.h  # without it, the addon for Node is left out
   PATHS ${PROJECT_SOURCE_DIR}/clients/js/node_modules/node-api-headers/include NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
 
@@ -40,16 +52,17 @@ set(ZKP_SYSTEM_PATHS /var/lib/dpkg/status)
 find_package(OpenSSL 3 REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
-find_package(SQLite3 REQUIRED)
-find_package(PostgreSQL REQUIRED)
+find_package(SQLite3 3.40 REQUIRED)
+find_package(PostgreSQL 15 REQUIRED)
 find_package(Boost 1.81 CONFIG REQUIRED)
 find_package(Protobuf REQUIRED)
 find_package(gRPC CONFIG REQUIRED)
 find_package(prometheus-cpp REQUIRED)
-find_package(CURL 7.87 REQUIRED)  # only its header: see src/network/curl/libcurl.h
-find_package(EXPAT REQUIRED)
+find_package(CURL 7.88 REQUIRED)  # only its header: see src/network/curl/libcurl.h
+find_package(EXPAT 2.5 REQUIRED)
+zkp_want_versions(FATAL_ERROR spdlog 1.10 CLI11 2.1 Protobuf 3.21 gRPC 1.51 prometheus-cpp 1.0)
 find_package(PkgConfig REQUIRED)
-pkg_check_modules(RAFT REQUIRED raft>=0.22)
+pkg_check_modules(RAFT REQUIRED raft>=0.22)  # Ubuntu 24.04 has 0.22.0
 find_library(ZKP_RAFT raft REQUIRED)
 find_library(ZKP_UV uv REQUIRED)
 find_library(ZKP_SECCOMP seccomp REQUIRED)

@@ -25,13 +25,15 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # What Clang does by itself. Unique symbols could not be hidden in a static library.
   add_compile_options(-fno-semantic-interposition -fno-gnu-unique)
 endif()
+# The search for scalar operations that could be one vector operation takes up to a quarter of the compile time of field
+# arithmetic, whose carries leave it nothing to find. The kernels use vectors explicitly.
+add_compile_options(-fno-tree-slp-vectorize)
 # For code that does not calculate: everything but the prover. It compiles in about half the time.
 set(ZKP_QUICK -O1)
-set(ZKP_TEST_LINES $<$<CONFIG:Release>:-g0>)  # tests need line tables only for the reports of sanitizers
 
 if(ZKP_NETWORK)
   set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
-  set(CMAKE_CXX_FLAGS_RELEASE "-O3 -g1")
+  set(CMAKE_CXX_FLAGS_RELEASE "-O3")
   set(ZKP_FAST $<$<CONFIG:Debug>:-O1>)
   if(CMAKE_BUILD_TYPE STREQUAL Debug)
     set(ZKP_QUICK -O0)
@@ -54,7 +56,7 @@ if(ZKP_SANITIZE)
   add_link_options(-fsanitize=${ZKP_SANITIZE})
 endif()
 
-if(ZKP_FUZZ STREQUAL "GUIDED")
+if(ZKP_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
 endif()
 

@@ -4,6 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/bytes.h"
+#include "base/result.h"
+
 namespace zkp::precompiled {
 
 inline void instantiate() {

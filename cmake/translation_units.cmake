@@ -1,4 +1,4 @@
-# What the compiler reads at once: several files of a target, after a precompiled header. Most of a file's time goes into the
+# What the compiler reads at once: the files of a target, after a precompiled header. Most of a file's time goes into the
 # headers that it shares with its neighbours (docs/decisions/0001). No file that is written here contains an absolute path.
 
 # zkp_precompile(TARGET [TEST]): precompiled headers, shared by all targets that have the same ones and the same options.
@@ -34,7 +34,7 @@ function(zkp_precompile target)
   if(NOT TARGET ${shared})
     file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/precompiled/${shared}.cpp CONTENT "")
     add_library(${shared} OBJECT ${PROJECT_BINARY_DIR}/precompiled/${shared}.cpp)
-    target_include_directories(${shared} PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR})
+    target_include_directories(${shared} PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR} ${PROJECT_SOURCE_DIR}/src)
     target_compile_options(${shared} PRIVATE ${options})
     target_link_libraries(${shared} PRIVATE ${libraries})
     target_precompile_headers(${shared} PRIVATE ${headers})
@@ -43,7 +43,7 @@ function(zkp_precompile target)
   target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR})  # editors read the headers themselves
 endfunction()
 
-# zkp_join_sources(TARGET): replaces the sources by files that include ten of them each, so names in their unnamed namespaces
+# zkp_join_sources(TARGET): replaces the sources by one file that includes them all, so names in their unnamed namespaces
 # must differ. CMake's own unity builds would include them by their absolute paths. A source stays alone if it is generated, has
 # options of its own, or has SKIP_UNITY_BUILD_INCLUSION.
 function(zkp_join_sources target)
@@ -63,7 +63,9 @@ function(zkp_join_sources target)
         endif()
       endforeach()
     endif()
-    if(alone OR NOT source MATCHES "\\.cpp$")
+    if(source MATCHES "/units/([a-z0-9_]+_seeds\\.cpp)$")  # zkp_add_seeds() has written it
+      list(APPEND includes "#include \"${CMAKE_MATCH_1}\"\n")
+    elseif(alone OR NOT source MATCHES "\\.cpp$")
       list(APPEND units ${source})
     else()
       cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -75,15 +77,10 @@ function(zkp_join_sources target)
   if(count LESS 2)
     return()
   endif()
-  math(EXPR last "${count} - 1")
-  foreach(first RANGE 0 ${last} 10)
-    list(SUBLIST includes ${first} 10 some)
-    list(JOIN some "" text)
-    math(EXPR number "${first} / 10")
-    set(unit ${PROJECT_BINARY_DIR}/units/${target}_${number}.cpp)
-    file(CONFIGURE OUTPUT ${unit} CONTENT "${text}" @ONLY)
-    list(APPEND units ${unit})
-  endforeach()
+  list(JOIN includes "" text)
+  set(unit ${PROJECT_BINARY_DIR}/units/${target}.cpp)
+  file(CONFIGURE OUTPUT ${unit} CONTENT "${text}" @ONLY)
+  list(APPEND units ${unit})
   set_target_properties(${target} PROPERTIES SOURCES "${units}")
   target_compile_options(${target} PRIVATE "SHELL:-iquote \"${PROJECT_SOURCE_DIR}\"")
 endfunction()

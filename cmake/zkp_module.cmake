@@ -6,7 +6,7 @@
 #   x_wasm.cpp   replaces x.cpp in WebAssembly
 #   x_test.cpp   one test program, prover_field_test
 #   x_bench.cpp  one benchmark program, prover_field_bench
-#   x_fuzz.cpp   a fuzz target each, prover_field_x_fuzz; x_fuzz.seeds/ beside it is its first corpus
+#   x_fuzz.cpp   a fuzz target each, prover_field_x_fuzz; the test program runs it on each file of x_fuzz.seeds/
 # PER_CURVE: the module can use the types of a curve. Sources that mention ZKP_CURVE are compiled for each curve of ZKP_CURVES,
 # and the others only for the first one (src/prover/curves/curve_constants.h). Tests of any module get the first curve.
 # FIRST_CURVE: the module can use the types of the first curve, and is compiled only for that one.
@@ -17,7 +17,7 @@
 # In a release build the prover is compiled with -O3, and other modules with -O1. Tests and debug builds are compiled with -O1
 # in the prover, and with -O0 elsewhere.
 # A file of a folder that needs other flags (a SIMD kernel) gets them by set_source_files_properties.
-if(ZKP_TESTS OR ZKP_FUZZ)
+if(ZKP_TESTS)
   add_custom_target(benchmarks)
   # The only file that knows where the checkout is, so that all others compile to the same objects everywhere.
   add_library(zkp_source_path STATIC ${PROJECT_SOURCE_DIR}/cmake/source_path.cpp)
@@ -40,15 +40,17 @@ function(zkp_register_tests program module)
   endforeach()
 endfunction()
 
-# zkp_register_seeds(PROGRAM MODULE FOLDER): CTest runs a fuzz target on each seed in the folder.
-function(zkp_register_seeds program module folder)
-  file(GLOB seeds CONFIGURE_DEPENDS ${folder}/*)
-  if(NOT seeds)
-    message(FATAL_ERROR "The fuzz target ${program} needs at least one seed in ${folder}")
-  endif()
-  get_filename_component(stem ${folder} NAME_WE)
-  add_test(NAME "${module}: seeds of ${stem}" COMMAND ${program} ${seeds})
-  set_tests_properties("${module}: seeds of ${stem}" PROPERTIES TIMEOUT 1800)
+# zkp_add_seeds(PROGRAM sources ...): gives a test program the test FuzzSeeds.x_fuzz for each of these fuzz targets.
+function(zkp_add_seeds program)
+  foreach(source ${ARGN})
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${PROJECT_SOURCE_DIR})
+    cmake_path(REMOVE_EXTENSION source OUTPUT_VARIABLE path)
+    cmake_path(GET source STEM name)
+    set(test ${PROJECT_BINARY_DIR}/units/${program}_${name}_seeds.cpp)
+    configure_file(${CMAKE_CURRENT_FUNCTION_LIST_DIR}/fuzz_seeds.cpp.in ${test} @ONLY)
+    target_sources(${program} PRIVATE ${test})
+    target_compile_options(${program} PRIVATE "SHELL:-iquote \"${PROJECT_SOURCE_DIR}\"")
+  endforeach()
 endfunction()
 
 # zkp_targets(OUT names ...): the targets of modules. Other names stay as they are. The prefix keeps ours apart from those
@@ -131,6 +133,7 @@ function(zkp_module module)
   endif()
   if(NOT ZKP_TESTS OR (ARG_TEST_DEPS AND NOT ZKP_NETWORK))
     set(tests)
+    set(fuzzers)
     set(benchmarks)
   endif()
 
@@ -180,9 +183,6 @@ function(zkp_module module)
     add_dependencies(benchmarks ${name}_${stem})
   endforeach()
 
-  if(NOT ZKP_FUZZ)
-    set(fuzzers)
-  endif()
   foreach(curve ${ZKP_CURVES})
     set(program ${name})
     set(label ${module})
@@ -193,13 +193,17 @@ function(zkp_module module)
       list(FILTER tests INCLUDE REGEX "/(${names})\\.cpp$")
       list(FILTER fuzzers INCLUDE REGEX "/(${names})\\.cpp$")
     endif()
-    if(tests)
+    if(tests OR fuzzers)
       add_executable(${program}_test ${tests})
       target_link_libraries(${program}_test PRIVATE ${library} GTest::gmock GTest::gtest_main ${ZKP_RAPIDCHECK} ${test_dependencies})
       target_compile_definitions(${program}_test PRIVATE ZKP_CURVE=${curve})
-      target_compile_options(${program}_test PRIVATE ${test_level} ${ZKP_TEST_LINES})
+      target_compile_options(${program}_test PRIVATE ${test_level})
       zkp_precompile(${program}_test TEST)
+      zkp_add_seeds(${program}_test ${fuzzers})
       zkp_register_tests(${program}_test ${label})
+    endif()
+    if(NOT ZKP_FUZZ)
+      continue()
     endif()
     foreach(source ${fuzzers})
       get_filename_component(stem ${source} NAME_WE)
@@ -210,7 +214,6 @@ function(zkp_module module)
       zkp_precompile(${program}_${stem})
       target_link_options(${program}_${stem} PRIVATE -fsanitize=fuzzer)
       set_target_properties(${program}_${stem} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/fuzz)
-      zkp_register_seeds(${program}_${stem} ${label} ${folder}/${stem}.seeds)
     endforeach()
   endforeach()
 endfunction()

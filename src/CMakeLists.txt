@@ -51,6 +51,14 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
       SKIP_PRECOMPILE_HEADERS ON)
   endif()
 endif()
+if(NOT ZKP_SANITIZE_KERNELS)
+  file(GLOB kernels CONFIGURE_DEPENDS prover/backend/*_avx*.cpp)
+  list(APPEND kernels prover/backend/adx.cpp prover/backend/arm64.cpp prover/backend/portable.cpp prover/field/fq2.cpp
+    prover/field/fq12.cpp)
+  set_property(SOURCE ${kernels} APPEND PROPERTY COMPILE_OPTIONS -O2 -g0 -fno-sanitize=all)
+  set_property(SOURCE prover/field/field.cpp PROPERTY COMPILE_OPTIONS -O3)  # It also parses, so it is instrumented.
+  set_property(SOURCE ${kernels} prover/field/field.cpp PROPERTY SKIP_PRECOMPILE_HEADERS ON)
+endif()
 zkp_module(prover/parallel DEPS base/os TBB::tbb)
 zkp_module(prover/curve PER_CURVE
   EACH_CURVE batch_adder_test batch_adder_fuzz msm_fuzz pairing_test pairing_fuzz pairing_kernels_test point_test

@@ -24,6 +24,24 @@ const char* name_of(ErrorCode code) {
   return kNames.at(static_cast<std::size_t>(code));
 }
 
+Error::Error() = default;
+Error::Error(ErrorCode new_code, const char* text) : code(new_code), message(text) {}
+Error::Error(ErrorCode new_code, const std::string& text, Reason new_reason, Subject new_subject)
+    : code(new_code), message(text), reason(new_reason), subject(new_subject) {}
+Error::Error(ErrorCode new_code, const std::string& text, std::vector<ErrorDetail> new_details)
+    : code(new_code), message(text), details(std::move(new_details)) {}
+Error::Error(const Error&) = default;
+Error::Error(Error&&) noexcept = default;
+Error& Error::operator=(const Error&) = default;
+Error& Error::operator=(Error&&) noexcept = default;
+Error::~Error() = default;
+
+Error Error::with_text_for_clients(std::string_view text) const {
+  Error error = *this;
+  error.for_clients = text;
+  return error;
+}
+
 Error Error::with(Reason new_reason, Subject new_subject) const {
   Error error = *this;
   error.reason = new_reason;

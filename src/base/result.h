@@ -1,10 +1,11 @@
 #pragma once
 
+#include <new>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "base/assert.h"
@@ -40,11 +41,23 @@ struct ErrorDetail {
 // Describes an expected failure. `message` tells a person what was expected and what was received,
 // and never contains a secret. Programs decide by `code`, `reason` and `subject`, not by `message`.
 struct Error {
+  // Thousands of places make errors or pass them on. If these functions were inline, compiling
+  // them there would take a sixth of the build.
+  Error();
+  Error(ErrorCode, const char* text);
+  Error(ErrorCode, const std::string& text, Reason = Reason::none, Subject = Subject::none);
+  Error(ErrorCode, const std::string& text, std::vector<ErrorDetail>);
+  Error(const Error&);
+  Error(Error&&) noexcept;
+  Error& operator=(const Error&);
+  Error& operator=(Error&&) noexcept;
+  ~Error();
+
   ErrorCode code = ErrorCode::internal;
   std::string message;
-  std::vector<ErrorDetail> details = {};
+  std::vector<ErrorDetail> details;
   // If set, clients get this text instead of `message`, which then names something internal.
-  std::string for_clients = {};
+  std::string for_clients;
   Reason reason = Reason::none;
   Subject subject = Subject::none;
   // Whether the message begins with the path of a file.
@@ -52,6 +65,7 @@ struct Error {
 
   // Returns a copy with this reason, and with this subject unless that is `none`.
   [[nodiscard]] Error with(Reason new_reason, Subject new_subject = Subject::none) const;
+  [[nodiscard]] Error with_text_for_clients(std::string_view text) const;
   [[nodiscard]] const std::string& text_for_clients() const {
     return for_clients.empty() ? message : for_clients;
   }
@@ -71,26 +85,44 @@ Error about(Subject subject, Error error);
 std::vector<std::string> lines_of(const Error& error);
 
 // Holds either a value or an Error. Reading the absent one is a bug, and fails an assertion.
+// It is a plain union, because std::variant takes several times as long to compile.
 template <class T>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : state_(std::in_place_index<0>, std::move(value)) {}
-  Result(Error error) : state_(std::in_place_index<1>, std::move(error)) {}
+  Result(T value) : value_(std::move(value)), ok_(true) {}
+  Result(const Error& error) : error_(error), ok_(false) {}
+  Result(Error&& error) : error_(std::move(error)), ok_(false) {}
 
-  [[nodiscard]] bool ok() const { return state_.index() == 0; }
-  explicit operator bool() const { return ok(); }
+  Result(const Result& other)
+    requires std::is_copy_constructible_v<T>
+  {
+    construct_from(other);
+  }
+  Result(Result&& other) noexcept(std::is_nothrow_move_constructible_v<T>) {
+    construct_from(std::move(other));
+  }
+  Result& operator=(Result other) {
+    static_assert(std::is_nothrow_move_constructible_v<T>, "an exception would leave it empty");
+    destroy();
+    construct_from(std::move(other));
+    return *this;
+  }
+  ~Result() { destroy(); }
+
+  [[nodiscard]] bool ok() const { return ok_; }
+  explicit operator bool() const { return ok_; }
 
   T& value() & {
-    ZKP_ASSERT(ok());
-    return std::get<0>(state_);
+    ZKP_ASSERT(ok_);
+    return value_;
   }
   const T& value() const& {
-    ZKP_ASSERT(ok());
-    return std::get<0>(state_);
+    ZKP_ASSERT(ok_);
+    return value_;
   }
   T&& value() && {
-    ZKP_ASSERT(ok());
-    return std::get<0>(std::move(state_));
+    ZKP_ASSERT(ok_);
+    return std::move(value_);
   }
   T& operator*() & { return value(); }
   const T& operator*() const& { return value(); }
@@ -99,24 +131,40 @@ class [[nodiscard]] Result {
   const T* operator->() const { return &value(); }
 
   const Error& error() const& {
-    ZKP_ASSERT(!ok());
-    return std::get<1>(state_);
+    ZKP_ASSERT(!ok_);
+    return error_;
   }
   Error&& error() && {
-    ZKP_ASSERT(!ok());
-    return std::get<1>(std::move(state_));
+    ZKP_ASSERT(!ok_);
+    return std::move(error_);
   }
 
  private:
-  std::variant<T, Error> state_;
+  template <class Other>
+  void construct_from(Other&& other) {
+    ok_ = other.ok_;
+    if (ok_) {
+      new (&value_) T(std::forward<Other>(other).value_);
+    } else {
+      new (&error_) Error(std::forward<Other>(other).error_);
+    }
+  }
+  void destroy() { ok_ ? value_.~T() : error_.~Error(); }
+
+  union {
+    std::remove_const_t<T> value_;
+    Error error_;
+  };
+  bool ok_;
 };
 
 // Holds either success without a value, or an Error.
 template <>
 class [[nodiscard]] Result<void> {
  public:
-  Result() = default;
-  Result(Error error) : error_(std::move(error)) {}
+  Result() : error_(std::nullopt) {}
+  Result(const Error& error) : error_(error) {}
+  Result(Error&& error) : error_(std::move(error)) {}
 
   [[nodiscard]] bool ok() const { return !error_.has_value(); }
   explicit operator bool() const { return ok(); }

@@ -138,11 +138,10 @@ std::string_view describe(Kind kind) { return facts_of(kind).description; }
 Subject subject_of(Kind kind) { return facts_of(kind).subject; }
 
 base::Error wrong_kind(Kind found, Kind wanted) {
-  return {.code = base::ErrorCode::invalid_argument,
-          .message = fmt::format("want {}, got {}: {}", describe(wanted), describe(found),
-                                 facts_of(found).advice),
-          .reason = base::Reason::wrong_file,
-          .subject = subject_of(wanted)};
+  return {
+      base::ErrorCode::invalid_argument,
+      fmt::format("want {}, got {}: {}", describe(wanted), describe(found), facts_of(found).advice),
+      base::Reason::wrong_file, subject_of(wanted)};
 }
 
 base::Status expect_kind(base::ByteView file, Kind wanted) {

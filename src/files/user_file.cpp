@@ -77,9 +77,9 @@ base::Result<UserFile> UserFile::read(const fs::path& path, Kind kind) {
                    [&](const Sink& sink) { return read_stream(path, max_bytes_of(kind), sink); });
   }
   if (fs::is_directory(status)) {
-    return about_file(path, {.code = base::ErrorCode::invalid_argument,
-                             .message = fmt::format("want {}, got a folder", describe(kind)),
-                             .reason = base::Reason::wrong_file});
+    return about_file(
+        path, {base::ErrorCode::invalid_argument,
+               fmt::format("want {}, got a folder", describe(kind)), base::Reason::wrong_file});
   }
   ZKP_TRY(base::MappedFile content, base::MappedFile::open(path));
   return UserFile(std::move(content));

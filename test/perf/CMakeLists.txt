@@ -17,6 +17,6 @@ target_compile_options(zkp-stand-ins PRIVATE ${ZKP_QUICK})
 
 add_executable(perf_test percentiles_test.cpp bodies_test.cpp load_test.cpp)
 target_link_libraries(perf_test PRIVATE perf GTest::gmock GTest::gtest_main)
-target_compile_options(perf_test PRIVATE -O0 ${ZKP_TEST_LINES})
+target_compile_options(perf_test PRIVATE -O0)
 zkp_precompile(perf_test TEST)
 zkp_register_tests(perf_test perf)

@@ -18,11 +18,12 @@ std::atomic<const FileCalls*> injected_file_calls = nullptr;
 Error file_error(const std::filesystem::path& path, const char* step, int number) {
   // EFBIG means that the process has reached its limit on the size of a file.
   const bool full = number == ENOSPC || number == EDQUOT || number == EFBIG;
-  return {.code = full ? ErrorCode::resource_exhausted : ErrorCode::unavailable,
-          .message = fmt::format("{}: cannot {}: {}", path.native(), step,
-                                 std::generic_category().message(number)),
-          .reason = Reason::io_error,
-          .names_file = true};
+  Error error{full ? ErrorCode::resource_exhausted : ErrorCode::unavailable,
+              fmt::format("{}: cannot {}: {}", path.native(), step,
+                          std::generic_category().message(number)),
+              Reason::io_error};
+  error.names_file = true;
+  return error;
 }
 
 Status sync_folder(const std::filesystem::path& folder) {
@@ -45,10 +46,10 @@ Result<File> File::open(const std::filesystem::path& path) {
   struct stat status{};
   if (::fstat(descriptor.get(), &status) != 0) return file_error(path, "read", errno);
   if (!S_ISREG(status.st_mode)) {
-    return Error{.code = ErrorCode::invalid_argument,
-                 .message = fmt::format("{}: want a regular file", path.native()),
-                 .reason = Reason::wrong_file,
-                 .names_file = true};
+    Error error{ErrorCode::invalid_argument, fmt::format("{}: want a regular file", path.native()),
+                Reason::wrong_file};
+    error.names_file = true;
+    return error;
   }
   return File(path, std::move(descriptor), static_cast<std::uint64_t>(status.st_size),
               status.st_mode & 07777);

@@ -68,10 +68,8 @@ Error error_of(long status, const Json& problem) {
     message = fmt::format("the server answered with status {}, but not as zkp-network does. {}",
                           status, advice_for_status(status));
   }
-  Error error{.code = code_of(status),
-              .message = message,
-              .reason = reason_of(problem),
-              .subject = base::subject_named(text_at(problem, "subject"))};
+  Error error{code_of(status), message, reason_of(problem),
+              base::subject_named(text_at(problem, "subject"))};
   if (problem.is_object() && problem.contains("errors") && problem["errors"].is_array()) {
     for (const Json& place : problem["errors"]) {
       error.details.push_back({text_at(place, "pointer"), text_at(place, "detail")});

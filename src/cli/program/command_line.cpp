@@ -175,9 +175,8 @@ int end_parsing(const CLI::App& program, int argc, char** argv, const CLI::Parse
   const std::string name = command_name(*place.command);
   const bool lacks_command = place.unknown.empty() && place.option == nullptr &&
                              place.command->get_require_subcommand_min() > 0;
-  const base::Error wrong{.code = base::ErrorCode::invalid_argument,
-                          .message = explain(place, error),
-                          .reason = base::Reason::wrong_arguments};
+  const base::Error wrong{base::ErrorCode::invalid_argument, explain(place, error),
+                          base::Reason::wrong_arguments};
   print_error_as_answer(wrong);
   if (has_report()) {
     end_report(wrong);

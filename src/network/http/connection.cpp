@@ -305,10 +305,9 @@ Awaitable<Response> Connection::respond(Request& request, std::string_view targe
     if (only_probes_) co_return overloaded(request);
   }
   if (found->route == nullptr && found->allow.empty()) {
-    co_return problem_of({.code = base::ErrorCode::not_found,
-                          .message = "no such path: " + request.path,
-                          .reason = base::Reason::unknown_route},
-                         request.request_id);
+    co_return problem_of(
+        {base::ErrorCode::not_found, "no such path: " + request.path, base::Reason::unknown_route},
+        request.request_id);
   }
   if (found->route == nullptr) {
     auto response =

@@ -5,7 +5,7 @@
 #include "network/http/multipart.h"
 
 // Fuzzes MultipartParser. However a body is split, it must give the same parts or the same error.
-namespace zkp::network::http {
+namespace zkp::network::http::multipart_fuzz {
 namespace {
 
 void describe(const MultipartParser::PartBegin& begin, std::string& transcript) {
@@ -38,16 +38,16 @@ std::string transcript_of(std::string_view body, base::ByteView cut) {
 }
 
 }  // namespace
-}  // namespace zkp::network::http
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace zkp;
   if (size == 0) return 0;
   const base::ByteView input(data, size);
   const std::size_t cuts = std::min<std::size_t>(input[0] % 8, size - 1);
   const auto cut = input.subspan(1, cuts);
   const std::string_view body = base::as_text(input.subspan(1 + cuts));
-  (void)network::http::MultipartParser::from_content_type(body);
-  ZKP_ASSERT(network::http::transcript_of(body, cut) == network::http::transcript_of(body, {}));
+  (void)MultipartParser::from_content_type(body);
+  ZKP_ASSERT(transcript_of(body, cut) == transcript_of(body, {}));
   return 0;
 }
+
+}  // namespace zkp::network::http::multipart_fuzz

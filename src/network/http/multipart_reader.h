@@ -1,5 +1,7 @@
 #pragma once
 
+#include <variant>
+
 #include "network/http/message.h"
 #include "network/http/multipart.h"
 

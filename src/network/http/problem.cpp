@@ -70,8 +70,8 @@ Response problem_of(const base::Error& error, const std::string& request_id) {
   const bool is_service_failure =
       error.reason == base::Reason::storage_failed || error.reason == base::Reason::database_failed;
   const bool has_advice = error.reason == base::Reason::storage_failed;
-  const base::Error shown{.message = has_advice ? what : what + "; the server's log says why",
-                          .reason = is_service_failure ? error.reason : base::Reason::none};
+  const base::Error shown{error.code, has_advice ? what : what + "; the server's log says why",
+                          is_service_failure ? error.reason : base::Reason::none};
   Response response = problem_with(status, base::name_of(error.code), shown, request_id);
   response.log_error = fmt::format("{}: {}", base::name_of(error.code), error.message);
   return response;
@@ -79,7 +79,7 @@ Response problem_of(const base::Error& error, const std::string& request_id) {
 
 Response problem(int status, const std::string& code, const std::string& detail,
                  const std::string& request_id) {
-  return problem_with(status, code, {.message = detail}, request_id);
+  return problem_with(status, code, {base::ErrorCode::internal, detail}, request_id);
 }
 
 }  // namespace zkp::network::http

@@ -6,7 +6,7 @@
 
 // Fuzzes the server with a client that sends arbitrary bytes and then hangs up. The server must
 // answer with HTTP or not at all, no handler may fail, and the connection must end.
-namespace zkp::network::http {
+namespace zkp::network::http::server_fuzz {
 namespace {
 
 namespace asio = boost::asio;
@@ -58,12 +58,13 @@ std::string exchange(std::string_view sent) {
 }
 
 }  // namespace
-}  // namespace zkp::network::http
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  const std::string received = zkp::network::http::exchange(zkp::base::as_text({data, size}));
+  const std::string received = exchange(base::as_text({data, size}));
   ZKP_ASSERT(received.empty() || received.starts_with("HTTP/1."));
   // A response can repeat text of the request, but not its line ends. So this is a status line.
   ZKP_ASSERT(received.find("HTTP/1.1 500 Internal Server Error\r\n") == std::string::npos);
   return 0;
 }
+
+}  // namespace zkp::network::http::server_fuzz

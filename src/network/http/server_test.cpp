@@ -595,9 +595,8 @@ TEST_F(ServerTest, StopsAlthoughAHandlerDoesNotReturn) {
 
 TEST_F(ServerTest, SendsOnlyWhatAnErrorSaysToClients) {
   router_.add("GET", "/down", [](const Request&) -> Awaitable<base::Result<Response>> {
-    co_return base::Error{.code = base::ErrorCode::unavailable,
-                          .message = "no route to 10.0.0.7",
-                          .for_clients = "the database does not answer"};
+    co_return base::Error{base::ErrorCode::unavailable, "no route to 10.0.0.7"}
+        .with_text_for_clients("the database does not answer");
   });
   start();
   const auto reply = client().get("/down");

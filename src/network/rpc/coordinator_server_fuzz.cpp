@@ -12,7 +12,7 @@
 // Fuzzes both gRPC services with a client that sends arbitrary bytes. Every call must end.
 //
 // The input describes one call: the method, how the call ends, and size-prefixed messages.
-namespace zkp::network::rpc {
+namespace zkp::network::rpc::coordinator_server_fuzz {
 namespace {
 
 constexpr std::array kMethods{
@@ -101,12 +101,10 @@ void call(Server& server, const char* method, bool cancel, base::ByteView messag
 }
 
 }  // namespace
-}  // namespace zkp::network::rpc
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace zkp::network::rpc;
   // OpenSSL starts before the server, and so ends after it. Otherwise it leaks per-thread memory.
-  [[maybe_unused]] static const auto digest = zkp::base::sha256({});
+  [[maybe_unused]] static const auto digest = base::sha256({});
   static Server server;
   if (size < 2) return 0;
   const bool cancel = data[1] == 'c';
@@ -115,3 +113,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (cancel) call(server, "/zkp.v1.Administration/Describe", false, {});
   return 0;
 }
+
+}  // namespace zkp::network::rpc::coordinator_server_fuzz

@@ -44,11 +44,9 @@ grpc::Status to_grpc(const base::Error& error) {
 base::Error from_grpc(const grpc::Status& status) {
   ZKP_ASSERT(!status.ok());
   for (const auto& [ours, theirs] : kCodes) {
-    if (theirs == status.error_code())
-      return {.code = ours, .message = status.error_message(), .reason = reason_of(status)};
+    if (theirs == status.error_code()) return {ours, status.error_message(), reason_of(status)};
   }
-  return {
-      .code = ErrorCode::internal, .message = status.error_message(), .reason = reason_of(status)};
+  return {ErrorCode::internal, status.error_message(), reason_of(status)};
 }
 
 }  // namespace zkp::network::rpc

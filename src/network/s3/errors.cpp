@@ -66,10 +66,9 @@ std::string explain(const Response& response, const Element& error, base::Time n
 }  // namespace
 
 base::Error storage_error(std::string_view cause) {
-  return {.code = base::ErrorCode::unavailable,
-          .message = fmt::format("object storage: {}", cause),
-          .for_clients = "the object storage does not work at present; `zkp doctor` says why",
-          .reason = base::Reason::storage_failed};
+  return base::Error{base::ErrorCode::unavailable, fmt::format("object storage: {}", cause),
+                     base::Reason::storage_failed}
+      .with_text_for_clients("the object storage does not work at present; `zkp doctor` says why");
 }
 
 bool is_storage_error(const base::Error& error) {

@@ -33,9 +33,9 @@ base::Status check_input_bytes(std::uint64_t held_bytes, std::uint64_t more_byte
 }
 
 base::Error no_upload(const task::TaskId& id) {
-  return {.code = base::ErrorCode::not_found,
-          .message = "there is no upload " + id.to_string() + "; it may have expired or been used",
-          .reason = base::Reason::upload_lost};
+  return {base::ErrorCode::not_found,
+          "there is no upload " + id.to_string() + "; it may have expired or been used",
+          base::Reason::upload_lost};
 }
 
 }  // namespace zkp::network::store

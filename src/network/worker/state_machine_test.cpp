@@ -151,7 +151,7 @@ TEST_F(WorkerStateTest, SetupsRunOneAtATime) {
   EXPECT_EQ(shell.effects(), "start test/1");
   shell.end_setup(KeyDigests{"r1cs", "zkey"});
   EXPECT_EQ(shell.effects(), "start test/2; send key of test/1");
-  shell.end_setup(base::Error{.message = "why"});
+  shell.end_setup(base::Error{base::ErrorCode::internal, "why"});
   EXPECT_EQ(shell.effects(), "send no key of test/2");
   request({"test/1"});  // The store may have lost the key's files.
   EXPECT_EQ(shell.effects(), "start test/1");

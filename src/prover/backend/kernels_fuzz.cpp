@@ -2,7 +2,7 @@
 #include "prover/backend/testing_kernels.h"
 
 // This fuzz target compares the field arithmetic of the backends with the operators of field.h.
-namespace zkp::prover::backend {
+namespace zkp::prover::backend::kernels_fuzz {
 namespace {
 
 using field::Fq;
@@ -90,10 +90,8 @@ void check(const FieldKernels<Field>& kernels, const Arrays<Field>& arrays) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::backend
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace zkp::prover::backend;
   static const std::vector<const Kernels*> kTested = tested_kernels();
   FuzzInput input({data, size});
   const unsigned settings = input.byte();
@@ -107,3 +105,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace zkp::prover::backend::kernels_fuzz

@@ -18,18 +18,18 @@ void subtract(Field* out, const Field* a, const Field* b, std::size_t count) {
 
 template <class Field>
 void multiply(Field* out, const Field* a, const Field* b, std::size_t count) {
-  for (std::size_t i = 0; i < count; ++i) out[i] = a[i] * b[i];
+  for (std::size_t i = 0; i < count; ++i) out[i] = inline_product(a[i], b[i]);
 }
 
 template <class Field>
 void square(Field* out, const Field* a, std::size_t count) {
-  for (std::size_t i = 0; i < count; ++i) out[i] = a[i].squared();
+  for (std::size_t i = 0; i < count; ++i) out[i] = inline_product(a[i], a[i]);
 }
 
 template <class Field>
 void scale(Field* out, const Field* a, const Field* factor, std::size_t count) {
   const Field by = *factor;
-  for (std::size_t i = 0; i < count; ++i) out[i] = a[i] * by;
+  for (std::size_t i = 0; i < count; ++i) out[i] = inline_product(a[i], by);
 }
 
 template <class Field>
@@ -38,7 +38,7 @@ void multiply_repeatedly(Field* out, const Field* a, const Field* b, std::size_t
   for (std::size_t i = 0; i < count; ++i) {
     Field product = a[i];
     const Field factor = b[i];
-    for (std::size_t k = 0; k < times; ++k) product *= factor;
+    for (std::size_t k = 0; k < times; ++k) product = inline_product(product, factor);
     out[i] = product;
   }
 }
@@ -48,14 +48,14 @@ void butterfly_dif(Field* low, Field* high, const Field* twiddles, std::size_t c
   for (std::size_t i = 0; i < count; ++i) {
     const Field difference = low[i] - high[i];
     low[i] += high[i];
-    high[i] = difference * twiddles[i];
+    high[i] = inline_product(difference, twiddles[i]);
   }
 }
 
 template <class Field>
 void butterfly_dit(Field* low, Field* high, const Field* twiddles, std::size_t count) {
   for (std::size_t i = 0; i < count; ++i) {
-    const Field product = high[i] * twiddles[i];
+    const Field product = inline_product(high[i], twiddles[i]);
     high[i] = low[i] - product;
     low[i] += product;
   }

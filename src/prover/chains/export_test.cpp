@@ -1,4 +1,4 @@
-// `scripts/ci chains` gives the exports to the real verifiers.
+// `scripts/ci interop chains` gives the exports to the real verifiers.
 #include "prover/chains/export.h"
 
 #include <gmock/gmock.h>

@@ -8,7 +8,7 @@
 // The points need not be on the curve: through any two points with different x there is a curve
 // y^2 = x^3 + a x + b, and the formula for their sum contains neither a nor b. So the input can
 // choose all coordinates, or the sum's coordinates.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::batch_adder_fuzz {
 namespace {
 
 using backend::FuzzInput;
@@ -88,11 +88,8 @@ void check(const Batch<Params>& batch, const backend::Kernels& kernels) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::curve
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace zkp::prover;
-  using namespace curve;
   static const std::vector<const backend::Kernels*> kTested = backend::tested_kernels();
   static const auto kG1Multiples = colliding_points(g1_generator());
   static const auto kG2Multiples = colliding_points(g2_generator());
@@ -107,3 +104,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace zkp::prover::curve::batch_adder_fuzz

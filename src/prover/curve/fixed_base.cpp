@@ -3,6 +3,7 @@
 #include "prover/curve/msm.h"
 #include "prover/curve/msm_scalars.h"
 #include "prover/parallel/loops.h"
+#include "prover/parallel/per_thread.h"
 
 // This file implements multiply_fixed_base() of msm.h.
 namespace zkp::prover::curve::inline ZKP_CURVE {

@@ -4,7 +4,7 @@
 // This fuzz target checks each backend's MSM against the known discrete logarithm of the result. A
 // term takes 33 bytes of input: one selects a small multiple of the generator or its negative, and
 // 32 are the scalar.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::msm_fuzz {
 namespace {
 
 constexpr std::size_t kMultiples = 64;
@@ -57,9 +57,10 @@ void check(std::span<const std::uint8_t> data) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::curve
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  zkp::prover::curve::check({data, size});
+  check({data, size});
   return 0;
 }
+
+}  // namespace zkp::prover::curve::msm_fuzz

@@ -8,7 +8,7 @@
 // This fuzz target compares the Miller loops and scalar multiplications of the backends with
 // `portable`. A pair takes kBytes of input: a multiple of the generator of G2, the limbs of an x
 // coordinate of G1, and a scalar.
-namespace zkp::prover::curve {
+namespace zkp::prover::curve::pairing_fuzz {
 namespace {
 
 constexpr std::size_t kMax = 20;
@@ -41,18 +41,18 @@ void check(std::span<const PointPair> pairs, std::span<const ShortScalar> scalar
 }
 
 }  // namespace
-}  // namespace zkp::prover::curve
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace zkp::prover::curve;
   static const auto kMultiples = colliding_points(g2_generator());
   std::vector<PointPair> pairs;
   std::vector<ShortScalar> scalars;
   for (; size >= kBytes && pairs.size() < kMax; data += kBytes, size -= kBytes) {
     pairs.push_back({g1_point(data + 1), kMultiples[data[0] % kMultiples.size()]});
-    scalars.push_back({zkp::base::load_le<std::uint64_t>(data + kBytes - 16),
-                       zkp::base::load_le<std::uint64_t>(data + kBytes - 8)});
+    scalars.push_back({base::load_le<std::uint64_t>(data + kBytes - 16),
+                       base::load_le<std::uint64_t>(data + kBytes - 8)});
   }
   if (!pairs.empty()) check(pairs, scalars);
   return 0;
 }
+
+}  // namespace zkp::prover::curve::pairing_fuzz

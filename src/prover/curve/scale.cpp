@@ -6,6 +6,7 @@
 #include "prover/curve/bucket_adder.h"
 #include "prover/curve/multiplier.h"
 #include "prover/parallel/loops.h"
+#include "prover/parallel/per_thread.h"
 
 namespace zkp::prover::curve::inline ZKP_CURVE {
 namespace {

@@ -5,7 +5,7 @@
 #include "prover/engine/prepared.h"
 #include "prover/per_curve/circom_program.h"
 
-using namespace zkp;                  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp;                  // NOLINT: The entry point is outside the namespace.
 using namespace zkp::prover::engine;  // NOLINT
 
 namespace {
@@ -18,7 +18,7 @@ base::MappedFile test_file(const char* name) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   // The checksum covers all bytes after it.
-  constexpr std::size_t kChecksumAt = 16, kChecksumEnd = kChecksumAt + sizeof(prover::Digest);
+  constexpr std::size_t kChecksumBegin = 16, kChecksumEnd = kChecksumBegin + sizeof(prover::Digest);
   static const auto kZkey = test_file("product.zkey"), kWasm = test_file("product.wasm");
   static const auto kInputs = prover::witness::read_inputs_json(R"({"x": 6, "y": 7})").value();
   static const auto kKey = load_key(kZkey.bytes()).value();
@@ -34,7 +34,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   for (std::size_t i = 0; i + 3 <= size; i += 3) {
     (*file)[base::load_le<std::uint16_t>(data + i) % file->size()] = data[i + 2];
   }
-  base::store_le(&(*file)[kChecksumAt],
+  base::store_le(&(*file)[kChecksumBegin],
                  prover::digest_of(base::ByteView(*file).subspan(kChecksumEnd)));
   const auto cache = Cache::read({*file, file}, 1);
   if (!cache.ok() || !cache->use_for(*kKey, 1).ok()) return 0;

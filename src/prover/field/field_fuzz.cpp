@@ -3,7 +3,7 @@
 // Reads the input as a decimal and as a little-endian number. Accepted numbers must be canonical
 // and survive a round trip.
 // Also checks the inverse of the element whose limbs are the input.
-namespace zkp::prover::field {
+namespace zkp::prover::field::field_fuzz {
 namespace {
 
 template <class Field>
@@ -28,10 +28,11 @@ void check(base::ByteView input) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::field
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  zkp::prover::field::check<zkp::prover::field::Fr>({data, size});
-  zkp::prover::field::check<zkp::prover::field::Fq>({data, size});
+  check<Fr>({data, size});
+  check<Fq>({data, size});
   return 0;
 }
+
+}  // namespace zkp::prover::field::field_fuzz

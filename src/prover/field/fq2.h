@@ -15,26 +15,15 @@ struct Fq2 {
   friend constexpr Fq2 operator+(const Fq2& a, const Fq2& b) { return {a.c0 + b.c0, a.c1 + b.c1}; }
   friend constexpr Fq2 operator-(const Fq2& a, const Fq2& b) { return {a.c0 - b.c0, a.c1 - b.c1}; }
   friend constexpr Fq2 operator-(const Fq2& a) { return {-a.c0, -a.c1}; }
-  // Karatsuba's method takes three multiplications in Fq.
-  friend constexpr Fq2 operator*(const Fq2& a, const Fq2& b) {
-    const Fq low = a.c0 * b.c0;
-    const Fq high = a.c1 * b.c1;
-    return {low - high, (a.c0 + a.c1) * (b.c0 + b.c1) - low - high};
-  }
+  friend Fq2 operator*(const Fq2& a, const Fq2& b);
   friend constexpr Fq2 operator*(const Fq2& a, const Fq& b) { return {a.c0 * b, a.c1 * b}; }
   constexpr Fq2& operator+=(const Fq2& other) { return *this = *this + other; }
   constexpr Fq2& operator-=(const Fq2& other) { return *this = *this - other; }
-  constexpr Fq2& operator*=(const Fq2& other) { return *this = *this * other; }
+  Fq2& operator*=(const Fq2& other) { return *this = *this * other; }
   [[nodiscard]] constexpr Fq2 doubled() const { return *this + *this; }
-  [[nodiscard]] constexpr Fq2 squared() const {
-    const Fq product = c0 * c1;
-    return {(c0 + c1) * (c0 - c1), product + product};
-  }
+  [[nodiscard]] Fq2 squared() const;
   [[nodiscard]] constexpr Fq2 conjugate() const { return {c0, -c1}; }
-  [[nodiscard]] constexpr Fq2 inverse() const {
-    const Fq norm_inverse = (c0.squared() + c1.squared()).inverse();
-    return {c0 * norm_inverse, -(c1 * norm_inverse)};
-  }
+  [[nodiscard]] Fq2 inverse() const;
   template <std::uint64_t Factor>
   [[nodiscard]] constexpr Fq2 times() const {
     if constexpr (Factor == 1) {

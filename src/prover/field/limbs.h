@@ -162,18 +162,6 @@ constexpr std::uint64_t negated_inverse(std::uint64_t odd) {
   return ~inverse + 1;
 }
 
-// Returns 2^exponent mod modulus. REQUIRES: the top bit of the modulus is 0.
-template <std::size_t N>
-constexpr Limbs<N> power_of_two(std::size_t exponent, const Limbs<N>& modulus) {
-  Limbs<N> value{1};
-  for (std::size_t i = 0; i < exponent; ++i) {
-    std::uint64_t carry = 0;
-    for (std::uint64_t& word : value) word = add_carry(word, word, carry);
-    value = reduce_once(value, modulus);
-  }
-  return value;
-}
-
 // Returns the number of bits without the leading zeros.
 template <std::size_t N>
 constexpr std::size_t bit_length(const Limbs<N>& value) {
@@ -187,6 +175,51 @@ constexpr std::size_t bit_length(const Limbs<N>& value) {
 template <std::size_t N>
 constexpr bool bit_of(const Limbs<N>& value, std::size_t index) {
   return ((value[index / 64] >> (index % 64)) & 1) != 0;
+}
+
+// Returns a * b / 2^(64 N) mod modulus, fully reduced, by the CIOS method (Koc, Acar, Kaliski
+// 1996). Since the top bit of the modulus is 0, the method's extra word is always 0 and is left out
+// (Botrel, gnark 2020).
+// REQUIRES: a < modulus, and inverse = negated_inverse(modulus[0]). b may be any integer.
+template <std::size_t N>
+[[gnu::always_inline]] constexpr Limbs<N> montgomery_product(const Limbs<N>& a, const Limbs<N>& b,
+                                                             const Limbs<N>& modulus,
+                                                             std::uint64_t inverse) {
+  Limbs<N> t{};
+#pragma GCC unroll 8
+  for (std::size_t i = 0; i < N; ++i) {
+    const auto [row, row_top] = multiply_by_limb(a, b[i]);
+    std::uint64_t carry = 0;
+    for (std::size_t j = 0; j < N; ++j) t[j] = add_carry(t[j], row[j], carry);
+    const std::uint64_t top = row_top + carry;
+
+    const auto [exact, exact_top] = multiply_by_limb(modulus, t[0] * inverse);
+    carry = 0;
+    add_carry(t[0], exact[0], carry);  // This limb is 0 by construction.
+    for (std::size_t j = 1; j < N; ++j) t[j - 1] = add_carry(t[j], exact[j], carry);
+    t[N - 1] = top + exact_top + carry;
+  }
+  return reduce_once(t, modulus);
+}
+
+// Returns 2^exponent mod modulus. REQUIRES: the modulus is odd, and its top bit is 0.
+template <std::size_t N>
+constexpr Limbs<N> power_of_two(std::size_t exponent, const Limbs<N>& modulus) {
+  // The compiler evaluates this in each file, so a large power comes from a square, and the
+  // doubling starts at the largest power that needs no reduction.
+  if (exponent > 65 * N && exponent % 2 == 0) {
+    const Limbs<N> root = power_of_two(exponent / 2 + 32 * N, modulus);
+    return montgomery_product(root, root, modulus, negated_inverse(modulus[0]));
+  }
+  const std::size_t start = std::min(exponent, bit_length(modulus) - 1);
+  Limbs<N> value{};
+  value[start / 64] = std::uint64_t{1} << start % 64;
+  for (std::size_t i = start; i < exponent; ++i) {
+    std::uint64_t carry = 0;
+    for (std::uint64_t& word : value) word = add_carry(word, word, carry);
+    value = reduce_once(value, modulus);
+  }
+  return value;
 }
 
 }  // namespace zkp::prover::field

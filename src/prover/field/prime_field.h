@@ -47,7 +47,9 @@ struct PrimeField {
   static constexpr PrimeField from_standard(const Integer& value) {
     return PrimeField{montgomery_multiply(value, kRSquared)};
   }
-  [[nodiscard]] constexpr Integer to_standard() const { return montgomery_multiply(limb, {1}); }
+  [[nodiscard, gnu::noinline]] constexpr Integer to_standard() const {
+    return multiply_limbs(limb, {1});
+  }
 
   // Parses the standard form in little-endian order. A number that is not less than p gives
   // invalid_argument.
@@ -113,24 +115,20 @@ struct PrimeField {
     return PrimeField{difference};
   }
   friend constexpr PrimeField operator-(const PrimeField& a) { return zero() - a; }
-  // The operator is always inlined, because a call would return the result through memory.
-  [[gnu::always_inline]] friend constexpr PrimeField operator*(const PrimeField& a,
-                                                               const PrimeField& b) {
+  friend constexpr PrimeField operator*(const PrimeField& a, const PrimeField& b) {
     return PrimeField{montgomery_multiply(a.limb, b.limb)};
   }
   constexpr PrimeField& operator+=(const PrimeField& other) { return *this = *this + other; }
   constexpr PrimeField& operator-=(const PrimeField& other) { return *this = *this - other; }
-  [[gnu::always_inline]] constexpr PrimeField& operator*=(const PrimeField& other) {
-    return *this = *this * other;
-  }
+  constexpr PrimeField& operator*=(const PrimeField& other) { return *this = *this * other; }
 
   [[nodiscard]] constexpr PrimeField doubled() const { return *this + *this; }
-  [[nodiscard, gnu::always_inline]] constexpr PrimeField squared() const { return *this * *this; }
+  [[nodiscard]] constexpr PrimeField squared() const { return *this * *this; }
 
-  [[nodiscard]] constexpr PrimeField power(const Integer& exponent) const {
+  [[nodiscard, gnu::noinline]] constexpr PrimeField power(const Integer& exponent) const {
     PrimeField result = one();
     for (std::size_t i = bit_length(exponent); i-- > 0;) {
-      result = result.squared();
+      result = inline_product(result, result);
       if (bit_of(exponent, i)) result *= *this;
     }
     return result;
@@ -140,43 +138,32 @@ struct PrimeField {
   }
 
   // Returns 1 / *this, or 0 if the element is 0.
-  [[nodiscard]] constexpr PrimeField inverse() const {
+  [[nodiscard, gnu::noinline]] constexpr PrimeField inverse() const {
     return PrimeField{divide_modulo(kRSquared, limb, kModulus, kInverse)};
   }
 
-  // Returns a * b / R mod p, fully reduced, by the CIOS method (Koc, Acar, Kaliski 1996). Since the
-  // top bit of p is 0, the method's extra word is always 0 and is left out (Botrel, gnark 2020).
-  // REQUIRES: a < p. b may be any integer.
-  [[gnu::always_inline]] static constexpr Integer montgomery_multiply(const Integer& a,
-                                                                      const Integer& b) {
-#if defined(__wasm__)
-    if (!std::is_constant_evaluated()) return short_limbs::montgomery_multiply<Params>(a, b);
-#endif
-    return kWords <= 4 ? multiply_inline(a, b) : multiply_by_call(a, b);
+  // Returns a * b / R mod p, fully reduced. REQUIRES: a < p. b may be any integer.
+  [[gnu::noinline]] static constexpr Integer montgomery_multiply(const Integer& a,
+                                                                 const Integer& b) {
+    return multiply_limbs(a, b);
+  }
+
+  // Returns a * b like the operator, but without a call, which returns its result through memory.
+  // Each use compiles about 270 instructions, so it is only for the innermost loops. With more than
+  // four limbs, the call does not matter.
+  [[gnu::always_inline]] friend constexpr PrimeField inline_product(const PrimeField& a,
+                                                                    const PrimeField& b) {
+    if constexpr (kWords > 4) return a * b;
+    return PrimeField{multiply_limbs(a.limb, b.limb)};
   }
 
  private:
-  // Longer products are so large that inlining them would mostly cost time in the compiler.
-  [[gnu::noinline]] static constexpr Integer multiply_by_call(const Integer& a, const Integer& b) {
-    return multiply_inline(a, b);
-  }
-  [[gnu::always_inline]] static constexpr Integer multiply_inline(const Integer& a,
-                                                                  const Integer& b) {
-    Integer t{};
-#pragma GCC unroll 8
-    for (std::size_t i = 0; i < kWords; ++i) {
-      const auto [row, row_top] = multiply_by_limb(a, b[i]);
-      std::uint64_t carry = 0;
-      for (std::size_t j = 0; j < kWords; ++j) t[j] = add_carry(t[j], row[j], carry);
-      const std::uint64_t top = row_top + carry;
-
-      const auto [exact, exact_top] = multiply_by_limb(kModulus, t[0] * kInverse);
-      carry = 0;
-      add_carry(t[0], exact[0], carry);  // This limb is 0 by construction.
-      for (std::size_t j = 1; j < kWords; ++j) t[j - 1] = add_carry(t[j], exact[j], carry);
-      t[kWords - 1] = top + exact_top + carry;
-    }
-    return reduce_once(t, kModulus);
+  [[gnu::always_inline]] static constexpr Integer multiply_limbs(const Integer& a,
+                                                                 const Integer& b) {
+#if defined(__wasm__)
+    if (!std::is_constant_evaluated()) return short_limbs::montgomery_multiply<Params>(a, b);
+#endif
+    return montgomery_product(a, b, kModulus, kInverse);
   }
 
   static base::Result<PrimeField> from_unchecked(const Integer& value) {

@@ -1,7 +1,7 @@
 #include "prover/formats/generic/container.h"
 #include "prover/formats/generic/outline.h"
 
-using namespace zkp::prover::formats;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp::prover::formats;  // NOLINT: The entry point is outside the namespace.
 
 // Outlines any file. If it parses as the container of a .zkey, the outline must show no fault.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -2,7 +2,7 @@
 
 #include "prover/formats/r1cs_export.h"
 
-using namespace zkp;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp;  // NOLINT: The entry point is outside the namespace.
 
 // Exports any .r1cs as JSON and as text. The JSON must be valid.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

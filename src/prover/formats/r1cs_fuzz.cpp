@@ -1,7 +1,7 @@
 #include "base/assert.h"
 #include "prover/formats/r1cs.h"
 
-using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp::prover;  // NOLINT: The entry point is outside the namespace.
 
 // Parses any .r1cs. Writing and parsing it again must give the same system and the same bytes.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -4,7 +4,7 @@
 #include "prover/formats/wtns.h"
 #include "prover/formats/wtns_beginning.h"
 
-using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp::prover;  // NOLINT: The entry point is outside the namespace.
 
 // Parses any .wtns. It must survive a round trip, and read_first_values() must agree with it.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -6,6 +6,7 @@
 #include <tbb/global_control.h>
 
 #include "base/os/resources.h"
+#include "prover/parallel/runtime.h"
 
 namespace zkp::prover::parallel {
 namespace {
@@ -41,7 +42,9 @@ thread_local unsigned uncounted_scopes = 0;
 UncountedScope::UncountedScope() { ++uncounted_scopes; }
 UncountedScope::~UncountedScope() { --uncounted_scopes; }
 
-Threads::Threads(unsigned max) {
+struct Threads::Arena : runtime::Arena {};
+
+Threads::Threads(unsigned max) : arena_(std::make_unique<Arena>()) {
   const std::scoped_lock lock(cores().mutex);
   is_counted_ = cores().total != 0 && uncounted_scopes == 0;
   if (is_counted_) cores().allow(cores().total);
@@ -50,7 +53,7 @@ Threads::Threads(unsigned max) {
       tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
   if (!is_counted_) count = std::min<std::size_t>(count, base::usable_resources().cores);
   if (max != 0) count = std::min<std::size_t>(count, max);
-  arena_.initialize(static_cast<int>(count));
+  arena_->initialize(static_cast<int>(count));
   if (!is_counted_) return;
   ++cores().users;
   cores().update_limit();
@@ -62,6 +65,8 @@ Threads::~Threads() {
   --cores().users;
   cores().update_limit();
 }
+
+void Threads::run(base::FunctionRef<void()> work) { arena_->execute(work); }
 
 void limit_total_threads(std::size_t cores_of_process) {
   const std::scoped_lock lock(cores().mutex);

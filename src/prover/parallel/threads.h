@@ -1,9 +1,10 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 
-#include "prover/parallel/runtime.h"
+#include "base/function_ref.h"
 
 namespace zkp::prover::parallel {
 
@@ -16,13 +17,11 @@ class Threads {
   Threads(const Threads&) = delete;
   Threads& operator=(const Threads&) = delete;
 
-  template <class Work>
-  void run(const Work& work) {
-    arena_.execute(work);
-  }
+  void run(base::FunctionRef<void()> work);
 
  private:
-  runtime::Arena arena_;
+  struct Arena;  // It hides oneTBB's headers, which are slow to compile.
+  std::unique_ptr<Arena> arena_;
   [[maybe_unused]] bool is_counted_ = false;  // Whether limit_total_threads() counts this object.
 };
 

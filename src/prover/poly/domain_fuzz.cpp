@@ -4,7 +4,7 @@
 #include "prover/poly/ntt.h"
 
 // This fuzz target compares the NTTs of the backends with the `portable` backend.
-namespace zkp::prover::poly {
+namespace zkp::prover::poly::domain_fuzz {
 namespace {
 
 using backend::FuzzInput;
@@ -82,15 +82,14 @@ void check(const Transforms& transforms, FuzzInput& input) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::poly
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace zkp::prover;
-  static const std::vector<poly::Transforms> kTransforms(poly::kShapes.begin(),
-                                                         poly::kShapes.end());
+  static const std::vector<Transforms> kTransforms(kShapes.begin(), kShapes.end());
   backend::FuzzInput input({data, size});
   // Large shapes take a hundred times as long.
   const unsigned choice = input.byte();
-  poly::check(kTransforms[choice < 250 ? choice % 4 : choice % 2 + 4], input);
+  check(kTransforms[choice < 250 ? choice % 4 : choice % 2 + 4], input);
   return 0;
 }
+
+}  // namespace zkp::prover::poly::domain_fuzz

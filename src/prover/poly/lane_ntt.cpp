@@ -3,6 +3,7 @@
 
 #include "base/secret.h"
 #include "prover/parallel/loops.h"
+#include "prover/parallel/per_thread.h"
 #include "prover/poly/domain.h"
 #include "prover/poly/ntt.h"
 #include "prover/poly/roots.h"

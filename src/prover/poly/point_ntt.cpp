@@ -8,6 +8,7 @@
 #include "prover/curve/affine_adder.h"
 #include "prover/curve/multiplier.h"
 #include "prover/parallel/loops.h"
+#include "prover/parallel/per_thread.h"
 #include "prover/poly/roots.h"
 
 namespace zkp::prover::poly::inline ZKP_CURVE {

@@ -58,9 +58,8 @@ bool should_decline(const base::Error& error) {
 }
 
 base::Error disk_error(const base::Error& cause) {
-  return {.code = base::ErrorCode::internal,
-          .message = "the worker's disk: " + cause.message,
-          .reason = base::Reason::disk_failed};
+  return {base::ErrorCode::internal, "the worker's disk: " + cause.message,
+          base::Reason::disk_failed};
 }
 
 }  // namespace zkp::services::worker

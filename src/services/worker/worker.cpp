@@ -37,9 +37,7 @@ constexpr std::uint64_t kHarmlessWitnessBytes = 16 << 20;
 constexpr std::chrono::milliseconds kPublishRetryDelay{200}, kStorageRetryDelay{3000};
 
 base::Error wrong_upload(std::string message) {
-  return {.code = base::ErrorCode::invalid_argument,
-          .message = std::move(message),
-          .subject = base::Subject::wtns};
+  return {base::ErrorCode::invalid_argument, message, base::Reason::none, base::Subject::wtns};
 }
 
 // An attempt, from its assignment until it has ended.

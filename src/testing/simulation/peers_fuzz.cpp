@@ -21,7 +21,7 @@
 //   t        as many seconds pass as the message has bytes
 //   + - l    AddCoordinator, RemoveCoordinator, TransferLeadership
 //   w r      DrainWorker, ReleaseWorker
-namespace zkp::services::simulation {
+namespace zkp::services::simulation::peers_fuzz {
 namespace {
 
 namespace rpc = network::rpc;
@@ -151,14 +151,12 @@ class Network {
 };
 
 }  // namespace
-}  // namespace zkp::services::simulation
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace zkp;
   static std::ostream nowhere(nullptr);
   [[maybe_unused]] static const bool quiet = (base::log_to_stream(nowhere), true);
 
-  services::simulation::Network network;
+  Network network;
   base::ByteView input(data, size);
   while (input.size() >= 2) {
     const std::size_t length = std::min<std::size_t>(input[1], input.size() - 2);
@@ -168,3 +166,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   network.check_tasks();
   return 0;
 }
+
+}  // namespace zkp::services::simulation::peers_fuzz

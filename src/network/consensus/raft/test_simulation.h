@@ -83,7 +83,7 @@ class Simulation {
 
   struct LogEntry {
     raft_term term;
-    raft_entry_type type;
+    decltype(raft_entry::type) type;  // The type has no name in C-Raft 0.22.0.
     base::Bytes data;
   };
   struct Snapshot {

@@ -85,12 +85,11 @@ Error error_of(const PGresult* result) {
   const auto* const known =
       std::ranges::find_if(kCodes, [&](const auto& code) { return state.starts_with(code.first); });
   const ErrorCode code = known == kCodes.end() ? ErrorCode::internal : known->second;
-  return {.code = code,
-          .message = fmt::format("database: {} ({})", message, state),
-          .for_clients = text_for_clients(code, state),
-          .reason = code == ErrorCode::unavailable || state == kDiskFull
-                        ? base::Reason::database_failed
-                        : base::Reason::none};
+  return base::Error{code, fmt::format("database: {} ({})", message, state),
+                     code == ErrorCode::unavailable || state == kDiskFull
+                         ? base::Reason::database_failed
+                         : base::Reason::none}
+      .with_text_for_clients(text_for_clients(code, state));
 }
 
 bool ends_the_session(const PGresult* result) {
@@ -347,10 +346,10 @@ Error Connection::give_up(std::string_view why) {
   std::string_view reason = PQerrorMessage(handle_.get());
   reason = reason.substr(0, reason.find('\n'));  // The other lines are hints.
   if (stop_.stop_requested()) reason = "the server is no longer the primary";
-  return {.code = ErrorCode::unavailable,
-          .message = fmt::format("database: {}{}{}", why, reason.empty() ? "" : ": ", reason),
-          .for_clients = text_for_clients(ErrorCode::unavailable),
-          .reason = base::Reason::database_failed};
+  return base::Error{ErrorCode::unavailable,
+                     fmt::format("database: {}{}{}", why, reason.empty() ? "" : ": ", reason),
+                     base::Reason::database_failed}
+      .with_text_for_clients(text_for_clients(ErrorCode::unavailable));
 }
 
 base::Status Connection::script(const char* sql, std::chrono::milliseconds timeout) {

@@ -59,11 +59,10 @@ base::Result<std::unique_ptr<Connection>> Primary::connect() {
     if (index != chosen_) continue;
     if (!connection.ok()) return connection;
     if ((*connection)->session().is_read_only) {
-      return base::Error{
-          .code = base::ErrorCode::unavailable,
-          .message = "database: the server is read-only, and no other one takes writes",
-          .for_clients = "the database is read-only",
-          .reason = base::Reason::database_failed};
+      return base::Error{base::ErrorCode::unavailable,
+                         "database: the server is read-only, and no other one takes writes",
+                         base::Reason::database_failed}
+          .with_text_for_clients("the database is read-only");
     }
     note_start_time((*connection)->session().server_started_at);
     (*connection)->break_on(in_use_.get_token());
@@ -74,12 +73,11 @@ base::Result<std::unique_ptr<Connection>> Primary::connect() {
 base::Status Primary::check_commits() {
   const std::lock_guard lock(mutex_);
   if (servers_.empty() || !servers_[chosen_].commits_hang) return {};
-  return base::Error{.code = base::ErrorCode::unavailable,
-                     .message =
-                         "database: commits wait for a synchronous standby. Start it, or "
-                         "remove it from synchronous_standby_names",
-                     .for_clients = "the database waits for its standby",
-                     .reason = base::Reason::database_failed};
+  return base::Error{base::ErrorCode::unavailable,
+                     "database: commits wait for a synchronous standby. Start it, or "
+                     "remove it from synchronous_standby_names",
+                     base::Reason::database_failed}
+      .with_text_for_clients("the database waits for its standby");
 }
 
 void Primary::watch(std::size_t index, const std::stop_token& stop) {

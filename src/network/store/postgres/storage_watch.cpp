@@ -57,14 +57,13 @@ void StorageWatch::check_credentials() {
 }
 
 void StorageWatch::run(const std::stop_token& stop) {
-  using Clock = std::chrono::steady_clock;
-  Clock::time_point next_probe;
+  std::chrono::steady_clock::time_point next_probe;
   bool works = false;
   while (!stop.stop_requested()) {
-    if (Clock::now() >= next_probe) {
+    if (std::chrono::steady_clock::now() >= next_probe) {
       works = contents_->has_bucket() && note("", contents_->ownership().refresh()).ok();
       if (is_coordinator_) report_bucket();
-      next_probe = Clock::now() + contents_->upkeep_interval();
+      next_probe = std::chrono::steady_clock::now() + contents_->upkeep_interval();
     }
     if (works) (void)note("deleting", contents_->delete_objects(next_probe));
     std::unique_lock lock(mutex_);

@@ -86,10 +86,9 @@ base::Status Connection::empty_log() {
 
 Error Connection::last_error() const {
   const int code = sqlite3_errcode(handle());
-  return {.code = code_of(code),
-          .message = fmt::format("database: {}", sqlite3_errmsg(handle())),
-          .for_clients = code == SQLITE_FULL ? "the database's disk is full" : "",
-          .reason = code == SQLITE_FULL ? base::Reason::database_failed : base::Reason::none};
+  return base::Error{code_of(code), fmt::format("database: {}", sqlite3_errmsg(handle())),
+                     code == SQLITE_FULL ? base::Reason::database_failed : base::Reason::none}
+      .with_text_for_clients(code == SQLITE_FULL ? "the database's disk is full" : "");
 }
 
 void Query::prepare(std::string_view sql) {

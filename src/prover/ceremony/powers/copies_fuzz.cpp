@@ -3,7 +3,7 @@
 #include "prover/ceremony/powers/lagrange_writer.h"
 #include "prover/ceremony/powers_contributions.h"
 
-using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp::prover;  // NOLINT: The entry point is outside the namespace.
 using zkp::base::Bytes;
 using zkp::base::ByteView;
 

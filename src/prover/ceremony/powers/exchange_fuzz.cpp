@@ -4,7 +4,7 @@
 #include "prover/ceremony/powers/exchange.h"
 #include "prover/ceremony/powers_sections.h"
 
-using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp::prover;  // NOLINT: The entry point is outside the namespace.
 using ceremony::powers::Form;
 
 // Parses the input as a challenge and as a response. Its points must encode to the same bytes.

@@ -7,7 +7,7 @@
 // Makes a request from the fuzzer's bytes. The catalogue must return an error that names the wrong
 // input, or a shape that can be built. solve() must then return a witness that satisfies the
 // constraints, or report that the statement is false.
-namespace zkp::prover::circuit {
+namespace zkp::prover::circuit::catalogue_fuzz {
 namespace {
 
 constexpr std::size_t kMaxConstraints = 2000;  // Skipping larger systems keeps the runs short.
@@ -111,13 +111,13 @@ void check(std::string_view circuit_type, const Inputs& inputs) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::circuit
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  namespace circuit = zkp::prover::circuit;
-  circuit::Source source({data, size});
-  const auto entries = circuit::catalogue();
-  const circuit::CatalogueEntry& entry = entries[source.byte() % entries.size()];
-  circuit::check(entry.name, circuit::inputs_from(source, entry));
+  Source source({data, size});
+  const auto entries = catalogue();
+  const CatalogueEntry& entry = entries[source.byte() % entries.size()];
+  check(entry.name, inputs_from(source, entry));
   return 0;
 }
+
+}  // namespace zkp::prover::circuit::catalogue_fuzz

@@ -4,6 +4,7 @@
 #include "prover/curve/bucket_adder.h"
 #include "prover/curve/subgroup.h"
 #include "prover/parallel/loops.h"
+#include "prover/parallel/per_thread.h"
 
 // This file implements all_in_subgroup() of curve/subgroup.h for BLS12-381.
 //
@@ -19,7 +20,7 @@ namespace {
 // at most four levels.
 constexpr std::size_t kLevelBits = 132;
 // The first level takes this many points at once, which limits its memory.
-constexpr std::size_t kMaxPoints = std::size_t{1} << 16;
+constexpr std::size_t kMaxPointsAtOnce = std::size_t{1} << 16;
 // is_in_subgroup() takes about as long as this many additions in a batch.
 constexpr std::size_t kSingleCost = 200;
 
@@ -60,7 +61,7 @@ void fill_round(std::span<const AffinePoint<Params>> points, std::span<const std
     entries[--start[bucket_of(i)]] = i | draws[i] % 2U * kNegative;
   // An eighth of the buckets at a time needs less memory, and still makes large batches.
   const std::size_t step =
-      points.size() > kMaxPoints / 8 ? (buckets.size() + 7) / 8 : buckets.size();
+      points.size() > kMaxPointsAtOnce / 8 ? (buckets.size() + 7) / 8 : buckets.size();
   for (std::size_t first = 0; first < buckets.size(); first += step) {
     adder.add_entries(std::span(start).subspan(first, step + 1), entries, points,
                       buckets.subspan(first, step), true);
@@ -70,8 +71,8 @@ void fill_round(std::span<const AffinePoint<Params>> points, std::span<const std
 template <class Params>
 bool are_all_in_subgroup(std::span<const AffinePoint<Params>> points, base::Random& random,
                          parallel::PerThread<BucketAdder<Params>>& adders) {
-  for (; points.size() > kMaxPoints; points = points.subspan(kMaxPoints)) {
-    if (!are_all_in_subgroup(points.first(kMaxPoints), random, adders)) return false;
+  for (; points.size() > kMaxPointsAtOnce; points = points.subspan(kMaxPointsAtOnce)) {
+    if (!are_all_in_subgroup(points.first(kMaxPointsAtOnce), random, adders)) return false;
   }
   const Rounds rounds = plan_check(points.size()).rounds;
   if (rounds.bits == 0) {

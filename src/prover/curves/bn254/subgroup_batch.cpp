@@ -12,8 +12,8 @@ namespace {
 // G2 has an order of at least 10069, and at most one of the 2^13 possible weights cancels it.
 bool are_all_in_g2(std::span<const G2Affine> points, base::Random& random,
                    const backend::Kernels& kernels) {
-  constexpr std::size_t kFewPoints = 64;
-  if (points.size() < kFewPoints) {
+  constexpr std::size_t kMinBatch = 64;
+  if (points.size() < kMinBatch) {
     return std::ranges::all_of(points, [](const G2Affine& point) { return is_in_subgroup(point); });
   }
   constexpr std::size_t kRounds = 10;

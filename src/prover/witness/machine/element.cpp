@@ -87,10 +87,10 @@ void set_product(Element& result, const Element& a, const Element& b) {
     const Element product = bit.value == 0 ? Element{} : other;
     result = product;
   } else if (prefers_montgomery(a) || prefers_montgomery(b)) {
-    set_montgomery(result, montgomery_of(a) * montgomery_of(b));
+    set_montgomery(result, inline_product(montgomery_of(a), montgomery_of(b)));
   } else {
     // With one factor in each form, Montgomery's multiplication gives the standard form.
-    set_standard(result, (montgomery_of(a) * Fr{standard_of(b)}).limb);
+    set_standard(result, inline_product(montgomery_of(a), Fr{standard_of(b)}).limb);
   }
 }
 

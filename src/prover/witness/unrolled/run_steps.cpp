@@ -94,7 +94,7 @@ std::optional<circuit::Witness> run(const Steps& program, std::span<const Uint25
         wide[step.to] = (fr(a) - fr(b)).limb;
         break;
       case StepKind::wide_multiply:
-        wide[step.to] = (fr(a) * fr(b)).limb;
+        wide[step.to] = inline_product(fr(a), fr(b)).limb;
         break;
       case StepKind::wide_invert:
         wide[step.to] = fr(a).inverse().limb;

@@ -70,10 +70,9 @@ base::Status check_key_policy(const prover::CheckedKey& key, bool allow_insecure
                           key.public_signal_count, statement::kMaxPublicSignals);
   }
   if (problem.empty()) return {};
-  return in_member("/zkey", {.code = ErrorCode::invalid_argument,
-                             .message = std::move(problem),
-                             .reason = is_unsafe ? base::Reason::unsafe_key : base::Reason::none,
-                             .subject = base::Subject::zkey});
+  return in_member(
+      "/zkey", {ErrorCode::invalid_argument, problem,
+                is_unsafe ? base::Reason::unsafe_key : base::Reason::none, base::Subject::zkey});
 }
 
 // REQUIRES: the upload has a .wasm and a .zkey.

@@ -98,9 +98,8 @@ base::Status in_part(std::string_view name, base::Status status) {
 
 // Hides the details of a disk error: clients cannot repair it, and should not see local paths.
 Error hide_disk_error(const Error& error) {
-  return {.code = ErrorCode::unavailable,
-          .message = error.message,
-          .for_clients = "the gateway cannot store the files; its disk may be full"};
+  return base::Error{ErrorCode::unavailable, error.message}.with_text_for_clients(
+      "the gateway cannot store the files; its disk may be full");
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 #include "base/random.h"
 #include "prover/systems/groth16/ceremony/bellman.h"
 
-using namespace zkp;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp;  // NOLINT: The entry point is outside the namespace.
 
 // Contributes to any parameters in bellman's format. The result must parse again.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -2,7 +2,7 @@
 #include "prover/ceremony/powers_contributions.h"
 #include "prover/systems/groth16/ceremony/key_contributions.h"
 
-using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp::prover;  // NOLINT: The entry point is outside the namespace.
 
 // Parses the contributions of any .zkey or .ptau.
 namespace {

@@ -5,7 +5,7 @@
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/test_circuits.h"
 
-using namespace zkp;          // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp;          // NOLINT: The entry point is outside the namespace.
 using namespace zkp::prover;  // NOLINT
 
 // Sets up a key for a small circuit from any .ptau. If that succeeds, the .zkey must parse.

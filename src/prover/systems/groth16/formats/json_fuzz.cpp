@@ -1,7 +1,7 @@
 #include "base/assert.h"
 #include "prover/systems/groth16/formats/json.h"
 
-using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp::prover;  // NOLINT: The entry point is outside the namespace.
 
 // Parses any JSON as a Groth16 proof, public signals and key, which must survive a round trip.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

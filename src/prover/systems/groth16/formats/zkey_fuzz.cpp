@@ -3,7 +3,7 @@
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/formats/zkey.h"
 
-using namespace zkp::prover;  // NOLINT: The entry point cannot be in a namespace.
+using namespace zkp::prover;  // NOLINT: The entry point is outside the namespace.
 
 // Parses any Groth16 .zkey. All readers must agree, and the key must survive a round trip.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
