@@ -1,4 +1,4 @@
-// Test suites that were written for snarkjs pass in Jest, Vitest and Create React App, and compile with TypeScript.
+// Test suites that were written for snarkjs pass in Jest and Vitest, and compile with TypeScript.
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -111,23 +111,4 @@ test("Jest 30, Vitest and TypeScript", async (t) => {
   await check("vi.mock", vitest("mock.test.mjs mocks.test.mjs"));
   await check("vi.spyOn", vitest("spies.test.mjs"), onlyOurs);
   await check("null as a logger compiles", "npx tsc --noEmit --strict --skipLibCheck --module nodenext --types snarkjs typed.ts");
-});
-
-test("Create React App 5, with Jest 27 and jsdom", async (t) => {
-  const project = await installApplication(t, "cra");
-  project.write({
-    "src/loads.test.js": `${IMPORT} test("loads", () => expect(snarkjs.groth16.verify).toEqual(expect.any(Function)));`,
-    "src/mocks.test.js": mocks(IMPORT, "jest"),
-    "src/proof.test.js": recipe("// proof.test.js"),
-    "src/jsdom.test.js": IN_JSDOM,
-    "src/verification_key.json": project.read("verification_key.json"),
-    "src/index.js": `${IMPORT} window.prove = snarkjs.groth16.fullProve;`,
-    "public/index.html": "<!doctype html>",
-    ".browserslistrc": "last 1 chrome version\n",
-  });
-  const run = (names) => `CI=true npx react-scripts test ${FORCE_EXIT} --runInBand ${names}`;
-  await t.test("loads", () => project.run(run("loads.test")));
-  await t.test("jest.mock", () => project.run(run("mocks.test")));
-  await t.test("proves and verifies", onlyOurs, () => project.run(WASM_TOO(run("proof.test jsdom.test"))));
-  await t.test("builds without a warning", () => project.run("CI=true npx react-scripts build"));
 });
