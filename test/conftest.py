@@ -2,20 +2,26 @@
 
 import contextlib
 import itertools
+import os
 import re
 import signal
 import threading
 
 import pytest
-from harness import TOP, Cluster
+from harness import TOP, Cluster, PortTaken
 
 
 @contextlib.contextmanager
 def cluster_for(request, suffix="", **options):
     """If a test fails meanwhile, the cluster's logs are kept in build/ci/cluster-logs."""
-    options.setdefault("default_ports", bool(request.node.get_closest_marker("default_ports")))
+    if request.node.get_closest_marker("stored_ports"):
+        options.setdefault("ports", "stored")
     failures = request.session.testsfailed
-    with Cluster(**options) as cluster:
+    try:
+        cluster = Cluster(**options)
+    except PortTaken as reason:
+        (pytest.fail if os.environ.get("CI") else pytest.skip)(str(reason))
+    with cluster:
         yield cluster
         if request.session.testsfailed > failures:
             logs = TOP / "build/ci/cluster-logs" / (re.sub(r"\W+", "-", request.node.nodeid)[:200] + suffix)
@@ -58,5 +64,8 @@ def pytest_terminal_summary(terminalreporter):
     skipped = reports.get("skipped", [])
     for report in skipped:
         terminalreporter.line(f"SKIPPED: {report.nodeid}: {report.longrepr[2].removeprefix('Skipped: ')}")
+    for report in reports.get("passed", []):
+        for name, value in report.user_properties:  # from the fixture record_property
+            terminalreporter.line(f"MEASURED: {name}: {value}")
     tests = {report.nodeid for outcome in ("passed", "failed", "error", "skipped") for report in reports.get(outcome, [])}
     terminalreporter.line(f"{len(tests)} tests ran, {len(skipped)} of them skipped")

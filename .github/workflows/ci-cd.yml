@@ -13,8 +13,7 @@ concurrency:
   group: ci-cd-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
-# Options of containers. --init: ended nodes of a cluster must be reaped. --shm-size: for Chromium and PostgreSQL.
-# --privileged: tests read the memory of other processes, and boot a systemd in namespaces of its own.
+# suite.yml explains the options of the containers.
 jobs:
   # As a new user: nothing is installed or cached. Without git, the checkout is an archive.
   readme:
@@ -28,113 +27,35 @@ jobs:
       options: --init --shm-size 1g --privileged
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - run: scripts/run --once
       - run: scripts/test
 
   quality:
-    runs-on: ubuntu-24.04
-    container: debian:bookworm
-    timeout-minutes: 60
-    steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - uses: ./.github/actions/prepare
-        with: {groups: test quality, cache: quality}
-      - run: scripts/ci quality
+    uses: ./.github/workflows/suite.yml
+    with: {suite: linters}
 
-  # A machine for each build.
   unit:
-    name: unit (${{ matrix.name }})
-    runs-on: ubuntu-24.04
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - name: release
-            groups: dashboard projects wasm browsers
-            run: >-
-              scripts/ci unit release && scripts/ci build release benchmarks && scripts/ci noble &&
-              scripts/ci clients && scripts/ci browsers &&
-              scripts/ci clients systems && scripts/ci dashboard && scripts/ci guides && scripts/ci chains
-          - name: cluster
-            groups: deployments operations
-            run: >-
-              scripts/ci circuits && scripts/ci operations && scripts/ci isolation &&
-              scripts/ci deployments && scripts/ci storage &&
-              scripts/ci monitoring && scripts/ci upgrade
-          - name: library
-            groups: library projects wasm
-            run: >-
-              scripts/ci library && scripts/ci library git && scripts/ci frameworks &&
-              for part in quick managers libraries hardhat versions git; do scripts/ci projects "$part"; done
-          - name: languages
-            groups: languages wasm
-            run: scripts/ci languages git
-          - name: asan
-            groups: sanitizers
-            run: scripts/ci unit dev && scripts/ci noble dev && scripts/ci requests
-          - name: fuzz
-            groups: sanitizers
-            run: scripts/ci fuzz
-          - name: coverage
-            groups: sanitizers bounds
-            run: mkdir -p build/ci && scripts/ci unit coverage | tee build/ci/unit-coverage.log && scripts/ci bounds
-          - name: tsan
-            groups: sanitizers quality
-            run: scripts/ci unit tsan && scripts/ci gates
-          - name: packages
-            groups: package deployments arm64 wasm
-            run: scripts/ci arm64 && scripts/ci release
-    container:
-      image: debian:bookworm
-      options: --init --shm-size 1g --privileged
-    timeout-minutes: 90
+        suite: [basic, asan, quick, coverage]
+    uses: ./.github/workflows/suite.yml
+    with:
+      suite: ${{ matrix.suite }}
+
+  codecov:
+    needs: unit
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-        with: {fetch-depth: 0}
-      - uses: ./.github/actions/prepare
-        with:
-          groups: test ${{ matrix.groups }}
-          cache: ${{ matrix.name }}
-      - run: |
-          micromamba create --yes --prefix /opt/languages --override-channels --channel conda-forge go=1.26 rust=1.95
-          echo /opt/languages/bin >>"$GITHUB_PATH"
-          echo CC=gcc >>"$GITHUB_ENV"
-          echo CGO_ENABLED=1 >>"$GITHUB_ENV"
-        if: matrix.name == 'languages'
-      - run: ${{ matrix.run }}
-        shell: bash  # with pipefail
-      - uses: codecov/codecov-action@b9fd7d16f6d7d1b5d2bec1a2887e65ceed900238  # v4.6.0
-        if: matrix.name == 'coverage'
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
+        with: {name: logs-coverage, path: build/ci}
+      - uses: codecov/codecov-action@671740ac38dd9b0130fbe1cec585b89eea48d3de  # v5.5.2
         with:
           files: build/ci/coverage.xml
           token: ${{ secrets.CODECOV_TOKEN }}
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02  # v4.6.2
-        if: always()
-        with:
-          name: logs-${{ matrix.name }}
-          path: build/ci
-
-  # Real pods need root on a whole machine, so this job has no container.
-  kubernetes:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 150
-    steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-        with: {fetch-depth: 0}
-      - uses: ./.github/actions/prepare
-        with: {groups: test deployments kubernetes, cache: kubernetes}
-      - run: sudo env "PATH=$PATH" "HOME=$HOME" scripts/ci kubernetes
-      # The runner's user saves the cache and the logs.
-      - run: mkdir -p ~/.cache/ccache build/ci && sudo chown -R "$USER" ~/.cache/ccache build/ci
-        if: always()
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02  # v4.6.2
-        if: always()
-        with:
-          name: logs-kubernetes
-          path: build/ci
 
   # The README shows the files of the branch `badges`.
   badges:
@@ -145,8 +66,8 @@ jobs:
       contents: write
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         continue-on-error: ${{ needs.unit.result != 'success' }}
         with: {name: logs-coverage, path: build/ci}
       - run: |
@@ -158,38 +79,48 @@ jobs:
   images:
     needs: [quality, unit]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
     steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - uses: ./.github/actions/prepare
         with: {groups: package wasm, cache: wasm}
       - run: docs/site/add-prover --only-files
+        timeout-minutes: 60
       # No run uses the layers of an earlier week, so security updates reach the images.
       - run: echo "WEEK=$(date +%G-%V)" >>"$GITHUB_ENV"
-      - uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830  # v4.3.0
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae  # v5.0.5
         with:
           path: build/image-cache/layers
           key: layers-${{ env.WEEK }}-${{ hashFiles('deployments/docker/*', 'scripts/setup', 'scripts/packages.txt') }}
-      - uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830  # v4.3.0
+      - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae  # v5.0.5
         with:
           path: build/image-cache/ccache
-          key: ccache-images-${{ github.sha }}
+          key: ccache-images-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: ccache-images-
       - run: docker buildx create --use
       - run: scripts/ci images --cache build/image-cache --save build/images.tar
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02  # v4.6.2
+        timeout-minutes: 60
+      - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae  # v5.0.5
+        if: always()
+        with:
+          path: build/image-cache/ccache
+          key: ccache-images-${{ github.run_id }}-${{ github.run_attempt }}
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with:
           name: images
           path: build/images.tar
           retention-days: 1
+      - uses: ./.github/actions/finish
+        if: always()
+        with:
+          logs: logs-images
 
   integration:
     needs: images
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
       - run: sudo apt-get update && sudo apt-get install -y python3-pytest python3-pytest-timeout python3-pytest-xdist
@@ -200,8 +131,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
       - run: npm ci --prefix test/interop
@@ -213,8 +144,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
       - run: sudo apt-get update && sudo apt-get install -y python3-pytest python3-pytest-timeout python3-pytest-xdist
@@ -226,14 +157,13 @@ jobs:
     container:
       image: debian:bookworm
       options: --init --shm-size 1g --privileged
-    timeout-minutes: 90
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git zstd
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
         with: {fetch-depth: 0}
       - uses: ./.github/actions/prepare
         with: {groups: test, cache: performance}
-      - uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830  # v4.3.0
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae  # v5.0.5
         with:
           path: build/ci/trend.jsonl
           key: trend-${{ github.sha }}
@@ -242,17 +172,16 @@ jobs:
       - run: |
           git cat-file -e "$BASE^{commit}" || BASE=
           scripts/ci performance ${BASE:+--against "$BASE"}
+        timeout-minutes: 90
         env:
           BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
-      - run: scripts/ci chaos
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02  # v4.6.2
+      - uses: ./.github/actions/finish
         if: always()
         with:
-          name: performance
-          path: build/ci
+          logs: logs-performance
 
   deploy:
-    needs: [performance, kubernetes]
+    needs: performance
     if: github.event_name == 'push' && github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04
     environment: staging
@@ -263,8 +192,8 @@ jobs:
     outputs:
       deployed: ${{ steps.deploy.outputs.deployed }}
     steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
       - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c  # v6.2.3
@@ -285,11 +214,11 @@ jobs:
           ZKP_NAMESPACE: ${{ vars.ZKP_NAMESPACE }}
 
   notify:
-    needs: [readme, quality, unit, kubernetes, badges, images, integration, e2e, failover, performance, deploy]
+    needs: [readme, quality, unit, codecov, badges, images, integration, e2e, failover, performance, deploy]
     if: failure() || needs.deploy.outputs.deployed == 'true'
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - run: scripts/notify "$GITHUB_REF_NAME:" "$OUTCOME" "$RUN"
         env:
           OUTCOME: ${{ contains(needs.*.result, 'failure') && 'CI-CD failed' || 'deployed to staging' }}

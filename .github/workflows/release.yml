@@ -14,18 +14,22 @@ jobs:
     container:
       image: debian:bookworm
       options: --init --privileged  # the Debian packages are installed on a machine of their own
-    timeout-minutes: 90
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git zstd
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - uses: ./.github/actions/prepare
         with: {groups: test package deployments arm64 wasm, cache: packages}
-      - run: scripts/ci release "$GITHUB_REF_NAME"
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02  # v4.6.2
+      - run: scripts/ci images release "$GITHUB_REF_NAME"
+        timeout-minutes: 120
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with:
           name: packages
           path: build/packages
           retention-days: 1
+      - uses: ./.github/actions/finish
+        if: always()
+        with:
+          logs: logs-packages
 
   publish:
     needs: packages
@@ -36,12 +40,12 @@ jobs:
       id-token: write  # for trusted publishing on npm, and for the login to AWS
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262  # v4.4.0
-      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093  # v4.3.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: packages, path: build/packages}
-      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020  # v4.4.0
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
         with: {node-version: ^24.5}  # trusted publishing needs npm 11.5.1
-      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462  # v2.0.7
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476  # v3.0.0
         with: {init-shell: none}
       # Without a cache, so that the images get today's security updates.
       - run: scripts/setup package wasm && docs/site/add-prover --only-files && scripts/ci images
@@ -51,7 +55,7 @@ jobs:
         with:
           role-to-assume: ${{ vars.ZKP_AWS_ROLE }}
           aws-region: ${{ vars.ZKP_AWS_REGION }}
-      - run: scripts/ci publish "$GITHUB_REF_NAME"
+      - run: scripts/ci deploy publish "$GITHUB_REF_NAME"
         env:
           GH_TOKEN: ${{ github.token }}
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}

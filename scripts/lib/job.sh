@@ -1,9 +1,10 @@
 # shellcheck shell=bash
 # What the jobs of scripts/jobs share. Sourced: sets $top and $logs, and stands in $top.
-top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 cd "$top" || exit 1
 logs=$top/build/ci
 mkdir -p "$logs"
+source scripts/lib/conda.sh
 
 say() { printf '%s %s\n' "$(date +%H:%M:%S)" "$*"; }
 
@@ -72,7 +73,7 @@ build_for_user() (
   local tests=OFF
   if has_tests release && [[ -e build/release/build.ninja ]]; then tests=ON; fi
   quietly configure-release cmake --preset release "-DZKP_TESTS=$tests" || exit
-  cmake --build --preset release --target "$@"
+  NINJA_STATUS='[%f/%t] ' cmake --build --preset release --target "$@" | scripts/lib/progress
 ) 9>build/release.lock
 
 # Builds the WebAssembly modules in build/wasm, unless ZKP_WASM_DIR names a folder that has them.
@@ -127,7 +128,7 @@ sources() { git ls-files --cached --others --exclude-standard "$@"; }
 run_pytest() {
   local name=$1 status=0
   quietly "$name" "${PYTEST_LAUNCHER:-env}" /usr/bin/python3 -B -m pytest "${@:2}" || status=$?
-  grep '^SKIPPED: ' "$logs/$name.log" || true
+  grep -E '^(SKIPPED|MEASURED): ' "$logs/$name.log" || true
   say "$name: $(grep -E '^[0-9]+ tests ran' "$logs/$name.log")"
   return "$status"
 }
@@ -139,17 +140,3 @@ run_checks() {
   say "$1: $(node_test_counts "$1")"
   [[ $(node_test_counts "$1") != '0 tests ran'* ]]
 }
-
-source scripts/lib/temporary_cluster.sh
-
-# on_cluster LOG COMMAND...: the command gets a folder and free ports for scripts/cluster. The last line of its log is the outcome.
-on_cluster() (
-  local log=$1
-  shift
-  reserve_free_ports && temporary_cluster || exit
-  if ! (ZKP_BIN_DIR=$top/build/release/bin quietly "$log" "$@"); then
-    cp -r "$ZKP_CLUSTER_DIR/logs" "$logs/$log-logs-$$"
-    exit 1
-  fi
-  say "$log: $(tail -n 1 "$logs/$log.log")"
-)

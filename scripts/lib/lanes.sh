@@ -9,15 +9,17 @@ passed=$(mktemp -d) || exit
 trap 'rm -r "$passed"' EXIT
 trap 'jobs -p | xargs -r kill 2>/dev/null; exit 130' INT TERM
 
-# job NAME [ARGUMENT ...]: what it prints is also kept for the summary.
+note_failure() { failed=1 && echo "FAILED: $*" >>"$summaries/$BASHPID.log"; }
+
+# job NAME [ARGUMENT ...]: what it prints is also kept for the summary. A job that cannot run fails, unless $may_skip is true.
 job() {
   local status summary=$summaries/$BASHPID.log
   scripts/ci "$@" 2>&1 | tee -a "$summary"
   status=${PIPESTATUS[0]}
   case $status in
     0) ;;
-    77) echo "DID NOT RUN: $*" >>"$summary" ;;
-    *) failed=1 && echo "FAILED: $*" >>"$summary" ;;
+    77) echo "DID NOT RUN: $*" >>"$summary" && { ${may_skip:-false} || note_failure "$*"; } ;;
+    *) note_failure "$*" ;;
   esac
   return "$status"
 }

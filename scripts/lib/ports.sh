@@ -1,11 +1,12 @@
 # shellcheck shell=bash
-# The ports of a cluster of scripts/cluster, and how tests reserve them. ZKP_CLUSTER_PORT is the port of the HTTP API, and all
-# other ports follow from it.
+# The ports of a cluster of scripts/cluster. ZKP_CLUSTER_PORT is the port of the HTTP API, and all
+# other ports follow from it. With ZKP_CLUSTER_DEFAULT_COORDINATORS, the coordinators have their default ports all the same.
 default_port=8080
 
 # port_of NODE [http|grpc|raft]: fails if the node has no such port.
 port_of() {
   local first=$ZKP_CLUSTER_PORT number=${1##*-}
+  if [[ $1 == coordinator-* && -n ${ZKP_CLUSTER_DEFAULT_COORDINATORS:-} ]]; then first=$default_port; fi
   local raft=$((first + 13)) grpc=$((first + 16)) s3=$((first + 92)) max_workers=70
   if ((first == default_port)); then raft=7000 grpc=9090 s3=8333 max_workers=9999; fi
   case $1/${2:-http} in
@@ -46,38 +47,4 @@ taken_port() {
     if [[ $sockets == *":$hexadecimal "* ]]; then echo "$port" && return; fi
   done
   return 1
-}
-
-# A reservation is a lock on a folder in /tmp, which all users and checkouts share. It lasts until this shell, and all
-# processes that it starts afterwards, have ended.
-lock_ports() { # NAME FLOCK'S OPTIONS
-  (umask 022 && mkdir -p "/tmp/zkp-ports.$1") || return
-  exec {ports_lock}<"/tmp/zkp-ports.$1"
-  flock "${@:2}" "$ports_lock" || { exec {ports_lock}<&- && return 1; }
-}
-
-# Exports ZKP_CLUSTER_PORT with 100 ports that nobody else has. They are below those that Linux gives to outgoing connections.
-reserve_free_ports() {
-  local first
-  for ((first = 10000; first < 20000; first += 100)); do
-    lock_ports "$first" --nonblock || continue
-    # shellcheck disable=SC2046 # one word for each port
-    if ! taken_port $(seq "$first" $((first + 99))) >/dev/null; then export ZKP_CLUSTER_PORT=$first && return; fi
-    exec {ports_lock}<&-
-  done
-  echo "there are no 100 free ports in a row between 10000 and 20000" >&2
-  return 1
-}
-
-# Waits until no other test in this network namespace uses the default ports. A test that has them must not ask again.
-reserve_default_ports() {
-  local port
-  export ZKP_CLUSTER_PORT=$default_port
-  lock_ports "default.$(stat -Lc %i /proc/self/ns/net)" --wait 3600 ||
-    { echo "another test has used the default ports for an hour" >&2 && return 1; }
-  # shellcheck disable=SC2046 # one word for each port
-  if port=$(taken_port $(ports_of listener coordinator-{1,2,3} worker-{1,2})); then
-    echo "this test needs the port $port; end what listens there, such as scripts/run, scripts/cluster or 'zkp dev'" >&2
-    return 1
-  fi
 }

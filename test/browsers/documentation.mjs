@@ -1,21 +1,15 @@
 // The example of the documentation, as `zkp dev` serves it after docs/site/add-prover.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 
+import { startDev } from "../harness/network.mjs";
 import { assertSnarkjsAccepts, project, startSite, top } from "./project.mjs";
 
-async function startDev(test) {
-  const options = ["dev", "--data-dir", join(project, "network"), "--listen", "127.0.0.1:0"];
-  const child = spawn(process.env.ZKP ?? join(top, "build/release/bin/zkp"), options, { stdio: ["ignore", "pipe", "ignore"] });
+async function startNetwork(test) {
+  const { child, url } = await startDev(join(project, "network"));
   test.after(() => child.kill() && once(child, "exit"));
-  for await (const line of createInterface({ input: child.stdout })) {
-    const [url] = /http:\/\/127\.0\.0\.1:\d+/.exec(line) ?? [];
-    if (url) return url;
-  }
-  throw new Error("zkp dev ended before it listened");
+  return url;
 }
 
 // In the page.
@@ -31,7 +25,7 @@ async function submit(factors) {
 
 export async function testDocumentation(test, browser) {
   await test("the example of the documentation proves, under the gateway's policy", async (t) => {
-    const gateway = await startDev(t);
+    const gateway = await startNetwork(t);
     const site = await startSite(t);
     // Passes everything on, and adds the driver to the page.
     site.otherwise = async (request, response) => {

@@ -1,4 +1,4 @@
-// The prover in Chromium and Firefox. `scripts/ci browsers` builds what this needs.
+// The prover in Chromium and Firefox. `scripts/ci clients browsers` builds what this needs.
 //
 //   node test/browsers/run.mjs [--all] [--browser chromium|firefox|webkit] [--only PATTERN]
 import { test } from "node:test";

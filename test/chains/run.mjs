@@ -1,4 +1,4 @@
-// The verifiers of other chains accept what `zkp export` writes, and refuse a changed signal. `scripts/ci chains` installs them.
+// The verifiers of other chains accept what `zkp export` writes, and refuse a changed signal. `scripts/ci interop chains` installs them.
 import { strict as assert } from "node:assert";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

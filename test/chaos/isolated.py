@@ -1,4 +1,4 @@
-"""Faults of the network and of disks. They need the namespaces that `scripts/ci chaos` makes as root."""
+"""Faults of the network and of disks. They need the namespaces that `scripts/ci faults chaos` makes as root."""
 
 import os
 import shutil

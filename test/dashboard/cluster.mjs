@@ -1,16 +1,11 @@
 // The cluster (scripts/cluster) whose dashboard is tested, and a circuit that it does not have from the start.
 import { strict as assert } from "node:assert";
-import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
+import { cluster } from "../harness/network.mjs";
 import { compileCircuit, file, zkpOk } from "../interop/tools.mjs";
 
+export { cluster };
 export const url = `http://${cluster("address", "api-gateway")}`;
-
-export function cluster(...args) {
-  const result = spawnSync("scripts/cluster", args, { encoding: "utf8" });
-  assert.equal(result.status, 0, `scripts/cluster ${args.join(" ")}: ${result.stdout}${result.stderr}`);
-  return result.stdout.trim();
-}
 
 export async function api(method, path, body) {
   const answer = await fetch(url + path, {
@@ -69,10 +64,8 @@ export function registerVote(name) {
   }
 }
 
-// Starts the cluster, gives its API key to all clients, and registers the circuit `vote`.
-export function startCluster() {
-  cluster("up");
-  process.env.ZKP_API_KEY = cluster("key");
+// Gives the cluster the circuit `vote`.
+export function prepareCluster() {
   compileVote();
   registerVote("vote");
 }

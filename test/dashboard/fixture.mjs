@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert";
 import { once } from "node:events";
 import { mkdtempSync } from "node:fs";
 import { test } from "node:test";
-import { startDev } from "../interop/network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { file } from "../interop/tools.mjs";
 import { openPage } from "./browser.mjs";
 

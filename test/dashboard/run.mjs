@@ -1,13 +1,13 @@
 // Uses the dashboard of a new cluster as people do: logs in, submits proofs, looks at tasks, manages API keys, and sees
 // failures. Inspects each page on the way.
 //
-//   scripts/ci dashboard
+//   scripts/ci e2e dashboard
 import { inScratchFolder } from "../interop/tools.mjs";
 import { testAccess } from "./access.mjs";
 import { testAccounts } from "./accounts.mjs";
 import { openBrowser } from "./browser.mjs";
 import { testCircuits } from "./circuits.mjs";
-import { createSession, startCluster } from "./cluster.mjs";
+import { createSession, prepareCluster } from "./cluster.mjs";
 import { testDevelopmentNetwork } from "./development.mjs";
 import { testDocumentation } from "./documentation.mjs";
 import { testFailures } from "./failures.mjs";
@@ -29,7 +29,7 @@ const groups = [
 ];
 
 await inScratchFolder("dashboard", async () => {
-  startCluster();
+  prepareCluster();
   const browser = await openBrowser();
   try {
     const inPage = testsIn(browser, await createSession());

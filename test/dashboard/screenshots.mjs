@@ -1,10 +1,10 @@
 // Writes the pictures of the dashboard for the documentation, from a new cluster that has worked for some minutes.
 //
-//   scripts/ci dashboard --screenshots [MINUTES]
+//   scripts/ci e2e dashboard --screenshots [MINUTES]
 import { setTimeout as wait } from "node:timers/promises";
 import { inScratchFolder } from "../interop/tools.mjs";
 import { desktop, logIn, look, openBrowser, openPage, shows } from "./browser.mjs";
-import { startCluster, submit, url } from "./cluster.mjs";
+import { prepareCluster, submit, url } from "./cluster.mjs";
 
 const minutes = Number(process.argv[2] ?? 10);
 const folder = "docs/images";
@@ -37,7 +37,7 @@ async function picture(page, name, address, selector, text, screen = desktop) {
 }
 
 await inScratchFolder("screenshots", async () => {
-  startCluster();
+  prepareCluster();
   await work();
   const browser = await openBrowser();
   try {

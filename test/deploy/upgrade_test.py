@@ -1,4 +1,4 @@
-"""A cluster of a release's real programs is upgraded to today's under load, and taken back. scripts/jobs/upgrade builds them."""
+"""A cluster of a release's real programs is upgraded to today's under load, and taken back. Its job builds them."""
 
 import itertools
 import json

@@ -55,10 +55,3 @@ def closed_port():
         reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         reservation.bind(("127.0.0.1", 0))
         yield reservation.getsockname()[1]
-
-
-def pytest_terminal_summary(terminalreporter):
-    """Prints what the tests have measured with record_property."""
-    for report in terminalreporter.stats.get("passed", []):
-        for name, value in report.user_properties:
-            terminalreporter.line(f"MEASURED: {name}: {value}")

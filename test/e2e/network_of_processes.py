@@ -4,23 +4,16 @@ import os
 import tempfile
 from pathlib import Path
 
-from harness import TOP, Api, attempt, program, run, wait_until
+from harness import Api, ClusterScript, wait_until
 from running_network import Network
-
-SCRIPT = TOP / "scripts/cluster"
 
 
 class Processes(Network):
     def __init__(self, settings):
         """`settings` is the environment of scripts/cluster, which names the cluster."""
-        self.settings = {"ZKP_CLUSTER_DIR": str(TOP / "build/cluster"), "ZKP_BIN_DIR": str(program("")), **settings}
-        self.folder = Path(self.settings["ZKP_CLUSTER_DIR"]).resolve()
-        self._addresses = {}
-        self._script("up")
-        self.api = Api(self.api_of("api-gateway").url, self._script("key").strip())
-
-    def _script(self, *arguments, **settings):
-        return run(SCRIPT, *arguments, settings={**self.settings, **settings})
+        self._script = ClusterScript(settings)
+        self.settings, self.folder = self._script.settings, self._script.folder.resolve()
+        self.api = self._script.up()
 
     def start(self, *nodes):
         for node in nodes:
@@ -38,7 +31,7 @@ class Processes(Network):
         self._script("heal", coordinator)
 
     def is_running(self, node):
-        return attempt(SCRIPT, "kill", node, "0", settings=self.settings).returncode == 0
+        return self._script.attempt("kill", node, "0").returncode == 0
 
     def pid(self, node):
         return int((self.folder / "pids" / node).read_text())
@@ -47,9 +40,7 @@ class Processes(Network):
         return self._script("logs", node)
 
     def address(self, node, kind="http"):
-        if (node, kind) not in self._addresses:
-            self._addresses[node, kind] = self._script("address", node, kind).strip()
-        return self._addresses[node, kind]
+        return self._script.address(node, kind)
 
     def api_of(self, node):
         return Api(f"http://{self.address(node)}")
@@ -58,7 +49,7 @@ class Processes(Network):
         return self._script("psql", "-AtXc", query).strip()
 
     def zkp(self, *arguments):
-        return attempt(SCRIPT, "zkp", *arguments, settings=self.settings)
+        return self._script.attempt("zkp", *arguments)
 
     def zkp_as_stranger(self, *arguments):
         with tempfile.TemporaryDirectory() as certificates:

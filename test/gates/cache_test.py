@@ -17,7 +17,7 @@ def compiled(log):
 
 
 def test_another_checkout_compiles_nothing_but_its_own_path(copy, tmp_path):
-    target = ["build", "release", "base_os_test"]
+    target = ["unit", "build", "release", "base_os_test"]
     copy.passes(TOP / "scripts/ci", *target)
     copy.passes("scripts/ci", *target, CCACHE_STATSLOG=tmp_path / "log", LC_MESSAGES="POSIX")
     assert set(compiled(tmp_path / "log")) <= {"source_path.cpp"}

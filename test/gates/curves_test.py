@@ -6,7 +6,7 @@ pytestmark = pytest.mark.timeout(3600)
 
 
 def test_the_second_curve_uses_no_code_of_the_first(copy):
-    copy.passes("scripts/ci", "build", "release", "zkp")
+    copy.passes("scripts/ci", "unit", "build", "release", "zkp")
     objects = list((copy.folder / "build/release/src/CMakeFiles").glob("*_bls12_381.dir/**/*.o"))
     symbols = copy.passes("nm", "--demangle", *objects)
     assert "groth16::bls12_381::Prover::add_msms" in symbols

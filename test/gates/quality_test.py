@@ -47,7 +47,7 @@ def test_the_linters_pass_without_a_fault(copy):
 
 def test_a_weak_symbol_in_a_kernel_is_found(copy):
     check = ["scripts/check-kernel-symbols", "build/release"]
-    copy.passes("scripts/ci", "build", "release", "system_files")
+    copy.passes("scripts/ci", "unit", "build", "release", "system_files")
     copy.passes(*check)
     with copy.planted("src/prover/backend/adx.cpp", "inline int planted(int x) { return x + 1; }\nint (*planted_pointer)(int) = planted;"):
         assert "weak symbols in" in copy.fails(*check)

@@ -6,7 +6,7 @@ pytestmark = pytest.mark.timeout(3600)
 
 
 def releases(part):
-    return ["scripts/ci", "releases", f"test_nothing_is_gone[{part}]"]
+    return ["scripts/ci", "compatibility", "releases", f"test_nothing_is_gone[{part}]"]
 
 
 def test_an_edited_migration(copy):

@@ -32,6 +32,6 @@ FAULTS = {
 def test_the_simulation_finds_that(copy, fault):
     right, wrong, finding = FAULTS[fault]
     with copy.planted(PLACEMENT, wrong, instead_of=right), copy.planted(PLACEMENT, READ_ALL_QUEUES, instead_of=ABILITIES):
-        copy.passes("scripts/ci", "build", "release", "testing_simulation_test")
+        copy.passes("scripts/ci", "unit", "build", "release", "testing_simulation_test")
         report = copy.fails("build/release/bin/testing_simulation_test", "--gtest_filter=*WhateverFails*")
     assert re.search(f"Which is: .*({finding})", report), report

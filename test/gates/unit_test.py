@@ -10,20 +10,20 @@ def unit(preset, module):
     return ["scripts/ci", "unit", preset, "--only", module]
 
 
-@pytest.mark.parametrize(("preset", "module"), [("dev", "prover/formats"), ("tsan", "services/worker"), ("tsan", "prover/engine")])
+@pytest.mark.parametrize(("preset", "module"), [("asan", "prover/formats"), ("tsan", "services/worker"), ("tsan", "prover/engine")])
 def test_it_passes_without_a_fault(copy, preset, module):
     copy.passes(*unit(preset, module))
 
 
 def test_a_failing_test(copy):
     with copy.planted("src/base/json/json_text_test.cpp", "TEST(Planted, Fails) { FAIL(); }"):
-        assert "Planted.Fails" in copy.fails(*unit("dev", "base/json"))
+        assert "Planted.Fails" in copy.fails(*unit("asan", "base/json"))
 
 
 def test_a_signed_overflow(copy):
     fault = "TEST(Planted, Overflows) { volatile int max = 2147483647; EXPECT_NE(max + 1, 0); }"
     with copy.planted("src/base/json/json_text_test.cpp", fault):
-        assert "signed integer overflow" in copy.fails(*unit("dev", "base/json"))
+        assert "signed integer overflow" in copy.fails(*unit("asan", "base/json"))
 
 
 def test_a_heap_overflow_in_a_file_reader(copy):
@@ -31,7 +31,7 @@ def test_a_heap_overflow_in_a_file_reader(copy):
     loop = "  for (std::size_t i = 0; i < count; ++i) {\n"
     fault = "  const volatile std::uint8_t* const end = values.data() + values.size();\n  (void)*end;\n"
     with copy.planted("src/prover/formats/wtns.cpp", fault + loop, instead_of=loop):
-        report = copy.fails(*unit("dev", "prover/formats"))
+        report = copy.fails(*unit("asan", "prover/formats"))
     assert "heap-buffer-overflow" in report
     assert "src/prover/formats/wtns.cpp" in report
 

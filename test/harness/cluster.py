@@ -1,4 +1,4 @@
-"""A cluster of scripts/cluster with a folder and ports of its own."""
+"""Clusters of scripts/cluster."""
 
 import re
 import shutil
@@ -11,25 +11,17 @@ from .commands import ENVIRONMENT, TOP, attempt, program, run
 COORDINATORS = ["coordinator-1", "coordinator-2", "coordinator-3"]
 
 
-class Cluster:
-    """Nothing runs before `up`. The end of a `with`, or of this process, ends all nodes and deletes `scratch`.
+class PortTaken(Exception):
+    """Another program listens on a default port."""
 
-    folder: the cluster's own folder, which is empty at first.
-    scratch: a folder for the test's files, which PostgreSQL's user can reach.
-    settings: the environment of scripts/cluster, and so of the nodes that start from now on.
-    """
 
-    def __init__(self, tree=TOP, settings=None, default_ports=False):
-        """`tree` has the script and the programs. The scripts and the stored data of releases 1 to 3 need `default_ports`."""
-        self._keeper = subprocess.Popen(
-            [Path(__file__).with_name("keeper"), "default" if default_ports else "free"],
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=ENVIRONMENT, text=True, start_new_session=True,
-        )  # fmt: skip
-        port, _, folder = self._keeper.stdout.readline().strip().partition(" ")
-        assert folder, "the cluster got no ports; the reason is on stderr"
-        self.tree, self.folder, self.scratch = tree, Path(folder), Path(folder).parent
-        self.settings = {"ZKP_CLUSTER_DIR": folder, "ZKP_CLUSTER_PORT": port, "ZKP_BIN_DIR": str(program("", tree)), **(settings or {})}
-        self.database = f"host='{folder}/postgres' dbname=zkp_network user=zkp_user"
+class ClusterScript:
+    """Runs the scripts/cluster of `tree`. `settings` is its environment, and so that of the nodes that start from now on."""
+
+    def __init__(self, settings, tree=TOP):
+        self.settings = {"ZKP_CLUSTER_DIR": str(tree / "build/cluster"), "ZKP_BIN_DIR": str(program("", tree)), **settings}
+        self.tree, self.folder = tree, Path(self.settings["ZKP_CLUSTER_DIR"]).absolute()
+        self.database = f"host='{self.folder}/postgres' dbname=zkp_network user=zkp_user"
         self._addresses = {}
 
     def __call__(self, *arguments, **settings):
@@ -68,6 +60,39 @@ class Cluster:
         text = run("pg_dump", *options, f"{self.database} {session}")
         return re.sub(r"(?m)^(--|\\(un)?restrict ).*\n", "", text)
 
+    def drive(self, *command):
+        """Runs a program that tests the cluster, for as long as it takes, and returns its output."""
+        settings = {**ENVIRONMENT, **self.settings, "ZKP": str(program("zkp")), "ZKP_API_KEY": self.api().key}
+        done = subprocess.run(command, cwd=TOP, env=settings, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+        print(done.stdout)
+        assert done.returncode == 0, f"{command} failed"
+        return done.stdout
+
+
+class Cluster(ClusterScript):
+    """Nothing runs before `up`. The end of a `with`, or of this process, ends all nodes and deletes `scratch`.
+
+    folder: the cluster's own folder, which has no data at first.
+    scratch: a folder for the test's files, which PostgreSQL's user can reach.
+    """
+
+    def __init__(self, tree=TOP, settings=None, ports="free"):
+        """With the ports "default", the API is at 8080, as in the guides. With "stored", only the coordinators have their default
+        ports, which the recorded logs of Raft contain."""
+        self._keeper = subprocess.Popen(
+            [Path(__file__).with_name("keeper"), ports],
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=ENVIRONMENT, text=True, start_new_session=True,
+        )  # fmt: skip
+        port, _, folder = self._keeper.stdout.readline().strip().partition(" ")
+        if not folder:
+            reason = self._keeper.communicate()[1].strip()
+            raise PortTaken(reason) if self._keeper.returncode == 77 else RuntimeError(reason)
+        own = {"ZKP_CLUSTER_DIR": folder, "ZKP_CLUSTER_PORT": port}
+        if ports == "stored":
+            own["ZKP_CLUSTER_DEFAULT_COORDINATORS"] = "true"
+        super().__init__(own | (settings or {}), tree)
+        self.scratch = self.folder.parent
+
     def copy_logs(self, target):
         """Those of the nodes, and the files *.log in `scratch`."""
         shutil.rmtree(target, ignore_errors=True)
@@ -79,6 +104,5 @@ class Cluster:
         return self
 
     def __exit__(self, *_):
-        self._keeper.stdin.close()
-        self._keeper.stdout.close()
-        assert self._keeper.wait() == 0, f"the cluster in {self.folder} was not cleaned up"
+        errors = self._keeper.communicate()[1]
+        assert self._keeper.returncode == 0, f"the cluster in {self.folder} was not cleaned up: {errors}"

@@ -18,8 +18,8 @@ for folder in sorted(Path("/usr/lib/postgresql").glob("*/bin")):
     ENVIRONMENT["PATH"] = f"{folder}:{ENVIRONMENT['PATH']}"
 
 
-def program(name, tree=TOP):
-    return tree / "build/release/bin" / name
+def program(name, tree=TOP, preset="release"):
+    return tree / "build" / preset / "bin" / name
 
 
 def attempt(*command, settings=None, **options):

@@ -35,6 +35,8 @@ def test_a_cluster_is_cleaned_up(tmp_path, end):
     name = f"hanging_{tmp_path.stat().st_ino}"
     (tmp_path / f"{name}.py").write_text(HANGING_TEST)
     command = ["env", "--default-signal=INT", sys.executable, "-B", "-m", "pytest", "-p", "conftest", "--timeout=600", "--capture=no"]
+    # Otherwise pytest's root folder would be one that also contains the checkout, if there is one.
+    command += ["--rootdir", tmp_path, "-p", "no:cacheprovider"]
     with Service(tmp_path / "log", *command, tmp_path / f"{name}.py", settings={"PYTHONPATH": str(TOP / "test")}) as inner:
         started = inner.says(r"started (\S+) (\d+)\n")
         assert started, inner.log.read_text()
@@ -53,6 +55,12 @@ def test_clusters_that_are_made_at_once_get_different_ports(make_cluster):
     with ThreadPoolExecutor(8) as pool:
         clusters = list(pool.map(lambda _: make_cluster(), range(8)))
     assert len({cluster.port("api-gateway") for cluster in clusters}) == 8
+
+
+def test_stored_data_needs_only_the_ports_of_its_coordinators(cluster):
+    cluster.settings["ZKP_CLUSTER_DEFAULT_COORDINATORS"] = "true"
+    assert [cluster.port("coordinator-2", kind) for kind in ("raft", "grpc", "http")] == [7001, 9091, 8091]
+    assert min(cluster.port(node) for node in ("api-gateway", "worker-1", "s3")) >= 10000
 
 
 def test_ports_on_which_a_program_listens_are_left_out():

@@ -38,6 +38,6 @@ class Service:
         self.process.wait()
 
 
-def dev(folder, *arguments, tree=TOP, settings=None):
-    command = [program("zkp", tree), "dev", "--data-dir", folder, "--listen", "127.0.0.1:0", "--slots", "2"]
+def dev(folder, *arguments, tree=TOP, preset="release", settings=None):
+    command = [program("zkp", tree, preset), "dev", "--data-dir", folder, "--listen", "127.0.0.1:0", "--slots", "2"]
     return Service(folder.with_suffix(".log"), *command, *arguments, settings=settings)

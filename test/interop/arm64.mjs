@@ -1,6 +1,6 @@
 // The part of run.mjs that depends on the CPU: files, witnesses, keys and proofs of `zkp` for ARM64, checked by snarkjs.
 //
-//   ZKP=PROGRAM node test/interop/arm64.mjs     PROGRAM runs it in QEMU; `scripts/ci arm64` writes it
+//   ZKP=PROGRAM node test/interop/arm64.mjs     PROGRAM runs it in QEMU; `scripts/ci unit arm64` writes it
 import { strict as assert } from "node:assert";
 import { join } from "node:path";
 import * as snarkjs from "snarkjs";

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { extname } from "node:path";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { file } from "./tools.mjs";
 
 const types = { ".html": "text/html", ".js": "text/javascript" };

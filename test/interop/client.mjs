@@ -13,7 +13,7 @@ import * as snarkjs from "snarkjs";
 import { hasBrowser, withWebsite } from "./browser.mjs";
 import { checkLikeSnarkjs } from "./like_snarkjs.mjs";
 import { removeWasm, scriptsForPages } from "./like_snarkjs/places.mjs";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { check, circuitPath, compileCircuit, file, here, skip, zkpOk, zkpProgram } from "./tools.mjs";
 
 const require = createRequire(import.meta.url);

@@ -12,6 +12,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as wait } from "node:timers/promises";
 import * as snarkjs from "snarkjs";
+import { cluster, clusterWith } from "../harness/network.mjs";
 import { writeChain, writeChainProgram } from "./chain.mjs";
 import { circuits, inputsOf } from "./circuits.mjs";
 import { circuitPath, compileCircuit, file, inScratchFolder, zkp, zkpJson, zkpOk } from "./tools.mjs";
@@ -54,12 +55,6 @@ async function until(condition, what) {
   }
 }
 
-// With cluster.settings in its environment.
-function cluster(...args) {
-  const result = spawnSync("scripts/cluster", args, { encoding: "utf8", env: { ...process.env, ...cluster.settings } });
-  assert.equal(result.status, 0, `scripts/cluster ${args.join(" ")}: ${result.stdout}${result.stderr}`);
-  return result.stdout;
-}
 const clusterFolder = process.env.ZKP_CLUSTER_DIR ?? "build/cluster";
 const pidOf = (node) => Number(readFileSync(join(clusterFolder, "pids", node), "utf8"));
 // Which memory, in MiB: VmRSS, VmHWM.
@@ -305,9 +300,7 @@ component main = Main();
 function restartWorkers(settings) {
   for (const worker of workers) {
     cluster("stop", worker);
-    cluster.settings = settings;
-    cluster("start", worker);
-    cluster.settings = {};
+    clusterWith(settings, "start", worker);
   }
 }
 

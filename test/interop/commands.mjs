@@ -5,7 +5,7 @@ import { once } from "node:events";
 import * as fs from "node:fs";
 import { join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { check, compileCircuit, file, here, zkpProgram } from "./tools.mjs";
 
 const snarkjsFolder = join(here, "node_modules/snarkjs");

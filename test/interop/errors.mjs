@@ -6,7 +6,7 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import { join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { check, compileInto, file, here, zkpOk, zkpProgram } from "./tools.mjs";
 
 const top = join(here, "../..");

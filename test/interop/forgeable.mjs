@@ -11,7 +11,7 @@ import * as snarkjs from "snarkjs";
 import { checkAudit } from "./audit.mjs";
 import { checkCoreDumps } from "./core_dumps.mjs";
 import { compile, deploy, wordsOf } from "./evm.mjs";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { linkNamedSnarkjs } from "./output.mjs";
 import { check, file, here, readJson, runChecks, zkp, zkpOk, zkpProgram } from "./tools.mjs";
 import { forgeGroth16, forgeOpening, makeUnsafeKeys, r1cs, wasm, witness } from "./unsafe_keys.mjs";

@@ -8,7 +8,7 @@ import { makePlaces } from "./like_snarkjs/places.mjs";
 import { checkRegistration } from "./like_snarkjs/registration.mjs";
 import { checkSystems } from "./like_snarkjs/systems.mjs";
 import { checkVerdicts } from "./like_snarkjs/verdicts.mjs";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { file } from "./tools.mjs";
 
 export async function checkLikeSnarkjs() {

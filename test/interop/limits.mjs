@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { Validator } from "@seriousme/openapi-schema-validator";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { check, file, here, zkpOk, zkpProgram } from "./tools.mjs";
 
 const top = join(here, "../..");

@@ -1,24 +1,12 @@
 // The network in one process: what it answers over HTTP, judged by snarkjs, circomlibjs and solc.
 import { strict as assert } from "node:assert";
-import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { createInterface } from "node:readline";
 import { buildPoseidon } from "circomlibjs";
 import * as snarkjs from "snarkjs";
+import { startDev } from "../harness/network.mjs";
 import { inputs as commitmentInputs } from "./ceremony.mjs";
-import { check, file, zkpJson, zkpOk, zkpProgram } from "./tools.mjs";
+import { check, file, zkpJson, zkpOk } from "./tools.mjs";
 import { compileVerifier } from "./solidity.mjs";
-
-// Starts `zkp dev`, on a free port unless `listen` is given; its address once it says that it listens.
-export async function startDev(dataDir, { listen = "127.0.0.1:0", options = [] } = {}) {
-  const child = spawn(zkpProgram, ["dev", "--data-dir", dataDir, "--listen", listen, ...options]);
-  child.stderr.resume();
-  for await (const line of createInterface({ input: child.stdout })) {
-    const address = /http:\/\/127\.0\.0\.1:\d+/.exec(line);
-    if (address) return { child, url: address[0] };
-  }
-  throw new Error("zkp dev ended before it listened");
-}
 
 async function prove(url, body) {
   const accepted = await fetch(`${url}/api/v1/proof`, {

@@ -1,7 +1,7 @@
 // Three operators for private proving, each with a network of its own, and the configuration of their clients.
 import { createHash, createPublicKey } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { file, readJson, zkpOk } from "./tools.mjs";
 
 export const toJson = (value) => JSON.stringify(value, (_, each) => (typeof each === "bigint" ? String(each) : each));

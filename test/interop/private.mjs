@@ -12,7 +12,7 @@ import * as snarkjs from "snarkjs";
 import { provePrivately } from "../../clients/js/dist/node.js";
 import { hasBrowser, withWebsite } from "./browser.mjs";
 import { scriptsForPages } from "./like_snarkjs/places.mjs";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { proveInPage, startOperators, toJson, writeConfiguration } from "./operators.mjs";
 import { check, circuitPath, compileCircuit, file, here, readJson, skip, zkp, zkpOk, zkpProgram } from "./tools.mjs";
 

@@ -6,7 +6,7 @@ import { createHash, createPrivateKey, sign, verify, X509Certificate } from "nod
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { check, circuitPath, compileCircuit, file, readJson, zkp, zkpJson, zkpOk } from "./tools.mjs";
 
 const names = ["ada", "bob", "eve"];

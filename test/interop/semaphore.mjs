@@ -9,7 +9,7 @@ import { once } from "node:events";
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { hasBrowser, withWebsite } from "./browser.mjs";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { Client } from "../../clients/js/dist/node.js";
 import { check, file, here, runChecks, skip } from "./tools.mjs";
 

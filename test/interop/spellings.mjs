@@ -8,7 +8,7 @@ import { createRequire } from "node:module";
 import { mock } from "node:test";
 import * as snarkjs from "snarkjs";
 import * as client from "../../clients/js/dist/node.js";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import * as spelled from "./spelled.mjs";
 import { check, file, readJson, zkp, zkpOk, zkpProgram } from "./tools.mjs";
 

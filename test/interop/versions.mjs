@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import * as snarkjs from "snarkjs";
-import { startDev } from "./network.mjs";
+import { startDev } from "../harness/network.mjs";
 import { check, compileCircuit, file, here, zkp, zkpOk } from "./tools.mjs";
 
 const fixture = (name) => join(here, "../../src/prover/witness/testdata", name);

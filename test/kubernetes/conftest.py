@@ -14,7 +14,7 @@ from kube import CHART, REGISTRY, Namespace, Network
 @contextmanager
 def network_for(request, name):
     """If a test fails meanwhile, the pods' logs are kept in build/ci/pod-logs."""
-    assert "NODE_FOLDER" in os.environ, "these tests change the Kubernetes that they find; run them with scripts/ci kubernetes"
+    assert "NODE_FOLDER" in os.environ, "these tests change the Kubernetes that they find; run them with scripts/ci deploy kubernetes"
     network, failures = Network(name), request.session.testsfailed
     yield network
     if request.session.testsfailed > failures:

@@ -1,17 +1,9 @@
 # shellcheck shell=bash
 # The programs and the store of images for the tests of Kubernetes. All clones share them, in ~/.cache/zkp-network. Sourced.
-cache=${XDG_CACHE_HOME:-$HOME/.cache}/zkp-network
+source "$(dirname "${BASH_SOURCE[0]}")/../../scripts/lib/conda.sh"
+cache=$conda_folder
 PATH=$cache/helm-4/bin:$cache/kubernetes-node-1.34/bin:$PATH:/usr/sbin
 export HELM_3=$cache/helm-3/bin/helm
-
-# from_conda FOLDER PACKAGE ...: installs them from conda-forge, unless the folder has them.
-from_conda() {
-  local prefix=$cache/$1
-  shift
-  if [[ $(cat "$prefix/.packages" 2>/dev/null) == "$*" ]]; then return; fi
-  micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "$@" &&
-    echo "$*" >"$prefix/.packages"
-}
 
 install_helm() { from_conda helm-4 kubernetes-helm=4.2 kubernetes-client=1.34 && from_conda helm-3 kubernetes-helm=3.19; }
 

@@ -1,8 +1,6 @@
-"""Runs the drivers that scripts/jobs/languages has built, and names the files that the cases use."""
+"""Runs the drivers that scripts/jobs/clients/languages has built, and names the files that the cases use."""
 
-import functools
 import json
-import subprocess
 
 import pytest
 from harness import TOP, run
@@ -26,7 +24,7 @@ UNSATISFIED = '{"n": 1, "index": 2}'
 class Driver:
     def __init__(self, language, **defaults):
         if not COMMANDS[language][0].exists():
-            pytest.skip(f"scripts/ci languages has not built the driver for {language}")
+            pytest.skip(f"scripts/ci clients languages has not built the driver for {language}")
         self.language, self.defaults = language, defaults
 
     def __call__(self, action, **request):
@@ -56,23 +54,3 @@ def stages(progress):
         fractions.setdefault(stage, []).append(fraction)
     assert all(values == sorted(values) and values[0] >= 0 and values[-1] == 1 for values in fractions.values()), progress
     return list(fractions)
-
-
-@functools.cache
-def snarkjs_process():
-    """One process verifies all proofs, because snarkjs takes long to start. It ends with its standard input."""
-    script = """
-        for await (const line of (await import("readline")).createInterface(process.stdin)) {
-          const [key, { public_signals, proof }] = JSON.parse(line);
-          console.log(await (await import("snarkjs"))[key.protocol].verify(key, public_signals, proof));
-        }
-        process.exit();"""
-    command = ["node", "--input-type=module", "-e", script]
-    return subprocess.Popen(command, cwd=TOP / "test/interop", stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-
-
-def snarkjs_accepts(key, results):
-    process = snarkjs_process()
-    for result in results:
-        print(json.dumps([key, result]), file=process.stdin, flush=True)
-    return {process.stdout.readline() for _ in results} == {"true\n"}

@@ -6,8 +6,9 @@ import re
 import shutil
 
 import pytest
-from drivers import DATA, INPUTS, PYTHON, Driver, snarkjs_accepts
+from drivers import DATA, INPUTS, PYTHON, Driver
 from harness import TOP, run
+from harness.verifier import snarkjs_accepts
 
 REPOSITORY = "github.com/zkp-network/zkp-network"
 # With this variable, the projects get the last commit from a git URL, and else the folders of the checkout.

@@ -4,7 +4,8 @@ import gzip
 import json
 
 import pytest
-from drivers import COMMANDS, COUNT, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, snarkjs_accepts, stages
+from drivers import COMMANDS, COUNT, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, stages
+from harness.verifier import snarkjs_accepts
 
 R = 21888242871839275222246405745257275088548364400416034343698204186575808495617
 KEY = DATA / "verification_key.json"

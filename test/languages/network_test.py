@@ -9,9 +9,10 @@ import threading
 import time
 
 import pytest
-from drivers import COMMANDS, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, snarkjs_accepts, stages
+from drivers import COMMANDS, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, stages
 from faulty_proxy import LOSE_ANSWER, FaultyProxy
 from harness import ENVIRONMENT, run
+from harness.verifier import snarkjs_accepts
 
 WITNESS = DATA / "product.wtns"
 SUBMISSION, PART = "POST /api/v1/proof", r"PUT .*/parts/\d+"

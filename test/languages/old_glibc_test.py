@@ -11,7 +11,7 @@ from drivers import BUILT, DATA
 from harness import TOP, run
 
 pytestmark = [
-    pytest.mark.skipif(not (BUILT / "prefix").exists(), reason="scripts/ci languages has not linked the library"),
+    pytest.mark.skipif(not (BUILT / "prefix").exists(), reason="scripts/ci clients languages has not linked the library"),
     pytest.mark.skipif(not shutil.which("micromamba"), reason="there is no micromamba to install the old glibc"),
 ]
 

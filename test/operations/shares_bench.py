@@ -1,4 +1,4 @@
-"""Measures how two busy projects share the workers: scripts/ci operations --shares"""
+"""Measures how two busy projects share the workers: scripts/ci faults operations --shares"""
 
 import time
 from concurrent.futures import ThreadPoolExecutor

@@ -11,7 +11,7 @@
 // folders with circuit.wasm, circuit.zkey, input.json and perhaps circuit.r1cs; --circuits can name any that are there.
 // If such a folder has circuit.zkey.prepared, the prepared proofs use that cache, whatever
 // --prepared says. So `--folder ~/circuits --circuits vote` measures your files in ~/circuits/vote.
-// Needs `scripts/ci browsers` to have run, Linux, and a machine that does nothing else.
+// Needs `scripts/ci clients browsers` to have run, Linux, and a machine that does nothing else.
 import assert from "node:assert/strict";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";

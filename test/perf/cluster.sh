@@ -13,7 +13,7 @@ case ${1:-} in --help | -h) sed -n '2,8s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
 rounds=${1:-5} seconds=${2:-15} depth=${3:-}
 cores=$(nproc)
 ((cores <= 4)) || { echo "the cluster has 4 slots, for $cores cores: use taskset -c 0,1 $0" >&2; exit 2; }
-source scripts/lib/temporary_cluster.sh
+source test/harness/temporary_cluster.sh
 reserve_free_ports
 temporary_cluster
 work=$cluster_scratch

@@ -12,7 +12,7 @@ if [[ ${1:---help} == --help || $1 == -h ]]; then
 fi
 base=$(cd "$1" && pwd) new=$(cd "$2" && pwd) rounds=${3:-5}
 top=$(cd "$(dirname "$0")/../.." && pwd)
-source "$top/scripts/lib/temporary_cluster.sh"
+source "$top/test/harness/temporary_cluster.sh"
 reserve_default_ports # earlier versions know no others
 temporary_cluster
 work=$cluster_scratch

@@ -11,7 +11,7 @@ cd "$top"
 case ${1:-} in --help | -h) sed -n '2,7s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
 rounds=${1:-5} failovers=${2:-10}
 export ZKP_BIN_DIR=${ZKP_BIN_DIR:-$top/build/release/bin}
-source scripts/lib/temporary_cluster.sh
+source test/harness/temporary_cluster.sh
 reserve_free_ports
 temporary_cluster
 work=$cluster_scratch

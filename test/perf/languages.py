@@ -3,7 +3,7 @@
 
     test/perf/languages.py FOLDER [--rounds 21] [--peer NAME=COMMAND ...]
 
-FOLDER has circuit.wasm, circuit.zkey and input.json. Run `scripts/ci languages` first. A peer runs in that folder, and prints the
+FOLDER has circuit.wasm, circuit.zkey and input.json. Run `scripts/ci clients languages` first. A peer runs in that folder, and prints the
 seconds of each of its proofs.
 """
 

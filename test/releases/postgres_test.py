@@ -13,7 +13,7 @@ from harness import COORDINATORS, TOP, Service, attempt, program, run, wait_unti
 from stored_network import StoredNetwork
 
 # The stored logs of Raft have the addresses of the coordinators.
-pytestmark = pytest.mark.default_ports
+pytestmark = pytest.mark.stored_ports
 HELD = "FROM tasks WHERE not_before = '2200-01-01Z'"
 MIGRATIONS = {line for line in surface.migrations(TOP) if "/postgres/" in line}
 # Release 1 is converted instead, and the latest releases may have all migrations already.

@@ -42,19 +42,18 @@ class ImagesTest(MachineTest):
         return {folder.name: (folder / "run").read_text().strip() for folder in (self.root / "cache").iterdir()}
 
     def test_without_a_cache_buildx_is_not_needed(self):
-        self.run_script("scripts/jobs/images")
+        self.run_script("scripts/jobs/images/containers")
         self.assertEqual(len(self.calls("docker build --network")), 4)
         self.assertEqual(self.calls("docker buildx"), [])
 
     def test_layers_are_written_once_and_the_cache_of_the_compiler_each_time(self):
-        self.run_script("scripts/jobs/images --cache cache", RUN="1")
+        self.run_script("scripts/jobs/images/containers --cache cache", RUN="1")
         self.assertEqual(["mode=max" in call for call in self.calls("docker buildx build")], [True] + 4 * [False])
-        self.run_script("scripts/jobs/images --save images.tar --cache cache", RUN="2")
+        self.run_script("scripts/jobs/images/containers --save images.tar --cache cache", RUN="2")
         self.assertEqual(["--cache-from" in call for call in self.calls("docker buildx build")], [True] + 4 * [False])
         self.assertEqual(sum("--load" in call and "ccache=" in call for call in self.calls("docker buildx build")), 4)
         self.assertEqual(self.writers_of_the_cache(), {"layers": "1", "ccache": "2"})
 
-    def test_a_build_that_fails_leaves_no_part_of_the_layers(self):
-        self.run_script("scripts/jobs/images --cache cache", 1, RUN="1", FAILS="zkp-worker")
-        self.run_script("scripts/jobs/images --cache cache", RUN="2")
-        self.assertEqual(self.writers_of_the_cache(), {"layers": "2", "ccache": "2"})
+    def test_what_was_compiled_is_kept_if_a_later_step_fails(self):
+        self.run_script("scripts/jobs/images/containers --cache cache", 1, RUN="1", FAILS="zkp-worker")
+        self.assertEqual(self.writers_of_the_cache(), {"layers": "1", "ccache": "1"})

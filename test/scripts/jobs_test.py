@@ -25,7 +25,7 @@ def test_a_job_fails_if_the_installation_of_emscripten_does(tmp_path):
     (tmp_path / "micromamba").write_text("#!/bin/sh\nexit 1\n")
     (tmp_path / "micromamba").chmod(0o755)
     settings = {"PATH": f"{tmp_path}:{os.environ['PATH']}", "XDG_CACHE_HOME": str(tmp_path), "ZKP_EMXX": "", "ZKP_WASM_DIR": ""}
-    result = attempt(TOP / "scripts/ci", "wasm", settings=settings)
+    result = attempt(TOP / "scripts/ci", "unit", "wasm", settings=settings)
     assert result.returncode == 1, result.stdout + result.stderr
     assert "micromamba could not install emscripten" in result.stderr
 

@@ -27,7 +27,8 @@ def start(tmp_path):
 @pytest.mark.parametrize(
     ("lines", "status", "said"),
     [
-        ('lane 0 true "exit 77"', 0, "DID NOT RUN: exit 77"),
+        ('may_skip=true\nlane 0 true "exit 77"', 0, "DID NOT RUN: exit 77"),
+        ('lane 0 true "exit 77"', 1, "FAILED: exit 77"),
         ('lane 0 false "echo later"\nlane 0 true', 1, "later"),
         ("job false\nlane 0 true", 1, "FAILED: false"),
         ("lane 0 false\nwait_for_lanes\nlane 0 true", 1, "FAILED: false"),
@@ -73,17 +74,17 @@ def test_ctrl_c_ends_the_lanes(start, tmp_path):
     [
         ("nothing", 0, ["ci: all passed"]),
         ("test", 1, ["FAILED: scripts/test"]),
-        ("setup --debian-only", 1, ["FAILED: scripts/setup"]),
-        ("setup browsers", 1, ["FAILED: scripts/setup"]),
-        ("ci wasm", 77, ["DID NOT RUN: wasm", "FAILED: wasm did not pass, so the later jobs did not run"]),
-        ("ci build", 1, ["FAILED: build release programs benchmarks did not pass"]),
+        ("setup test languages", 1, ["FAILED: the suite quick"]),
+        ("ci clients javascript", 77, ["DID NOT RUN: clients javascript", "FAILED: clients javascript"]),
+        ("ci unit build", 1, ["FAILED: unit build release programs"]),
+        ("ci unit asan", 1, ["FAILED: unit asan"]),
         ("ci quality", 1, ["FAILED: quality"]),
     ],
 )
 def test_the_pipeline_ends_with_what_failed(tmp_path, call, status, said):
     """The scripts that .ci/run calls do nothing here, and one call of them ends with the status."""
-    for name in (".ci/run", "scripts/lib/lanes.sh"):
-        (tmp_path / name).parent.mkdir(parents=True)
+    for name in (".ci/run", "scripts/lib/lanes.sh", "scripts/lib/suites.sh"):
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(TOP / name, tmp_path / name)
     for name in ("run", "setup", "test", "ci"):
         (tmp_path / "scripts" / name).write_text(f'#!/bin/sh\ncase "{name} $*" in "{call}"*) exit {status} ;; esac\n')

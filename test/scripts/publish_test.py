@@ -21,22 +21,22 @@ class PublishTest(MachineTest):
                        shell=True, cwd=self.root / "build/packages", check=True)
 
     def test_publishing_needs_neither_a_token_nor_a_registry_for_images(self):
-        self.assertNotIn("_authToken", self.run_script("scripts/jobs/publish v1.0.0", NPM_TOKEN="", ZKP_REGISTRY=""))
+        self.assertNotIn("_authToken", self.run_script("scripts/jobs/deploy/publish v1.0.0", NPM_TOKEN="", ZKP_REGISTRY=""))
         self.assertEqual([len(self.calls(start)) for start in ("docker", "npm publish", "gh release create")], [0, 2, 1])
 
     def test_publishing_uses_them_if_they_are_there(self):
-        said = self.run_script("scripts/jobs/publish v1.0.0", NPM_TOKEN="secret", ZKP_REGISTRY="images.example")
+        said = self.run_script("scripts/jobs/deploy/publish v1.0.0", NPM_TOKEN="secret", ZKP_REGISTRY="images.example")
         self.assertIn("//npm.example/:_authToken=secret", said)
         self.assertNotIn("secret", " ".join(self.calls("")))
         self.assertIn("docker push images.example/zkp:1.0.0", self.calls("docker"))
 
     def test_deploying_is_skipped_without_a_cluster(self):
-        self.assertIn("ZKP_KUBECONFIG is not set", self.run_script("scripts/jobs/deploy", 77, ZKP_REGISTRY="images.example"))
+        self.assertIn("ZKP_KUBECONFIG is not set", self.run_script("scripts/jobs/deploy/staging", 77, ZKP_REGISTRY="images.example"))
         self.assertEqual(self.calls("docker"), [])
 
     def test_the_chart_is_attached_beside_the_client_with_a_checksum(self):
         for _ in range(2):
-            self.run_script("scripts/jobs/publish v1.0.0")
+            self.run_script("scripts/jobs/deploy/publish v1.0.0")
         self.assertIn("deployments/helm/zkp-network --version 1.0.0 --app-version 1.0.0", self.calls("helm package")[0])
         self.assertIn("packages/zkp-network-chart-1.0.0.tgz", self.calls("gh release create")[0])
         checked = subprocess.check_output(["sha256sum", "--check", "SHA256SUMS"], cwd=self.root / "build/packages", text=True)
@@ -44,11 +44,11 @@ class PublishTest(MachineTest):
 
     def test_nothing_is_published_if_the_chart_is_faulty(self):
         self.program("helm", "exit 1")
-        self.run_script("scripts/jobs/publish v1.0.0", 1, ZKP_REGISTRY="images.example")
+        self.run_script("scripts/jobs/deploy/publish v1.0.0", 1, ZKP_REGISTRY="images.example")
         self.assertEqual(self.calls(("docker", "npm", "gh")), [])
 
     def deploy(self, registry, status=0, **settings):
-        return self.run_script("scripts/jobs/deploy", status, **{"ZKP_REGISTRY": registry, "ZKP_KUBECONFIG": "any", **settings})
+        return self.run_script("scripts/jobs/deploy/staging", status, **{"ZKP_REGISTRY": registry, "ZKP_KUBECONFIG": "any", **settings})
 
     def test_without_a_password_docker_keeps_its_own_logins(self):
         for registry in ("images.example", f"{ECR}.example"):

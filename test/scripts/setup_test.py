@@ -66,6 +66,11 @@ class SetupTest(MachineTest):
         self.assertIn("a source for bookworm-backports", said)
         self.assertFalse((self.root / backports).exists())
 
+    def test_the_c_library_is_updated_before_the_first_build_and_not_after_it(self):
+        for arguments in ("build", "build", "--debian-only test"):
+            self.run_script(f"scripts/setup {arguments}")
+            self.assertEqual(self.installed().count("libc6-dev"), 1)
+
     def test_another_source_may_be_broken(self):
         self.run_script("scripts/setup build", UPDATE_STATUS="100")
         self.assertIn("clang-19", self.installed())

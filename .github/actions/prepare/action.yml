@@ -3,7 +3,7 @@ description: Installs what a job needs, and restores what the compiler made in i
 inputs:
   groups:
     description: The arguments of scripts/setup
-    required: true
+    default: build
   cache:
     description: A name that only this job has
     required: true
@@ -17,13 +17,15 @@ runs:
       shell: bash
     - run: scripts/setup ${{ inputs.groups }}
       shell: bash
-    # Jobs install emscripten and Kubernetes with it.
-    - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462  # v2.0.7
-      if: contains(inputs.groups, 'wasm') || contains(inputs.groups, 'deployments')
+    # Jobs install emscripten, Go, Rust, a newer Node, SeaweedFS and Kubernetes with it.
+    - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476  # v3.0.0
       with: {init-shell: none}
-    # After the setup, which installs zstd: a cache that was saved with it is not found without it.
-    - uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830  # v4.3.0
+    - run: |
+        echo "CCACHE_MAXSIZE=1G" >>"$GITHUB_ENV"
+        echo "CACHE_KEY=ccache-${{ inputs.cache }}-$GITHUB_RUN_ID-$GITHUB_RUN_ATTEMPT" >>"$GITHUB_ENV"
+      shell: bash
+    - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae  # v5.0.5
       with:
         path: ~/.cache/ccache
-        key: ccache-${{ inputs.cache }}-${{ github.sha }}
+        key: ${{ env.CACHE_KEY }}
         restore-keys: ccache-${{ inputs.cache }}-

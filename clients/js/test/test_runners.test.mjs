@@ -1,4 +1,4 @@
-// What test runners need of the package. `scripts/ci frameworks` tries the real ones.
+// What test runners need of the package. `scripts/ci clients frameworks` tries the real ones.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createRequire } from "node:module";

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from harness import run
 
-zkp_network = pytest.importorskip("zkp_network", reason="scripts/ci languages installs the wheel for these tests")
+zkp_network = pytest.importorskip("zkp_network", reason="scripts/ci clients languages installs the wheel for these tests")
 
 TOP = Path(__file__).resolve().parents[3]
 DATA = TOP / "src/prover/testdata"

@@ -1,4 +1,4 @@
-"""The HTTP API, from the OpenAPI description. `scripts/ci requests` compares the gateway with that."""
+"""The HTTP API, from the OpenAPI description. `scripts/ci integration requests` compares the gateway with that."""
 
 import yaml
 

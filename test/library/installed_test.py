@@ -1,0 +1,158 @@
+"""Programs use an installation of libzkp, librapidsnark and `prover`, which was moved after it was installed."""
+
+import json
+import os
+import re
+import shlex
+import shutil
+from pathlib import Path
+
+import pytest
+from harness import TOP, attempt, program, run, snarkjs
+from semaphore import SOURCES, expect_to_prove, expect_valid, is_static
+
+STRICT = ["-Wall", "-Wextra", "-pedantic", "-Werror"]
+HEADERS = {"zkp": "zkp.h", "rapidsnark": "rapidsnark/prover.h"}
+CACHE = "circuit.zkey.prepared"
+
+
+@pytest.fixture(scope="session")
+def prefix(tmp_path_factory):
+    first = tmp_path_factory.mktemp("installation") / "first"
+    if given := os.environ.get("ZKP_PREFIX"):
+        shutil.copytree(TOP / given, first, symlinks=True)
+    else:
+        run("cmake", "--install", TOP / "build/release", "--prefix", first)
+    return first.rename(first.with_name("prefix"))
+
+
+def compiled(prefix, source, package="zkp", static=False):
+    query = ["pkg-config", "--cflags", "--libs", package, *(["--static"] if static else [])]
+    flags = shlex.split(run(*query, settings={"PKG_CONFIG_PATH": str(prefix / "lib/pkgconfig")}))
+    flags = [f"-l:lib{package}.a" if static and flag == f"-l{package}" else flag for flag in flags]
+    output = f"./{Path(source).stem}"
+    run("cc", "-std=c99", *STRICT, source, "-o", output, *flags, f"-Wl,-rpath,{prefix}/lib")
+    return output
+
+
+def symbols(*arguments):
+    return set(re.findall(r"(?m)^\S*[^:\s]$", run("nm", "--format=just-symbols", "--without-symbol-versions", *arguments)))
+
+
+def warnings_of_prover(prefix, witness="witness.wtns"):
+    """Its proof must be valid."""
+    done = attempt(prefix / "bin/prover", "circuit.zkey", witness, "proof.json", "public.json")
+    assert (done.returncode, done.stdout) == (0, ""), done.stderr
+    expect_valid(Path("proof.json").read_text() + Path("public.json").read_text())
+    return done.stderr
+
+
+@pytest.mark.parametrize("compiler", ["gcc -xc -std=c99", "clang-19 -xc -std=c99", "g++ -xc++ -std=c++11", "clang++-19 -xc++ -std=c++20"])
+def test_the_headers_compile_twice(prefix, compiler):
+    for header in HEADERS.values():
+        run(*compiler.split(), *STRICT, "-fsyntax-only", f"-I{prefix}/include", "-", input=f"#include <{header}>\n" * 2)
+
+
+@pytest.mark.parametrize("name", HEADERS)
+def test_a_library_exports_what_its_header_declares(prefix, name):
+    declared = set(re.findall(r"\b((?:zkp|groth16)_\w+)\(", run("cc", "-E", prefix / "include" / HEADERS[name])))
+    assert symbols("--defined-only", "--extern-only", "--dynamic", prefix / f"lib/lib{name}.so") == declared
+    in_archive = symbols("--defined-only", "--extern-only", prefix / f"lib/lib{name}.a")
+    assert {symbol for symbol in in_archive if not symbol.startswith("zkp_js_")} == declared  # Those are hidden, for the addon.
+
+
+@pytest.mark.parametrize("file", ["lib/libzkp.so", "lib/librapidsnark.so", "bin/prover"])
+def test_it_needs_nothing_of_the_network_and_no_executable_stack(prefix, file):
+    network = "ssl|crypto|spdlog|grpc|gpr|proto|absl|curl|pq|sqlite|seccomp|raft"
+    assert not re.search(f"NEEDED.*lib({network})|GNU_STACK.*RWE", run("readelf", "--dynamic", "--segments", "--wide", prefix / file))
+
+
+@pytest.mark.parametrize("name", HEADERS)
+def test_a_library_changes_no_state_of_the_process(prefix, name):
+    changing = {"sigaction", "signal", "setrlimit", "setrlimit64", "mallopt", "setlocale", "setenv", "umask", "chdir", "exit", "_exit"}
+    assert symbols("--dynamic", "--undefined-only", prefix / f"lib/lib{name}.so") & {"mmap", *changing} == {"mmap"}
+
+
+@pytest.mark.parametrize("static", [False, True])
+@pytest.mark.parametrize(("package", "source"), [("zkp", "prove.c"), ("rapidsnark", SOURCES / "rapidsnark.c")])
+def test_with_pkg_config(prefix, package, source, static):
+    prover = compiled(prefix, source, package, static)
+    assert is_static(prover) == static
+    expect_to_prove(prover)
+
+
+def test_with_find_package(prefix, files):
+    for with_cxx in ("OFF", "ON"):
+        options = [f"-DCMAKE_PREFIX_PATH={prefix}", f"-DEXAMPLE={files}/prove.c", f"-DWITH_CXX={with_cxx}"]
+        run("cmake", "-G", "Ninja", "-S", SOURCES / "installed", "-B", "built", *options)
+        run("cmake", "--build", "built")
+    for kind in ("shared", "static"):
+        expect_to_prove(f"built/prove_{kind}")
+        expect_to_prove(f"built/rapidsnark_{kind}")
+        run(f"built/both_{kind}")
+        assert {is_static(f"built/{name}_{kind}") for name in ("prove", "rapidsnark", "both")} == {kind == "static"}
+
+
+@pytest.mark.parametrize("name", ["threads", "fork", "no_memory", "wipe"])
+def test_a_host_that_checks_itself(prefix, name):
+    run(compiled(prefix, SOURCES / f"{name}.c"))
+
+
+def test_a_host_unloads_the_library(prefix):
+    run("cc", "-std=gnu99", "-Wall", "-Wextra", "-Werror", f"-I{prefix}/include", SOURCES / "unload.c", "-o", "host", "-pthread", "-ldl")
+    run("./host", prefix / "lib/libzkp.so")
+
+
+def test_prover_takes_files_and_pipes(prefix):
+    assert warnings_of_prover(prefix) == ""
+    expect_valid(run("bash", "-c", '"$0" circuit.zkey <(cat witness.wtns) /dev/stdout /dev/stdout', prefix / "bin/prover"))
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        ("", "Usage"),
+        ("circuit.zkey witness.wtns out/proof.json", "Usage"),
+        ("circuit.zkey witness.wtns out/proof.json out/public.json out/more.json", "Usage"),
+        ("missing.zkey witness.wtns out/proof.json out/public.json", "missing.zkey"),
+        ("circuit.zkey missing.wtns out/proof.json out/public.json", "missing.wtns"),
+        ("part.zkey witness.wtns out/proof.json out/public.json", "part.zkey"),
+        ("circuit.zkey wrong.wtns out/proof.json out/public.json", "satisf"),
+        ("circuit.zkey witness.wtns missing/proof.json out/public.json", "missing/proof.json"),
+        ("circuit.zkey witness.wtns out/proof.json missing/public.json", "missing/public.json"),
+    ],
+)
+def test_prover_refuses_and_changes_no_file(prefix, arguments, message):
+    Path("out").mkdir()
+    Path("out/proof.json").write_text("earlier")
+    Path("part.zkey").write_bytes(Path("circuit.zkey").read_bytes()[:100_000])
+    Path("wrong.wtns").write_bytes(Path("witness.wtns").read_bytes()[:-32] + (7).to_bytes(32, "little"))
+    done = attempt(prefix / "bin/prover", *arguments.split())
+    assert (done.returncode, done.stdout) == (1, "")
+    assert message in done.stderr
+    assert {file.name: file.read_text() for file in Path("out").iterdir()} == {"proof.json": "earlier"}
+
+
+def test_a_prepared_key_and_a_damaged_one(prefix):
+    run(compiled(prefix, "prepare.c"), "circuit.zkey", "circuit.wasm", CACHE)
+    expect_to_prove(compiled(prefix, "prove.c"))
+    assert warnings_of_prover(prefix) == ""
+    os.truncate(CACHE, os.path.getsize(CACHE) - 1)
+    assert warnings_of_prover(prefix).startswith(f"Warning: {CACHE}: ")
+
+
+def test_a_key_that_is_prepared_with_a_reference(prefix):
+    """`prover` would warn of a cache that gives an invalid proof, which the library would only make again."""
+    inputs = json.loads(Path("input.json").read_text())
+    Path("reference.json").write_text(json.dumps(inputs | {"message": 1}))
+    Path("unlike.json").write_text(json.dumps(inputs | {"secret": "5", "merkleProofLength": 20, "merkleProofSiblings": [*range(1, 21)]}))
+    snarkjs("wtns", "calculate", "circuit.wasm", "unlike.json", "unlike.wtns")
+    run(compiled(prefix, "prepare.c"), "circuit.zkey", "circuit.wasm", CACHE, Path("reference.json").read_text())
+    for file, witness in [("input.json", "witness.wtns"), ("unlike.json", "unlike.wtns")]:
+        expect_to_prove(compiled(prefix, "prove.c"), file)
+        assert warnings_of_prover(prefix, witness) == ""
+
+    if "ZKP_PREFIX" not in os.environ or program("zkp").exists():  # An installation has no commands.
+        options = ["--wasm", "circuit.wasm", "--reference", "reference.json", "--memory-mb", "4096", "-o", "command.prepared"]
+        run(program("zkp"), "zkey", "prepare", "circuit.zkey", *options)
+        run("cmp", "command.prepared", CACHE)

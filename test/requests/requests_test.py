@@ -1,0 +1,25 @@
+"""`zkp dev` answers valid and invalid requests as api/openapi.yaml declares. `scripts/ci integration requests` sets the variables."""
+
+import os
+import shlex
+import subprocess
+
+import pytest
+from harness import ENVIRONMENT, TIMEOUT_S, TOP, dev, program, run
+
+PRESET = os.environ.get("REQUESTS_PRESET", "release")
+
+
+@pytest.mark.timeout(0)  # The caller chooses the duration, and each request has a limit.
+def test_each_answer_is_declared_and_the_server_lives(tmp_path):
+    zkp, data = program("zkp", preset=PRESET), tmp_path / "data"
+    public = ["--public-url", "https://proofs.example", "--cors-origin", "https://shop.example"]  # so it needs API keys
+    with dev(data, "--max-pending", "30", *public, preset=PRESET) as service:
+        url = service.api().url
+        key = run(zkp, "keys", "create", "--role", "admin", "--max-pending", "0", "--data-dir", data).strip()
+        command = [TOP / "test/requests/run", "--url", url, "--bin", zkp.parent, *shlex.split(os.environ.get("REQUESTS_ARGUMENTS", ""))]
+        sent = subprocess.run(command, env={**ENVIRONMENT, "ZKP_API_KEY": key}, check=False)
+        has_lived = service.process.poll() is None
+        service.process.terminate()
+        assert (has_lived, service.process.wait(TIMEOUT_S)) == (True, 0), service.log.read_text(errors="replace")[-8000:]
+    assert sent.returncode == 0
