@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { top } from "../projects/project.mjs";
 import { installApplication, isReal, onlyOurs } from "./application.mjs";
-import { recipe, recipeFiles } from "./manual.mjs";
+import { recipeFiles } from "./manual.mjs";
 
 const NAMESPACES = `{
   groth16: ["fullProve", "prove", "verify", "exportSolidityCallData"], plonk: ["setup", "fullProve", "verify"],
