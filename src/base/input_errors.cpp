@@ -36,7 +36,7 @@ Status InputErrors::status(std::string_view subject) const {
   }
   message += details_[0].detail;
   if (count_ > 1) message += fmt::format(" (the first of {} errors)", count_);
-  return Error{ErrorCode::invalid_argument, std::move(message), details_};
+  return Error{ErrorCode::invalid_argument, message, details_};
 }
 
 Status as_wrong_input(const Status& status) {

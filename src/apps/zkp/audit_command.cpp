@@ -24,9 +24,9 @@ struct AuditArguments {
   bool strict = false, trust_powers = false;
 };
 
-base::Error wrong_file(const std::string& path, std::string message) {
-  return about_file(path, base::Error{base::ErrorCode::invalid_argument, std::move(message)}.with(
-                              base::Reason::wrong_file));
+base::Error wrong_file(const std::string& path, const std::string& message) {
+  return about_file(
+      path, base::Error{base::ErrorCode::invalid_argument, message}.with(base::Reason::wrong_file));
 }
 
 // Unknown text is read as a contract, because a long comment can hide a contract's pragma.

@@ -11,8 +11,8 @@
 namespace zkp::apps {
 namespace {
 
-base::Error wrong_arguments(std::string message) {
-  return base::Error{base::ErrorCode::invalid_argument, std::move(message)}.with(
+base::Error wrong_arguments(const std::string& message) {
+  return base::Error{base::ErrorCode::invalid_argument, message}.with(
       base::Reason::wrong_arguments);
 }
 

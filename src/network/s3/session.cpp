@@ -18,9 +18,7 @@ using namespace std::chrono_literals;
 constexpr base::Duration kMaxLifetime = 12h;
 constexpr base::Duration kLifetimeWithoutExpiration = 1h;
 
-base::Error bad_answer(std::string cause) {
-  return {base::ErrorCode::unavailable, std::move(cause)};
-}
+base::Error bad_answer(const std::string& cause) { return {base::ErrorCode::unavailable, cause}; }
 
 // Reads RFC 3339 with any fraction and any offset, such as 2018-11-23T11:51:31.123456-08:00.
 std::optional<base::Time> parse_expiration(const std::string& text) {

@@ -21,9 +21,8 @@ using Scalars = base::UnalignedSpan<Fr>;
 static_assert(sizeof(Fr) == Arithmetic::kScalarBytes);
 static_assert(Arithmetic::kMaxLogSize <= poly::Domain::kMaxLog);
 
-base::Error malformed(std::string message) {
-  return base::Error{base::ErrorCode::invalid_argument, std::move(message)}.with(
-      base::Reason::malformed);
+base::Error malformed(const std::string& message) {
+  return base::Error{base::ErrorCode::invalid_argument, message}.with(base::Reason::malformed);
 }
 
 // Checks the invariant of Fr. With a larger scalar, an MSM would write outside its buckets.

@@ -25,12 +25,12 @@ base::Result<statement::Proof> ProofVerifier::verify(const statement::Proof& tex
   return error;
 }
 
-ProofVerifier::Outcome ProofVerifier::refusal(std::string reason, bool is_on_curve,
+ProofVerifier::Outcome ProofVerifier::refusal(const std::string& reason, bool is_on_curve,
                                               std::size_t signal_count) const {
   return {!is_on_curve                     ? ProofVerdict::bad_proof
           : signal_count != public_count() ? ProofVerdict::wrong_count
                                            : ProofVerdict::invalid,
-          base::Error{base::ErrorCode::failed_precondition, std::move(reason)}.with(
+          base::Error{base::ErrorCode::failed_precondition, reason}.with(
               base::Reason::invalid_proof, base::Subject::proof)};
 }
 

@@ -49,7 +49,7 @@ class ProofVerifier : public Verifier {
 
  protected:
   // Returns the outcome for a well-formed proof that is invalid for the given reason.
-  [[nodiscard]] Outcome refusal(std::string reason, bool is_on_curve,
+  [[nodiscard]] Outcome refusal(const std::string& reason, bool is_on_curve,
                                 std::size_t signal_count) const;
 };
 

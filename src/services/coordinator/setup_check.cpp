@@ -11,8 +11,8 @@ using base::Error;
 using base::ErrorCode;
 using base::Result;
 
-Error invalid_setup(std::string message) {
-  return {ErrorCode::failed_precondition, std::move(message)};
+Error invalid_setup(const std::string& message) {
+  return {ErrorCode::failed_precondition, message};
 }
 
 // Reads a file only if it has the expected size, because a worker could publish a huge one.
@@ -41,7 +41,7 @@ Result<network::store::Circuit> check_setup(const statement::CircuitId& circuit,
   ZKP_TRY(const base::Bytes key, read_file(files.zkey_digest, expected.key_bytes, artifacts));
   ZKP_TRY(auto checked,
           checker.check_key({.constraints = expected.constraints, .key = key, .program = {}}, {}));
-  if (!checked.forgery_reason.empty()) return invalid_setup(std::move(checked.forgery_reason));
+  if (!checked.forgery_reason.empty()) return invalid_setup(checked.forgery_reason);
   return network::store::Circuit{
       .id = circuit,
       .ready = true,

@@ -36,7 +36,7 @@ namespace machine = network::worker;
 constexpr std::uint64_t kHarmlessWitnessBytes = 16 << 20;
 constexpr std::chrono::milliseconds kPublishRetryDelay{200}, kStorageRetryDelay{3000};
 
-base::Error wrong_upload(std::string message) {
+base::Error wrong_upload(const std::string& message) {
   return {base::ErrorCode::invalid_argument, message, base::Reason::none, base::Subject::wtns};
 }
 

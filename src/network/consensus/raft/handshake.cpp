@@ -215,8 +215,8 @@ void Handshake::on_received(Channel&, base::ByteView bytes) {
 base::Status Handshake::check(const Hello& hello) const {
   const std::string& id = hello.sender.id;
   const std::string proven_id = channel_->peer_id();
-  const auto reject = [](std::string why) {
-    return Error{ErrorCode::permission_denied, std::move(why)};
+  const auto reject = [](const std::string& why) {
+    return Error{ErrorCode::permission_denied, why};
   };
   if (hello.cluster_id != context_.cluster_id) {
     return reject(fmt::format("{} at {} belongs to another cluster, expected {}", id,

@@ -27,9 +27,7 @@ using base::ErrorCode;
 constexpr std::size_t kMaxRequests = 4096;  // At most this many requests may be unanswered.
 constexpr std::size_t kMaxClusterIdBytes = 64;
 
-Error invalid_option(std::string message) {
-  return {ErrorCode::invalid_argument, std::move(message)};
-}
+Error invalid_option(const std::string& message) { return {ErrorCode::invalid_argument, message}; }
 
 base::Status check_list(std::string_view name, const std::vector<Member>& members) {
   std::set<std::string> ids, addresses;

@@ -12,7 +12,7 @@ using base::ErrorCode;
 // The limit on unsent output. A peer that never reads could pile up replies to KeyUpdate messages.
 constexpr std::size_t kMaxOutputBytes = 256UL * 1024;
 
-Error denied(std::string why) { return {ErrorCode::permission_denied, std::move(why)}; }
+Error denied(const std::string& why) { return {ErrorCode::permission_denied, why}; }
 
 }  // namespace
 

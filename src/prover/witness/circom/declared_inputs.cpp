@@ -37,9 +37,9 @@ void sort_by_position(std::vector<DeclaredInput>& inputs) {
   });
 }
 
-base::Error wrong_inputs(std::string message) {
-  return base::Error{base::ErrorCode::invalid_argument, std::move(message)}.with(
-      base::Reason::wrong_input, base::Subject::inputs);
+base::Error wrong_inputs(const std::string& message) {
+  return base::Error{base::ErrorCode::invalid_argument, message}.with(base::Reason::wrong_input,
+                                                                      base::Subject::inputs);
 }
 
 }  // namespace

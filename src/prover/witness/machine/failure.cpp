@@ -88,7 +88,7 @@ Error error_of_exception(std::uint32_t code, std::span<const std::string> messag
     if (!locations.contains(message)) continue;
     text += fmt::format("{}{}", std::exchange(separator, "; "), message);
   }
-  return {ErrorCode::failed_precondition, std::move(text)};
+  return {ErrorCode::failed_precondition, text};
 }
 
 bool FailedChecks::is_fatal(std::uint32_t code) {
