@@ -157,6 +157,7 @@ TEST_F(AccountsTest, ABatchFindsEachCircuitOnceAndCanBeRepeatedAfterALostAnswer)
   EXPECT_EQ(send_all(tasks, "k").status, 503U);
   EXPECT_EQ(send_all(tasks, "k").json()["accepted"], 20);
   gateway_.reset();
+  std::erase(calls, "now");  // The gateway reads the database's clock every few seconds.
   EXPECT_THAT(calls, ElementsAre("admission_state", "current_circuit", "submit_all",
                                  "admission_state", "current_circuit"));
   EXPECT_EQ(real_->tasks().counts()->pending, 20U);
