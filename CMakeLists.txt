@@ -6,7 +6,7 @@ option(ZKP_NETWORK "Build zkp and the services, as the project does: with Clang 
 option(ZKP_TESTS "Build the tests and benchmarks" OFF)
 set(ZKP_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize takes them; empty for none")
 option(ZKP_COVERAGE "Instrument for gcovr" OFF)
-option(ZKP_SANITIZE_KERNELS "Instrument the kernels and the extension fields too" ON)
+option(ZKP_SANITIZE_ALL "Instrument the kernels, the extension fields and the tests too" ON)
 option(ZKP_FUZZ "Build the fuzz targets as programs, and instrument the code for libFuzzer" OFF)
 set(ZKP_CURVES "bn254;bls12_381" CACHE STRING "The curves: folders in src/prover/curves. The first is the default")
 option(ZKP_EMULATE_IFMA "For tests: run the kernels for AVX-512 IFMA on any CPU, slowly" OFF)

@@ -28,8 +28,9 @@ endif()
 # The search for scalar operations that could be one vector operation takes up to a quarter of the compile time of field
 # arithmetic, whose carries leave it nothing to find. The kernels use vectors explicitly.
 add_compile_options(-fno-tree-slp-vectorize)
-# For code that does not calculate: everything but the prover. It compiles in about half the time.
+# For code that does not calculate: all outside the prover, and these modules in it. It compiles in about half the time.
 set(ZKP_QUICK -O1)
+set(ZKP_QUICK_MODULES prover prover/audit prover/chains prover/explain/sources prover/per_curve/tools prover/solidity prover/tools)
 
 if(ZKP_NETWORK)
   set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
@@ -37,6 +38,9 @@ if(ZKP_NETWORK)
   set(ZKP_FAST $<$<CONFIG:Debug>:-O1>)
   if(CMAKE_BUILD_TYPE STREQUAL Debug)
     set(ZKP_QUICK -O0)
+  else()
+    # Only small functions are inlined. Clang would otherwise optimise the code of strings, JSON and CLI11 again at each call.
+    list(APPEND ZKP_QUICK -mllvm=-inline-threshold=25 -mllvm=-inlinehint-threshold=25)
   endif()
   add_compile_options(-Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Woverloaded-virtual
     -Wno-missing-field-initializers -Werror)
@@ -54,6 +58,9 @@ if(ZKP_SANITIZE)
   # AddressSanitizer finds null pointers and wrong sizes as well. These checks take a sixth of the compile time.
   add_compile_options(-fsanitize=${ZKP_SANITIZE} -fno-sanitize=null,object-size -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${ZKP_SANITIZE})
+  if(NOT ZKP_SANITIZE_ALL)
+    add_compile_options(-fsanitize-ignorelist=${CMAKE_CURRENT_LIST_DIR}/not_sanitized.txt)
+  endif()
 endif()
 
 if(ZKP_FUZZ)

@@ -34,6 +34,9 @@ function(zkp_precompile target)
   if(NOT TARGET ${shared})
     file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/precompiled/${shared}.cpp CONTENT "")
     add_library(${shared} OBJECT ${PROJECT_BINARY_DIR}/precompiled/${shared}.cpp)
+    # CMake needs a source, but nothing links its object. So the static objects of the headers need no machine code.
+    set_source_files_properties(${PROJECT_BINARY_DIR}/precompiled/${shared}.cpp PROPERTIES
+      COMPILE_OPTIONS "-Xclang;-emit-llvm-bc;-Xclang;-disable-llvm-passes")
     target_include_directories(${shared} PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR} ${PROJECT_SOURCE_DIR}/src)
     target_compile_options(${shared} PRIVATE ${options})
     target_link_libraries(${shared} PRIVATE ${libraries})

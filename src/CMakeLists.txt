@@ -51,7 +51,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
       SKIP_PRECOMPILE_HEADERS ON)
   endif()
 endif()
-if(NOT ZKP_SANITIZE_KERNELS)
+if(NOT ZKP_SANITIZE_ALL)
   file(GLOB kernels CONFIGURE_DEPENDS prover/backend/*_avx*.cpp)
   list(APPEND kernels prover/backend/adx.cpp prover/backend/arm64.cpp prover/backend/portable.cpp prover/field/fq2.cpp
     prover/field/fq12.cpp)

@@ -56,7 +56,7 @@ suite_projects() {
 suite_libraries() {
   scripts/setup test languages && build_programs || return
   lane 0 "clients library" "clients languages"
-  lane 10 "unit build release benchmarks" "interop noble" "interop chains"
+  lane 10 "unit build release benchmarks" "interop noble" "interop chains" "interop --older"
 }
 
 suite_git() {

@@ -144,7 +144,7 @@ class [[nodiscard]] Result {
   void construct_from(Other&& other) {
     ok_ = other.ok_;
     if (ok_) {
-      new (&value_) T(std::forward<Other>(other).value_);
+      new (static_cast<void*>(&value_)) T(std::forward<Other>(other).value_);
     } else {
       new (&error_) Error(std::forward<Other>(other).error_);
     }

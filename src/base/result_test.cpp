@@ -57,6 +57,23 @@ TEST(Result, MovesWhatCannotBeCopied) {
   EXPECT_EQ(*taken, 5);
 }
 
+TEST(Result, CopiesAndAssignmentsDestroyEachValueOnce) {
+  const auto counted = std::make_shared<int>();
+  {
+    Result<std::shared_ptr<int>> first = counted;
+    Result<std::shared_ptr<int>> second = first;
+    EXPECT_EQ(counted.use_count(), 3);
+    first = Error{ErrorCode::not_found, "gone"};
+    EXPECT_EQ(counted.use_count(), 2);
+    std::swap(first, second);
+    EXPECT_EQ(*first, counted);
+    EXPECT_EQ(second.error().message, "gone");
+    second = first;
+    EXPECT_EQ(counted.use_count(), 3);
+  }
+  EXPECT_EQ(counted.use_count(), 1);
+}
+
 TEST(ResultDeathTest, ReadingWhatIsNotThereIsABug) {
   EXPECT_DEATH(static_cast<void>(half_of(7).value()), "assertion failed");
   EXPECT_DEATH(static_cast<void>(half_of(8).error()), "assertion failed");

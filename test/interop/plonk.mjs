@@ -13,6 +13,7 @@ import { assertGasAtMostSnarkjs, assertRejectsEachChange, deployVerifier, wordsO
 import { Q, R } from "./spelled.mjs";
 import { check, file, readJson, runChecks, zkp, zkpOk } from "./tools.mjs";
 
+const isLarge = process.argv.includes("--large");
 const ofCircomlib = (name) => fromFile(name, circuits[name].inputs);
 const small = {
   power: 11,
@@ -99,8 +100,11 @@ async function checkStatement(statement, allSettings) {
       assert.equal(zkp(protocol, "verify", paths.key, ...written(...changed)).status, 1, what);
     }
   });
-  await check(`${title}: so does the contract, which needs at most the gas of snarkjs'`, async () => {
-    await assertRejectsEachChange(statement, calls[0]);
+  // Contracts differ only in their constants and their number of signals, and solidity.mjs tries one with signals.
+  if (statement.signals.length === 0 || isLarge) {
+    await check(`${title}: so does the contract`, () => assertRejectsEachChange(statement, calls[0]));
+  }
+  await check(`${title}: the contract needs at most the gas of snarkjs'`, async () => {
     for (const [i, settings] of allSettings.entries()) await assertGasAtMostSnarkjs(statement, settings, calls[i]);
   });
 }
@@ -111,4 +115,4 @@ async function checkPlonk({ power, settings, circuits: chosen }) {
   }
 }
 
-await runChecks("plonk", () => checkPlonk(process.argv.includes("--large") ? large : small));
+await runChecks("plonk", () => checkPlonk(isLarge ? large : small));

@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "prover/explain/listed.h"
 #include "prover/field/field.h"
 
 // An explanation says why a witness is wrong. It contains the values of private signals, so only
@@ -14,16 +15,6 @@
 namespace zkp::prover::explain::inline ZKP_CURVE {
 
 using field::Fr;
-
-// The maximum length of each list in an explanation.
-inline constexpr std::size_t kMaxListed = 1000;
-
-// The items of a list that are shown, and the number of those that are left out.
-template <class T>
-struct Listed {
-  std::vector<T> items;
-  std::size_t omitted = 0;
-};
 
 struct SignalValue {
   std::string name;

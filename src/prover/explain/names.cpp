@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-namespace zkp::prover::explain::inline ZKP_CURVE {
+namespace zkp::prover::explain {
 namespace {
 
 // Buses are assumed to be nested no deeper, so that the work for a name is linear in its length.
@@ -127,4 +127,4 @@ std::vector<std::size_t> choose_shown(std::span<const std::string_view> names, s
   return shown;
 }
 
-}  // namespace zkp::prover::explain::inline ZKP_CURVE
+}  // namespace zkp::prover::explain

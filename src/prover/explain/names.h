@@ -1,17 +1,18 @@
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
 #include <vector>
 
-#include "prover/explain/explanation.h"
+#include "prover/explain/listed.h"
 #include "prover/formats/generic/sym.h"
 
 // Functions for the signal names of a .sym file, such as "main.step[2].out[0]". An instance is one
 // use of a template, such as "main.step[2]", and its components are the instances directly in it.
-namespace zkp::prover::explain::inline ZKP_CURVE {
+namespace zkp::prover::explain {
 
 // A label is circom's number of a signal. It is the index of the signal's symbol.
 using Label = std::uint32_t;
@@ -45,4 +46,4 @@ Listed<std::string> as_ranges(std::span<const std::string_view> names);
 // the signals after them still appear.
 std::vector<std::size_t> choose_shown(std::span<const std::string_view> names, std::size_t max);
 
-}  // namespace zkp::prover::explain::inline ZKP_CURVE
+}  // namespace zkp::prover::explain

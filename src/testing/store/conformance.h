@@ -3,9 +3,9 @@
 // Tests that every driver (implementation) of Store must pass. One source file of the driver's test
 // program includes this header, and defines how to open a store:
 //
-//   INSTANTIATE_TEST_SUITE_P(Memory, StoreConformance, testing::Values(Driver{"memory", ...}));
-//   INSTANTIATE_TEST_SUITE_P(Memory, ActivityConformance, testing::Values(...));
-//   INSTANTIATE_TEST_SUITE_P(Memory, ArtifactConformance, testing::Values(...));
+//   INSTANTIATE_TEST_SUITE_P(Sqlite, StoreConformance, testing::Values(Driver{"sqlite", ...}));
+//   INSTANTIATE_TEST_SUITE_P(Sqlite, ActivityConformance, testing::Values(...));
+//   INSTANTIATE_TEST_SUITE_P(Sqlite, ArtifactConformance, testing::Values(...));
 
 #include "testing/store/conformance_access.h"       // IWYU pragma: export
 #include "testing/store/conformance_accounts.h"     // IWYU pragma: export

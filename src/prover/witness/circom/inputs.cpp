@@ -68,7 +68,7 @@ class Reader final : public nlohmann::json_sax<json> {
   explicit Reader(std::string_view text) : text_(text) {}
 
   base::Result<Inputs> take(std::vector<base::ErrorDetail>* warnings) {
-    ZKP_CHECK(base::as_wrong_input(syntax_error_ ? *std::move(syntax_error_) : errors_.status()));
+    ZKP_CHECK(base::as_wrong_input(syntax_error_ ? *syntax_error_ : errors_.status()));
     if (warnings != nullptr) *warnings = std::move(warnings_);
     return std::move(inputs_);
   }

@@ -43,7 +43,7 @@ base::Result<http::Response> verify_proof(const http::Request& request, std::str
   if (!circuit.ok()) {
     const ErrorCode code = circuit.error().code;
     const bool is_wrong_name = code == ErrorCode::invalid_argument || code == ErrorCode::not_found;
-    return is_wrong_name ? in_member("/circuit_type", std::move(circuit).error()) : circuit.error();
+    return is_wrong_name ? in_member("/circuit_type", circuit.error()) : circuit.error();
   }
   ZKP_TRY(const auto verifier, checker.verifier(circuit->verification_key_json));
   const auto verified = verifier->verify(claim.proof);

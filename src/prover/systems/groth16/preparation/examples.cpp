@@ -9,7 +9,7 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
 
 using field::Uint256;
-using Values = std::span<const Uint256>;
+using WireValues = std::span<const Uint256>;
 
 // Unused levels or slots of a circuit all compute the same values, so padding repeats. A value that
 // depends on the inputs rarely occurs more often than this in one witness.
@@ -21,9 +21,9 @@ constexpr std::size_t kNeighbours = 64;
 // Counts how often each value occurs in all examples together.
 class Repeats {
  public:
-  explicit Repeats(std::span<const Values> examples) {
+  explicit Repeats(std::span<const WireValues> examples) {
     hashes_.reserve(examples.size() * examples[0].size());
-    for (const Values example : examples) {
+    for (const WireValues example : examples) {
       std::ranges::transform(example, std::back_inserter(hashes_), hash_of);
     }
     std::ranges::sort(hashes_);
@@ -49,10 +49,12 @@ Uint256 mode_of(std::span<const Uint256> sorted, const Repeats& repeats) {
   return std::ranges::max(sorted, {}, rank);
 }
 
-std::vector<Values> distinct(std::span<const circuit::Witness> examples) {
-  std::vector<Values> result;
+std::vector<WireValues> distinct(std::span<const circuit::Witness> examples) {
+  std::vector<WireValues> result;
   for (const circuit::Witness& example : examples) {
-    const auto is_same = [&](Values other) { return std::ranges::equal(other, example.reveal()); };
+    const auto is_same = [&](WireValues other) {
+      return std::ranges::equal(other, example.reveal());
+    };
     if (std::ranges::none_of(result, is_same)) result.push_back(example.reveal());
   }
   return result;
@@ -61,7 +63,7 @@ std::vector<Values> distinct(std::span<const circuit::Witness> examples) {
 }  // namespace
 
 Examples summarize(std::span<const circuit::Witness> all_examples) {
-  const std::vector<Values> examples = distinct(all_examples);
+  const std::vector<WireValues> examples = distinct(all_examples);
   const std::size_t wire_count = examples[0].size();
   const Repeats repeats(examples);
   Examples summary{std::vector<Uint256>(wire_count), std::vector<Change>(wire_count),
@@ -69,7 +71,7 @@ Examples summarize(std::span<const circuit::Witness> all_examples) {
   std::vector<bool> neighbours_differ(wire_count / kNeighbours + 1, examples.size() == 1);
   std::vector<Uint256> values(examples.size());
   for (std::size_t wire = 0; wire < wire_count; ++wire) {
-    std::ranges::transform(examples, values.begin(), [wire](Values of) { return of[wire]; });
+    std::ranges::transform(examples, values.begin(), [wire](WireValues of) { return of[wire]; });
     base::heap_sort(values);
     summary.reference[wire] = mode_of(values, repeats);
     summary.is_long[wire] = std::ranges::any_of(
