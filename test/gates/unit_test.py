@@ -21,8 +21,8 @@ def test_a_failing_test(copy):
 
 
 def test_a_signed_overflow(copy):
-    fault = "TEST(Planted, Overflows) { volatile int max = 2147483647; EXPECT_NE(max + 1, 0); }"
-    with copy.planted("src/base/json/json_text_test.cpp", fault):
+    fault = "static volatile int planted_max = 2147483647;\nint planted_sum = planted_max + 1;"
+    with copy.planted("src/base/json/json_text.cpp", fault):
         assert "signed integer overflow" in copy.fails(*unit("asan", "base/json"))
 
 
