@@ -2,7 +2,6 @@
 
 #include <cstddef>
 #include <functional>
-#include <memory>
 #include <vector>
 
 // This thread pool runs the parallel loops in builds without oneTBB (see runtime.h). With one core,
@@ -25,30 +24,14 @@ std::size_t thread_count();
 std::size_t this_thread();
 std::size_t size();  // Returns the number of usable cores, which limits the threads.
 
-// Holds one T for each thread that calls local(). `source` is a factory or a constructor argument.
+// Holds one T for each thread.
 template <class T>
 class PerThread {
  public:
-  PerThread() : PerThread([] { return T(); }) {}
-  template <class Source>
-  explicit PerThread(const Source& source)
-      : make_([source] {
-          if constexpr (std::is_invocable_r_v<T, Source>) {
-            return new T(source());
-          } else {
-            return new T(source);
-          }
-        }) {}
-
-  T& local() {
-    std::unique_ptr<T>& value = values_[this_thread()];
-    if (!value) value.reset(make_());
-    return *value;
-  }
+  T& local() { return values_[this_thread()]; }
 
  private:
-  std::function<T*()> make_;
-  std::vector<std::unique_ptr<T>> values_ = std::vector<std::unique_ptr<T>>(size());
+  std::vector<T> values_ = std::vector<T>(size());
 };
 
 }  // namespace zkp::prover::parallel::pool
