@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/hex.h"
 #include "base/os/file.h"
 #include "base/os/large_array.h"
 #include "base/test_source_path.h"
@@ -17,9 +18,9 @@ class MappingEnd : public testing::Test {
 #endif
   }
 
-  static std::uint8_t read_past_end(ByteView bytes) {
-    const volatile std::uint8_t* const end = bytes.data() + bytes.size();
-    return *end;
+  // The preset asan does not instrument tests, so another file must do the reading.
+  static std::string read_past_end(ByteView bytes) {
+    return to_hex(ByteView(bytes.data() + bytes.size(), 1));
   }
 };
 
