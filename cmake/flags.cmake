@@ -38,9 +38,6 @@ if(ZKP_NETWORK)
   set(ZKP_FAST $<$<CONFIG:Debug>:-O1>)
   if(CMAKE_BUILD_TYPE STREQUAL Debug)
     set(ZKP_QUICK -O0)
-  else()
-    # Only small functions are inlined. Clang would otherwise optimise the code of strings, JSON and CLI11 again at each call.
-    list(APPEND ZKP_QUICK -mllvm=-inline-threshold=25 -mllvm=-inlinehint-threshold=25)
   endif()
   add_compile_options(-Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Woverloaded-virtual
     -Wno-missing-field-initializers -Werror)
