@@ -13,6 +13,7 @@ const { values: options, positionals: other } = parseArgs({
   options: { folder: usualOptions.folder, seconds: { type: "string", default: "10" }, only: { type: "string", default: "" } },
 });
 if (other.length !== 1) throw new Error("name the other build's zkp");
+if (!(Number(options.seconds) > 0)) throw new Error("--seconds wants a positive number");
 
 /** Runs a command whose last argument is its result, unless that exists. @type {(...args: string[]) => string} */
 function made(...args) {
