@@ -28,7 +28,7 @@ endif()
 # The search for scalar operations that could be one vector operation takes up to a quarter of the compile time of field
 # arithmetic, whose carries leave it nothing to find. The kernels use vectors explicitly.
 add_compile_options(-fno-tree-slp-vectorize)
-# For code that does not calculate: all outside the prover, and these modules in it. It compiles in about half the time.
+# For code that does not calculate: all outside the prover, and these modules in it.
 set(ZKP_QUICK -O1)
 set(ZKP_QUICK_MODULES prover prover/audit prover/chains prover/explain/sources prover/per_curve/tools prover/solidity prover/tools)
 

@@ -6,7 +6,7 @@
 
 namespace zkp::prover::parallel {
 
-// Holds one pointer for each thread that calls local(). It is no template, so that oneTBB's
+// Holds one pointer for each thread that calls local(). It is not a template, so that oneTBB's
 // container is compiled only once.
 class ThreadSlots {
  public:
