@@ -38,6 +38,9 @@ if(ZKP_NETWORK)
   set(ZKP_FAST $<$<CONFIG:Debug>:-O1>)
   if(CMAKE_BUILD_TYPE STREQUAL Debug)
     set(ZKP_QUICK -O0)
+  else()
+    # The services mostly wait. They inline only small functions, or Clang would optimise Asio, gRPC and JSON again at each call.
+    set(ZKP_SERVICE_OPTIONS -mllvm=-inline-threshold=25 -mllvm=-inlinehint-threshold=25)
   endif()
   add_compile_options(-Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Woverloaded-virtual
     -Wno-missing-field-initializers -Werror)

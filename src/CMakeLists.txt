@@ -211,7 +211,7 @@ file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/texts/asio.cpp
   CONTENT "#include <boost/asio/impl/src.hpp>\n#include <boost/asio/ssl/impl/src.hpp>\n#include <boost/beast/src.hpp>\n")
 add_library(asio STATIC ${PROJECT_BINARY_DIR}/texts/asio.cpp)
 target_compile_definitions(asio PUBLIC BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION)
-target_compile_options(asio PRIVATE ${ZKP_QUICK})
+target_compile_options(asio PRIVATE ${ZKP_QUICK} ${ZKP_SERVICE_OPTIONS})
 target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads)
 zkp_module(network/http DEPS network/certificates asio nlohmann_json::nlohmann_json)
 
