@@ -38,6 +38,10 @@ class ArrayAdder final : public BatchAdder<Params> {
     count_ = 0;
     settled_.clear();
     for (std::size_t i = 0; i < batch.count; ++i) {
+      if (i + kAhead < batch.count) {
+        prefetch(*batch.a[i + kAhead]);
+        prefetch(*batch.b[i + kAhead]);
+      }
       const std::uint8_t negate = batch.negate[i];
       const Affine& a = *batch.a[i];
       const Affine& b = *batch.b[i];
@@ -56,6 +60,13 @@ class ArrayAdder final : public BatchAdder<Params> {
     Affine* out;
     Affine sum;
   };
+
+  // The points of a batch are scattered in memory, so they are requested this many additions early.
+  static constexpr std::size_t kAhead = 4;
+  static void prefetch(const Affine& point) {
+    __builtin_prefetch(&point.x);
+    __builtin_prefetch(&point.y);
+  }
 
   void enqueue(Affine* out, const Affine& a, const Affine& b) {
     Coordinate run = b.x - a.x;
