@@ -13,6 +13,10 @@ if(ZKP_CCACHE AND CMAKE_GENERATOR STREQUAL Ninja)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_CURRENT_LIST_DIR}/compile ${CMAKE_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${to_checkout})
   # Assertions, sanitizers and debuggers then name a file as src/base/hex.cpp.
   add_compile_options(-ffile-prefix-map=${to_checkout}/= -fdebug-compilation-dir=. "SHELL:-Xclang -fno-pch-timestamp")
+  if(ZKP_COVERAGE)
+    # A precompiled header names its files by the folder that cmake/compile gives Clang, in which gcovr would not find them.
+    add_compile_options(-ffile-prefix-map=/proc/self/cwd/${to_checkout}/=)
+  endif()
 else()
   add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=)
 endif()
