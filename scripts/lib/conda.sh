@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Programs that Debian lacks, or has in versions that are too old. micromamba installs them for all checkouts of a machine.
-conda_folder=${XDG_CACHE_HOME:-$HOME/.cache}/zkp-network
+conda_folder=${XDG_CACHE_HOME:-~/.cache}/zkp-network
 
 # from_conda FOLDER PACKAGE ...: installs them from conda-forge, unless the folder has them.
 from_conda() {

@@ -1,4 +1,4 @@
-"""The job releases finds a broken promise."""
+"""The job compatibility finds a broken promise."""
 
 import pytest
 

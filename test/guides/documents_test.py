@@ -11,7 +11,7 @@ DOCUMENTS = run("git", "ls-files", "--cached", "--others", "--exclude-standard",
 
 
 def expect_success(log_name, tool, *files):
-    """The job `guides` summarizes the logs."""
+    """The job `e2e guides` summarizes the logs."""
     log = TOP / f"build/ci/{log_name}.log"
     log.parent.mkdir(parents=True, exist_ok=True)
     with log.open("w") as out:

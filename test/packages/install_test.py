@@ -18,7 +18,7 @@ mkdir proc tmp
 tar -xzf "$0" --strip-components=1
 mount -t proc proc proc
 ip link set lo up
-zkp() { chroot . /bin/zkp "$@"; }
+zkp() { /usr/sbin/chroot . /bin/zkp "$@"; }
 zkp dev --data-dir /tmp/zkp &
 zkp proof submit merkle_tree --public 1 --public 2 --output /tmp/proof
 zkp groth16 verify /tmp/proof/{verification_key,public,proof}.json
