@@ -107,6 +107,13 @@ build_client() (
   if [[ -e $addon ]]; then install --compare "$addon" clients/js/dist/; fi
 ) 9>build/client.lock
 
+# Vite needs a newer Node than Debian 12 has. With the older one, npm has also left out Vite's native code.
+use_vite() {
+  use_new_node
+  (cd clients/js && node --input-type=module --eval 'import "vite"' 2>/dev/null) ||
+    quietly client-npm npm ci --prefix clients/js --include=dev --no-audit --no-fund
+}
+
 # targets PRESET PATTERN: the names of the preset's targets that match.
 targets() {
   in_build "$1" cmake --build --preset "$1" --target help | grep -oE "^$2:" | tr -d :
