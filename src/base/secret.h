@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <bit>
 #include <cstddef>
 #include <type_traits>
 #include <utility>
@@ -66,8 +67,9 @@ class GrowingSecret {
   }
 
   void append(std::span<const T> values) {
-    if (values.size() > memory_.size() - size_) {
-      SecretVector<T> larger(std::max(2 * memory_.size(), size_ + values.size()));
+    if (values.size() > capacity() - size_) {
+      // Doubling a first piece of any size could take almost 8 MiB for 4 MiB of values.
+      SecretVector<T> larger(std::max(std::bit_ceil(capacity() + 1), size_ + values.size()));
       std::ranges::copy(reveal(), larger.reveal_mutable().begin());
       memory_ = std::move(larger);
     }
@@ -75,6 +77,7 @@ class GrowingSecret {
     size_ += values.size();
   }
   [[nodiscard]] std::size_t size() const { return size_; }
+  [[nodiscard]] std::size_t capacity() const { return memory_.size(); }
   [[nodiscard]] std::span<const T> reveal() const { return memory_.reveal().first(size_); }
   // Moves all values out, into memory of their exact size.
   [[nodiscard]] SecretVector<T> take() {

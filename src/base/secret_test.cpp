@@ -82,5 +82,16 @@ TEST(GrowingSecret, KeepsWhatIsAppended) {
   EXPECT_EQ(moved.size(), 0U);
 }
 
+TEST(GrowingSecret, WastesNothingOnASizeThatIsAPowerOfTwo) {
+  constexpr std::size_t kSize = 4096;
+  for (const std::size_t piece : {1U, 63U, 1000U, 4095U}) {
+    GrowingSecret<std::uint8_t> growing;
+    while (growing.size() < kSize) {
+      growing.append(std::vector<std::uint8_t>(std::min(piece, kSize - growing.size())));
+    }
+    EXPECT_EQ(growing.capacity(), kSize) << "in pieces of " << piece;
+  }
+}
+
 }  // namespace
 }  // namespace zkp::base
