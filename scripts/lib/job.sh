@@ -67,20 +67,23 @@ build() {
   in_build "$1" quietly "build-$1" cmake --build --preset "$@"
 }
 
+# with_progress COMMAND ...: for a command that runs Ninja. Shows the time that is left in place of each step.
+with_progress() { NINJA_STATUS='[%f/%t] ' "$@" | scripts/lib/progress; }
+
 # build_for_user PROGRAM ...: in build/release, with no more than `scripts/setup build` has installed. Shows its progress.
 build_for_user() (
   flock 9
   local tests=OFF
   if has_tests release && [[ -e build/release/build.ninja ]]; then tests=ON; fi
   quietly configure-release cmake --preset release "-DZKP_TESTS=$tests" || exit
-  NINJA_STATUS='[%f/%t] ' cmake --build --preset release --target "$@" | scripts/lib/progress
+  with_progress cmake --build --preset release --target "$@"
 ) 9>build/release.lock
 
 # Builds the WebAssembly modules in build/wasm, unless ZKP_WASM_DIR names a folder that has them.
 build_wasm() {
   if [[ -n ${ZKP_WASM_DIR:-} ]]; then return; fi
   say "building WebAssembly"
-  quietly build-wasm scripts/wasm
+  with_progress scripts/wasm
 }
 
 # For a job that needs the WebAssembly modules.
