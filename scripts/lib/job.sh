@@ -82,7 +82,7 @@ build_for_user() (
 # Builds the WebAssembly modules in build/wasm, unless ZKP_WASM_DIR names a folder that has them.
 build_wasm() {
   if [[ -n ${ZKP_WASM_DIR:-} ]]; then return; fi
-  say "building WebAssembly"
+  say "building WebAssembly. The first time, emscripten also compiles its libraries, which the time left does not include"
   with_progress scripts/wasm
 }
 
