@@ -49,11 +49,11 @@ def libraries_beside_glibc(file):
 
 @pytest.mark.parametrize("cpu", sorted({CPU, *("arm64" for _ in PACKAGES.glob("sbom-linux-arm64.*"))}))
 def test_a_tarball_proves_on_a_machine_without_a_c_library(cpu):
-    namespaces, first = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--net"], "true"
+    namespaces, first = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--net", "--mount-proc"], "true"
     if cpu != CPU:  # Which QEMU runs programs is a setting of the user namespace.
         namespaces, first = [*namespaces, "--user", "--map-root-user"], USE_QEMU
     if attempt(*namespaces, "bash", "-ec", first).returncode != 0:
-        pytest.skip("it needs root that may make namespaces, and for QEMU Linux 6.7")
+        pytest.skip("it needs root that may make namespaces and mount /proc in them, and for QEMU Linux 6.7")
     run(*namespaces, "bash", "-ec", first + ON_AN_EMPTY_MACHINE, package(f"zkp-*-linux-{cpu}.tar.gz"))
 
 
