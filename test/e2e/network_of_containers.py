@@ -42,7 +42,7 @@ class Containers(Network):
         if not has_image(f"zkp:{TAG}"):
             subprocess.run([*compose_command("docker-compose.yml"), "build"], check=True)
         subprocess.run([*self._compose, "up", "-d"], check=True)
-        key = run("docker", "exec", container("api-gateway"), "zkp", "keys", "create", "--role", "admin")
+        key = run("docker", "exec", container("api-gateway"), "zkp", "keys", "create", "--role", "admin", "--all-metrics")
         self.api = Api(self.api_of("api-gateway").url, key.strip())
 
     def _run_compose(self, *arguments):
