@@ -13,6 +13,9 @@ fail() {
   exit 1
 }
 
+# refuse_arguments ARGUMENT ...: fails if there is one. scripts/ci gives a mistyped part to the job's first part, as an argument.
+refuse_arguments() { [[ $# == 0 ]] || fail "${0##*/}: unknown argument '$1'; see --help"; }
+
 # skip REASON: ends the job as one that this machine cannot run.
 skip() {
   echo "SKIPPED: $*"

@@ -7,6 +7,14 @@ import pytest
 from harness import TOP, attempt
 
 
+@pytest.mark.parametrize("job", ["deploy", "interop", "interop --older", "chains", "guides", "dashboard", "wasm", "unit", "e2e", "images"])
+def test_a_mistyped_part_or_argument_runs_nothing(job, tmp_path):
+    shutil.copytree(TOP / "scripts", tmp_path / "scripts", ignore=shutil.ignore_patterns("node_modules"))
+    result = attempt(tmp_path / "scripts/ci", *job.split(), "kubernets", settings={"ZKP_KUBECONFIG": "", "ZKP_EKS_CLUSTER": ""})
+    assert result.returncode == 1
+    assert "unknown argument 'kubernets'" in result.stderr
+
+
 @pytest.mark.parametrize("job", ["wasm", "clients", "clients systems", "projects", "browsers", "release"])
 def test_a_job_is_skipped_without_emscripten(job, tmp_path):
     result = attempt(TOP / "scripts/ci", *job.split(), settings={"ZKP_EMXX": str(tmp_path / "em++"), "ZKP_BUILT": "release"})
