@@ -46,13 +46,15 @@ int main(int argc, char** argv) {
   snprintf(program, sizeof program, "%s/programs/%s", folder, name);
   find_authorities();
 
-  char** const arguments = calloc((size_t)argc + 4, sizeof *arguments);
+  char** const arguments = calloc((size_t)argc + 6, sizeof *arguments);
   if (arguments == NULL) return 1;
   arguments[0] = argv[0];
   arguments[1] = "--library-path";
   arguments[2] = folder;
-  arguments[3] = program;
-  memcpy(arguments + 4, argv + 1, (size_t)argc * sizeof *arguments);
+  arguments[3] = "--argv0";  // Under the name snarkjs, zkp behaves differently.
+  arguments[4] = argv[0];
+  arguments[5] = program;
+  memcpy(arguments + 6, argv + 1, (size_t)argc * sizeof *arguments);
   execv(loader, arguments);
   fprintf(stderr, "%s: %s: %s\n", argv[0], loader, strerror(errno));
   return 1;

@@ -57,6 +57,15 @@ def test_a_tarball_proves_on_a_machine_without_a_c_library(cpu):
     run(*namespaces, "bash", "-ec", first + ON_AN_EMPTY_MACHINE, package(f"zkp-*-linux-{cpu}.tar.gz"))
 
 
+def test_a_link_named_snarkjs_answers_as_snarkjs_does():
+    run("tar", "-xzf", package(f"zkp-*-linux-{CPU}.tar.gz"), "--strip-components=1")
+    Path("snarkjs").symlink_to("bin/zkp")
+    run("./snarkjs", "groth16", "prove", "product.zkey", "product.wtns", "proof.json", "public.json")
+    run("./snarkjs", "zkey", "export", "verificationkey", "product.zkey", "key.json")
+    assert "OK!" in run("./snarkjs", "groth16", "verify", "key.json", "public.json", "proof.json")
+    assert attempt("./snarkjs", "unknown").returncode == 99
+
+
 def test_the_npm_packages():
     Path("package.json").write_text("{}")
     run("npm", "install", "--offline", "--no-audit", package("zkp-network-[0-9]*.tgz"), package(f"zkp-network-linux-{CPU}-*.tgz"))
