@@ -17,6 +17,9 @@
 #ifdef __cplusplus
 extern "C" {
 #endif
+#ifdef __GNUC__
+#pragma GCC visibility push(default)
+#endif
 
 /* These functions return buffer sizes that suffice for any proof, and for a key's public
  * signals. */
@@ -55,6 +58,9 @@ int groth16_prover_zkey_file(const char* zkey_path, const void* wtns, unsigned l
                              unsigned long long* public_size, char* error,
                              unsigned long long error_size);
 
+#ifdef __GNUC__
+#pragma GCC visibility pop
+#endif
 #ifdef __cplusplus
 }
 #endif

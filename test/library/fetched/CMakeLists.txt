@@ -17,6 +17,10 @@ function(settings out)
   set(${out} "${lines}" PARENT_SCOPE)
 endfunction()
 
+# These settings are common, and zkp's targets inherit them.
+set(CMAKE_CXX_VISIBILITY_PRESET hidden)
+string(APPEND CMAKE_CXX_FLAGS " -fno-exceptions -fno-rtti")
+
 get_cmake_property(names CACHE_VARIABLES)
 list(APPEND names BUILD_SHARED_LIBS BUILD_TESTING CMAKE_CXX_STANDARD CMAKE_CXX_COMPILER_LAUNCHER CMAKE_POSITION_INDEPENDENT_CODE
   CMAKE_RUNTIME_OUTPUT_DIRECTORY CMAKE_UNITY_BUILD)
@@ -30,6 +34,10 @@ if(NOT before STREQUAL after)
   execute_process(COMMAND diff ${CMAKE_BINARY_DIR}/before ${CMAKE_BINARY_DIR}/after)
   message(FATAL_ERROR "zkp changed the settings of the project")
 endif()
+
+# The project's own programs have no options, so that any of zkp's would show.
+unset(CMAKE_CXX_VISIBILITY_PRESET)
+unset(CMAKE_CXX_FLAGS)
 
 # zkp has folders and a program of these names.
 add_executable(prover ${EXAMPLE})
