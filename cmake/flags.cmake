@@ -47,8 +47,9 @@ if(ZKP_NETWORK)
   set(ZKP_LINKER -fuse-ld=lld-19)
 else()
   # Whatever the build type: without optimisation, proofs are too slow to use. The warnings of a project around ours,
-  # and of other compilers, are not for our files. Nor are its -fno-exceptions and -ffast-math: some kernels need exact rounding.
-  set(ZKP_FAST -O3 $<$<CXX_COMPILER_ID:Clang>:-fno-slp-vectorize>)  # In Clang, -O3 undoes the option above.
+  # and of other compilers, are not for our files. Nor are its other options: the bindings catch exceptions, and some
+  # kernels need exact rounding.
+  set(ZKP_FAST -O3 $<$<CXX_COMPILER_ID:Clang>:-fno-slp-vectorize>)  # In Clang, -O3 undoes an earlier -fno-tree-slp-vectorize.
   add_compile_options(-w -fno-fast-math -fno-lto -fexceptions $<$<COMPILE_LANGUAGE:CXX>:-frtti>)
   set(CMAKE_INTERPROCEDURAL_OPTIMIZATION OFF)
 endif()
