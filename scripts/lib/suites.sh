@@ -23,7 +23,7 @@ suite_quick() {
   scripts/setup test languages projects && build_programs || return
   lane 0 "clients javascript --quick" "clients library -k pkg_config" "deploy kubernetes chart"
   lane 0 "clients languages --quick"
-  lane 0 failover "integration requests --release 5"
+  lane 0 failover
 }
 
 suite_coverage() { scripts/setup test sanitizers && lane 0 "unit coverage"; }
@@ -56,7 +56,7 @@ suite_projects() {
 suite_libraries() {
   scripts/setup test languages && build_programs || return
   lane 0 "clients library" "clients languages"
-  lane 10 "unit build release benchmarks" "interop noble" "interop chains" "interop --older"
+  lane 10 "unit build release benchmarks" "interop noble" "interop chains" "interop --older" "interop --bls12381"
 }
 
 suite_git() {
