@@ -7,6 +7,7 @@
 
 #include "base/input_errors.h"
 #include "base/log/log.h"
+#include "base/os/eviction.h"
 #include "services/gateway/circuits/unused_files.h"
 #include "services/gateway/requests/body_reader.h"
 
@@ -374,7 +375,7 @@ base::Status Registry::store_file(const TemporaryFile& file, const std::stop_tok
     if (stop.stop_requested()) return Error{ErrorCode::cancelled, "the gateway stops"};
     const base::ByteView piece = rest.first(std::min(rest.size(), kPieceBytes));
     ZKP_CHECK(upload->append(piece));
-    MappedFile::evict(piece);
+    MappedFile::evict(base::bytes_to_evict(mapped.bytes(), piece));
     rest = rest.subspan(piece.size());
   }
   ZKP_CHECK(upload->finish());

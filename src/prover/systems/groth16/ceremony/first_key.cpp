@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "base/os/eviction.h"
 #include "base/size.h"
 #include "prover/formats/generic/container_stream.h"
 #include "prover/formats/generic/zkey_protocol.h"
@@ -38,13 +39,10 @@ class Trail {
   Trail& operator=(const Trail&) = delete;
 
   void reach(std::size_t offset) {
-    // Releases memory every kStepBytes. The kAgainBytes before that are released again, because a
-    // page fault also maps the neighbouring pages, even those that were released already.
-    constexpr std::size_t kStepBytes = std::size_t{512} << 10, kAgainBytes = std::size_t{2} << 20;
+    constexpr std::size_t kStepBytes = std::size_t{512} << 10;
     if (offset < released_ + kStepBytes || !evict_) return;
-    const std::size_t from = released_ - std::min(released_, kAgainBytes);
-    released_ = std::min(offset, bytes_.size());
-    evict_(bytes_.subspan(from, released_ - from));
+    const std::size_t from = std::exchange(released_, std::min(offset, bytes_.size()));
+    evict_(base::bytes_to_evict(bytes_, bytes_.subspan(from, released_ - from)));
   }
 
  private:

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "base/os/eviction.h"
 #include "prover/curve/msm.h"
 #include "prover/curve/same_ratio.h"
 #include "prover/formats/points.h"
@@ -180,7 +181,9 @@ class Checker {
         ZKP_CHECK(zkey_.check_term(term, i));
         visit(term);
       }
-      evict(zkey_.coefficients.subspan(begin * kZkeyTermBytes, (end - begin) * kZkeyTermBytes));
+      const base::ByteView piece =
+          zkey_.coefficients.subspan(begin * kZkeyTermBytes, (end - begin) * kZkeyTermBytes);
+      evict(base::bytes_to_evict(zkey_.coefficients, piece));
     }
     return {};
   }
@@ -194,7 +197,7 @@ class Checker {
     const base::ByteView piece = left.first(std::min(left.size(), kPointsAtOnce * sizeof(Point)));
     auto points =
         formats::read_points<Point>(zkey_.file, piece, formats::PointChecks::subgroup, name, begin);
-    evict(piece);
+    evict(base::bytes_to_evict(section, piece));
     return points;
   }
 
