@@ -5,20 +5,20 @@
 #include <gtest/gtest.h>
 
 #include "base/os/file.h"
-#include "base/os/folder.h"
 #include "base/os/new_file.h"
 #include "base/os/test_files.h"
 
 namespace zkp::base {
 namespace {
 
-// Returns -1 if the kernel does not tell.
+// Files on a tmpfs count as shared memory. Returns 0 if the kernel does not tell.
 long resident_kib_of_files() {
   std::ifstream status("/proc/self/status");
+  long kib = 0;
   for (std::string word; status >> word;) {
-    if (word == "RssFile:" && status >> word) return std::stol(word);
+    if ((word == "RssFile:" || word == "RssShmem:") && status >> word) kib += std::stol(word);
   }
-  return -1;
+  return kib;
 }
 
 TEST(Eviction, ReachesBackButNotBeforeTheFile) {
@@ -33,7 +33,7 @@ TEST(Eviction, ReachesBackButNotBeforeTheFile) {
 }
 
 TEST(Eviction, LeavesNothingBehindAReader) {
-  if (resident_kib_of_files() < 0) GTEST_SKIP() << "the kernel does not report resident memory";
+  if (resident_kib_of_files() == 0) GTEST_SKIP() << "the kernel does not report resident memory";
   const TemporaryFolder folder;
   const Bytes ones(1 << 20, 1);
   NewFile file = NewFile::create(folder.path() / "large").value();

@@ -133,7 +133,8 @@ class Checker {
           fingerprint.weight(0, std::uint64_t{r1cs.constraint_count} + i) * fingerprint.weight(i);
     }
     formats::R1csRows rows(r1cs);
-    base::ByteView read = rows.rest();
+    const base::ByteView all_rows = rows.rest();
+    base::ByteView read = all_rows;
     for (std::uint32_t row = 0; row < r1cs.constraint_count; ++row) {
       for (const std::uint32_t matrix : {0U, 1U}) {
         Fr row_sum = Fr::zero();
@@ -144,11 +145,11 @@ class Checker {
       }
       ZKP_CHECK(rows.next([](const formats::R1csTerm&) {}));  // The row of C is skipped.
       if (read.size() - rows.rest().size() < kPieceBytes) continue;
-      evict(read.first(read.size() - rows.rest().size()));
+      evict(base::bytes_to_evict(all_rows, read.first(read.size() - rows.rest().size())));
       read = rows.rest();
       ZKP_CHECK(pause());
     }
-    evict(read);
+    evict(all_rows);
     ZKP_CHECK(rows.finish());
     return sum;
   }
