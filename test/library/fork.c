@@ -1,5 +1,5 @@
 // Forks before, during and after the translation of the witness program. Each child proves with the
-// circuit of its parent and with its own, and exits.
+// circuit of its parent, gets that translated, and proves with a circuit of its own.
 #define _POSIX_C_SOURCE 200809L
 #include <poll.h>
 #include <unistd.h>
@@ -8,12 +8,19 @@
 
 #include "circuit.h"
 
+static uint64_t untranslated_bytes;
+
+static void wait_for_translation(Circuit circuit) {
+  while (zkp_program_memory_bytes(circuit.program) == untranslated_bytes) poll(NULL, 0, 10);
+}
+
 static void prove_in_a_child(Circuit inherited, File inputs) {
   const pid_t child = fork();
   CHECK(child >= 0);
   if (child == 0) {
     alarm(300);
     CHECK(!prove(inherited, inputs, NULL));
+    wait_for_translation(inherited);
     close_circuit(inherited);
     Circuit own;
     CHECK(!open_circuit(NULL, &own) && !prove(own, inputs, NULL));
@@ -29,15 +36,15 @@ int main(void) {
   const File inputs = read_file("input.json");
   Circuit circuit;
   CHECK(!open_circuit(NULL, &circuit) && !prove(circuit, inputs, NULL));
+  untranslated_bytes = zkp_program_memory_bytes(circuit.program);
   prove_in_a_child(circuit, inputs);
 
-  const uint64_t untranslated_bytes = zkp_program_memory_bytes(circuit.program);
   zkp_buffer* wtns;
   CHECK(!zkp_calculate_witness(circuit.program, inputs.data, inputs.size, NULL, &wtns));
   prove_in_a_child(circuit, inputs);
 
   alarm(600);
-  while (zkp_program_memory_bytes(circuit.program) == untranslated_bytes) poll(NULL, 0, 10);
+  wait_for_translation(circuit);
   CHECK(!prove(circuit, inputs, NULL));
   prove_in_a_child(circuit, inputs);
   close_circuit(circuit);

@@ -1,13 +1,11 @@
 #include "base/os/background_thread.h"
 
-#include <atomic>
 #include <condition_variable>
 #include <mutex>
 #include <new>
 #include <queue>
 #include <system_error>
 #include <thread>
-#include <unistd.h>
 
 #include <sys/resource.h>
 
@@ -15,26 +13,18 @@ namespace zkp::base {
 
 struct BackgroundThread::State {
   void run(const std::stop_token& stop);
-  // Returns true in the child of a fork(), where using the other members could block forever.
-  [[nodiscard]] bool has_lost_thread() const { return process != 0 && process != ::getpid(); }
 
-  std::atomic<pid_t> process = 0;  // The process in which the thread runs.
   std::mutex mutex;
   std::condition_variable_any changed;
   std::queue<Job> jobs;
   std::jthread thread;  // The thread is declared last, so it is destroyed first.
 };
 
-BackgroundThread::BackgroundThread() : state_(std::make_unique<State>()) {}
-
-BackgroundThread::~BackgroundThread() {
-  if (state_->has_lost_thread()) std::ignore = state_.release();
-}
+BackgroundThread::BackgroundThread() = default;
+BackgroundThread::~BackgroundThread() = default;
 
 void BackgroundThread::add(Job job) {
-  State& state = *state_;
-  if (state.has_lost_thread()) return;
-  state.process = ::getpid();
+  State& state = state_.get();
   const std::lock_guard lock(state.mutex);
   if (!state.thread.joinable()) {
     try {

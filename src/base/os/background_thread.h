@@ -1,14 +1,15 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <stop_token>
+
+#include "base/os/forks.h"
 
 namespace zkp::base {
 
 // Runs jobs one after another at the lowest priority, on a thread that starts with the first job. A
-// job is dropped if memory or threads run out, and in the child of a fork(), which does not inherit
-// the thread. This class is thread-safe.
+// job is dropped if memory or threads run out. The child of a fork() has none of its parent's
+// jobs, and starts a thread of its own. This class is thread-safe.
 class BackgroundThread {
  public:
   using Job = std::function<void(const std::stop_token& stop)>;
@@ -23,7 +24,7 @@ class BackgroundThread {
 
  private:
   struct State;
-  std::unique_ptr<State> state_;
+  PerProcess<State> state_;
 };
 
 }  // namespace zkp::base

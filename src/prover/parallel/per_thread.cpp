@@ -1,10 +1,19 @@
 #include "prover/parallel/per_thread.h"
 
-#include "prover/parallel/runtime.h"
+#if defined(ZKP_THREAD_POOL)
+#include "prover/parallel/pool.h"
+#else
+#include <tbb/enumerable_thread_specific.h>
+#endif
 
 namespace zkp::prover::parallel {
 
-struct ThreadSlots::Slots : runtime::PerThread<std::shared_ptr<void>> {};
+#if defined(ZKP_THREAD_POOL)
+struct ThreadSlots::Slots : pool::PerThread<std::shared_ptr<void>> {};
+#else
+// This container works with any threads, so also with those of the pool.
+struct ThreadSlots::Slots : tbb::enumerable_thread_specific<std::shared_ptr<void>> {};
+#endif
 
 ThreadSlots::ThreadSlots() : slots_(std::make_unique<Slots>()) {}
 ThreadSlots::~ThreadSlots() = default;

@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/os/forks.h"
 #include "base/os/resources.h"
 
 namespace zkp::prover::parallel::pool {
@@ -118,6 +119,13 @@ class Pool {
   std::size_t threads_ = 1;   // The count includes the calling thread.
 };
 
+// The union keeps the pool from being destroyed, because its threads outlive main().
+constinit union Lasting {
+  constexpr Lasting() : pools() {}
+  ~Lasting() {}
+  base::PerProcess<Pool> pools;
+} lasting;
+
 }  // namespace
 
 void run_loop(std::size_t count, const std::function<void(std::size_t)>& task) {
@@ -125,9 +133,8 @@ void run_loop(std::size_t count, const std::function<void(std::size_t)>& task) {
     for (std::size_t i = 0; i < count; ++i) task(i);
     return;
   }
-  static Pool& pool = *new Pool;  // The pool is never destroyed: its threads outlive main().
   Loop loop{task, count};
-  pool.run(loop);
+  lasting.pools.get().run(loop);
   if (loop.failure) std::rethrow_exception(loop.failure);
 }
 

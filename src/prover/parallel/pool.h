@@ -4,7 +4,7 @@
 #include <functional>
 #include <vector>
 
-// This thread pool runs the parallel loops in builds without oneTBB (see runtime.h). With one core,
+// This thread pool runs the parallel loops where oneTBB cannot (see runtime.h). With one core,
 // it starts no threads. All threads outside the pool have the number 0, so no two of them may use
 // the same PerThread.
 namespace zkp::prover::parallel::pool {

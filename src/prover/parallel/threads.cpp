@@ -4,8 +4,10 @@
 #include <mutex>
 
 #include <tbb/global_control.h>
+#include <tbb/task_arena.h>
 
 #include "base/os/resources.h"
+#include "prover/parallel/pool.h"
 #include "prover/parallel/runtime.h"
 
 namespace zkp::prover::parallel {
@@ -42,9 +44,14 @@ thread_local unsigned uncounted_scopes = 0;
 UncountedScope::UncountedScope() { ++uncounted_scopes; }
 UncountedScope::~UncountedScope() { --uncounted_scopes; }
 
-struct Threads::Arena : runtime::Arena {};
+struct Threads::Arena {
+  std::size_t max_threads = 0;
+  tbb::task_arena of_tbb;  // It stays uninitialized if the pool runs the loops.
+};
 
 Threads::Threads(unsigned max) : arena_(std::make_unique<Arena>()) {
+  arena_->max_threads = max;
+  if (base::fork_depth() > 0) return;  // A thread of the parent may have held a mutex of oneTBB.
   const std::scoped_lock lock(cores().mutex);
   is_counted_ = cores().total != 0 && uncounted_scopes == 0;
   if (is_counted_) cores().allow(cores().total);
@@ -53,7 +60,8 @@ Threads::Threads(unsigned max) : arena_(std::make_unique<Arena>()) {
       tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
   if (!is_counted_) count = std::min<std::size_t>(count, base::usable_resources().cores);
   if (max != 0) count = std::min<std::size_t>(count, max);
-  arena_->initialize(static_cast<int>(count));
+  arena_->max_threads = count;
+  if (uses_tbb()) arena_->of_tbb.initialize(static_cast<int>(count));
   if (!is_counted_) return;
   ++cores().users;
   cores().update_limit();
@@ -66,7 +74,9 @@ Threads::~Threads() {
   cores().update_limit();
 }
 
-void Threads::run(base::FunctionRef<void()> work) { arena_->execute(work); }
+void Threads::run(base::FunctionRef<void()> work) {
+  uses_tbb() ? arena_->of_tbb.execute(work) : pool::run_with(arena_->max_threads, std::cref(work));
+}
 
 void limit_total_threads(std::size_t cores_of_process) {
   const std::scoped_lock lock(cores().mutex);

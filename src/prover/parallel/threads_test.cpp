@@ -2,10 +2,16 @@
 
 #include <latch>
 #include <thread>
+#include <unistd.h>
 #include <vector>
 
 #include <gtest/gtest.h>
+#include <sys/wait.h>
 #include <tbb/global_control.h>
+
+#include "base/os/resources.h"
+#include "prover/parallel/loops.h"
+#include "prover/parallel/runtime.h"
 
 namespace zkp::prover::parallel {
 namespace {
@@ -13,6 +19,26 @@ namespace {
 // Returns how many threads oneTBB may use, including one calling thread.
 std::size_t allowed() {
   return tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
+}
+
+// Ends only if two threads run a loop together, in this process and in a chain of its descendants.
+bool threads_meet(int descendants) {
+  std::latch both(2);
+  Threads(2).run([&] { start_in_order(2, [&](std::size_t) { both.arrive_and_wait(); }); });
+  if (descendants == 0) return true;
+  const pid_t child = ::fork();
+  if (child == 0) {
+    ::alarm(60);
+    ::_exit(threads_meet(descendants - 1) ? 0 : 1);
+  }
+  int status = -1;
+  return ::waitpid(child, &status, 0) == child && status == 0;
+}
+
+TEST(Threads, AChildAndAGrandchildHaveTheirOwn) {
+  if (base::usable_resources().cores < 2) GTEST_SKIP() << "it needs two cores";
+  if (!uses_tbb()) GTEST_SKIP() << "ThreadSanitizer allows no new threads after a fork";
+  EXPECT_TRUE(threads_meet(2));
 }
 
 TEST(RunOn, DividesTheCoresAmongItsCallers) {

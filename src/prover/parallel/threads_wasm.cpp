@@ -1,16 +1,18 @@
-#include "prover/parallel/runtime.h"
+#include "prover/parallel/pool.h"
 #include "prover/parallel/threads.h"
 
 // WebAssembly runs one computation at a time, so its Threads need not divide the cores.
 namespace zkp::prover::parallel {
 
-struct Threads::Arena : runtime::Arena {};
+struct Threads::Arena {
+  std::size_t max_threads;
+};
 
-Threads::Threads(unsigned max) : arena_(std::make_unique<Arena>()) {
-  arena_->initialize(static_cast<int>(max));
-}
+Threads::Threads(unsigned max) : arena_(std::make_unique<Arena>(Arena{max})) {}
 Threads::~Threads() = default;
 
-void Threads::run(base::FunctionRef<void()> work) { arena_->execute(work); }
+void Threads::run(base::FunctionRef<void()> work) {
+  pool::run_with(arena_->max_threads, std::cref(work));
+}
 
 }  // namespace zkp::prover::parallel

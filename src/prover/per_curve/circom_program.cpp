@@ -42,6 +42,8 @@ struct CircomProgram::State {
   const Digest digest;
   const Options options;
   std::atomic<std::uint64_t> witness_count = 0;
+  // The process that has asked for the unrolling. A child asks again, because it inherits no job.
+  std::atomic<std::int64_t> asked_at_fork_depth = -1;
 };
 
 base::Result<CircomProgram> CircomProgram::read(base::ByteView wasm, const Options& options) {
@@ -67,7 +69,9 @@ base::Result<circuit::Witness> CircomProgram::calculate(
   if (!values.ok()) return with_reason_and_subject(values.error());
   const bool is_served =
       options.is_verified && code().unrolled().trust == witness::Program::Trust::foreign;
-  if (!is_served && ++state_->witness_count == state_->options.unroll_after) unroll_later(inputs);
+  if (is_served || ++state_->witness_count < state_->options.unroll_after) return values;
+  const std::int64_t depth = base::fork_depth();
+  if (state_->asked_at_fork_depth.exchange(depth) != depth) unroll_later(inputs);
   return values;
 }
 

@@ -42,7 +42,9 @@ std::string Groth16Key::verification_key_json() const {
 
 bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof) const {
   if (!has_verified_.exchange(true)) return verify(key_.verifying, public_signals, proof).valid;
-  std::unique_lock lock(precomputed_mutex_);
+  // This never waits, because in the child of a fork() the thread that holds the mutex may be gone.
+  std::unique_lock lock(precomputed_mutex_, std::try_to_lock);
+  if (!lock) return verify(key_.verifying, public_signals, proof).valid;
   const PrecomputedVerifyingKey& key =
       precomputed_ ? *precomputed_ : precomputed_.emplace(key_.verifying);
   lock.unlock();
