@@ -11,6 +11,9 @@
  * verifier or job at once. Calls block. The library installs no signal handlers, sets no limits or
  * allocator options, and prints nothing.
  *
+ * Forks. The child of a fork() can use its parent's handles, and starts threads of its own. Do not
+ * fork while another thread is in a call, unless the child makes no calls.
+ *
  * Files may be compressed with gzip, zstd, xz or bzip2, on disk and in memory. JSON needs no
  * terminating zero. */
 #ifndef ZKP_H
@@ -245,10 +248,44 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_verifier_check_safety(const zkp_verifier* ver
 ZKP_API void zkp_verifier_free(zkp_verifier* verifier);
 
 /* Returns null only if the proof is valid. ZKP_INVALID_PROOF and ZKP_INVALID_ARGUMENT reject the
- * proof. Any other error means that it has not been checked. */
+ * proof. Any other error means that it has not been checked.
+ *
+ * Like snarkjs, it takes "33", "033" and "0x21" for the same signal. So compare signals as numbers,
+ * or call zkp_verify_strict(). */
 ZKP_API ZKP_CHECKED zkp_error* zkp_verify(const zkp_verifier* verifier, const char* proof_json,
                                           size_t proof_size, const char* public_json,
                                           size_t public_size);
+
+/* Works like zkp_verify(), for proofs from strangers. It unpacks and decodes nothing, and each signal
+ * must be a string of decimal digits without leading zeros. A nullifier then has only one text, which
+ * you can store and compare. A proof is not unique: anyone can turn it into another valid one. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_verify_strict(const zkp_verifier* verifier,
+                                                 const char* proof_json, size_t proof_size,
+                                                 const char* public_json, size_t public_size);
+
+/* --- contracts ------------------------------------------------------------------------------- */
+
+/* Outputs the call of verifyProof() in the Solidity verifier (docs/guides/solidity.md), as JSON. It
+ * checks that the points are in their groups, but does not verify the proof. A word is "0x" and 64
+ * hexadecimal digits. The members are:
+ *   signature       the function, such as "verifyProof(uint256[24],uint256[1])"
+ *   arguments       its arguments, as nested lists of words
+ *   proof           the words of the proof, in the contract's order
+ *   public_signals  the words of the signals
+ *   data            "0x", the function's selector and its arguments: the data of a transaction
+ *   text            what `snarkjs zkey export soliditycalldata` prints */
+ZKP_API ZKP_CHECKED zkp_error* zkp_export_calldata(const char* proof_json, size_t proof_size,
+                                                   const char* public_json, size_t public_size,
+                                                   zkp_buffer** json);
+
+/* Outputs the JSON of `zkp export --for TARGET` (docs/guides/chains.md): a Groth16 verification key,
+ * a proof with its signals, or all three, in the bytes of a target such as "solana". Pass null for
+ * what you leave out. With its key, a proof is verified first, and may give ZKP_INVALID_PROOF. For an
+ * unsafe key, the member "key_warnings" lists the flaws: show them. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_export_for(const char* target, const char* key_json,
+                                              size_t key_size, const char* proof_json,
+                                              size_t proof_size, const char* public_json,
+                                              size_t public_size, zkp_buffer** json);
 
 /* --- arithmetic ------------------------------------------------------------------------------ */
 

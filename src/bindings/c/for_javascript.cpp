@@ -1,11 +1,9 @@
 #include "bindings/c/for_javascript.h"
 
 #include <algorithm>
-
-#include <nlohmann/json.hpp>
+#include <array>
 
 #include "bindings/c/handles.h"
-#include "prover/chains/export.h"
 
 namespace zkp::bindings {
 namespace {
@@ -84,22 +82,14 @@ zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void
 zkp_error* zkp_js_export(const void* target_name, size_t name_size, const void* key_json,
                          size_t key_size, const void* proof_json, size_t proof_size,
                          const void* public_json, size_t public_size, zkp_buffer** json) {
-  return call_for_text(json, [&]() -> Text {
-    namespace chains = zkp::prover::chains;
-    ZKP_TRY(const auto target, chains::target_named(text_view(target_name, name_size)));
-    chains::Documents documents;
-    if (key_size > 0) documents.verification_key = text_view(key_json, key_size);
-    if (proof_size > 0 || key_size == 0) {
-      documents.proof = {std::string(text_view(proof_json, proof_size)),
-                         std::string(text_view(public_json, public_size))};
-    }
-    ZKP_TRY(const auto options, default_options());
-    ZKP_TRY(const auto exported,
-            chains::export_for(
-                target, documents,
-                {.kernels = options.kernels, .random = options.random, .is_for_one_proof = true}));
-    return exported.dump();
-  });
+  const auto or_null = [](const void* text, size_t size) {
+    return size == 0 ? nullptr : static_cast<const char*>(text);
+  };
+  std::array<char, 32> target{};  // A longer name is unknown, also when it is cut.
+  text_view(target_name, name_size).copy(target.data(), target.size() - 1);
+  return zkp_export_for(target.data(), or_null(key_json, key_size), key_size,
+                        or_null(proof_json, proof_size), proof_size,
+                        or_null(public_json, public_size), public_size, json);
 }
 
 zkp_error* zkp_js_check_proof(const void* proof_json, size_t proof_size, const void* public_json,

@@ -66,6 +66,15 @@ base::Result<files::HeldFile> borrow_json(const char* text, std::size_t size_byt
   return about(subject, borrow(text, size_bytes, files::Kind::json, name));
 }
 
+base::Result<statement::Proof> copy_proof(const char* proof_json, std::size_t proof_size,
+                                          const char* public_json, std::size_t public_size) {
+  using base::Subject;
+  ZKP_TRY(const auto proof, borrow_json(proof_json, proof_size, Subject::proof, "proof_json"));
+  ZKP_TRY(const auto signals,
+          borrow_json(public_json, public_size, Subject::public_signals, "public_json"));
+  return statement::Proof{std::string(proof.text()), std::string(signals.text())};
+}
+
 std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes) {
   auto buffer = std::make_unique<zkp_buffer>(zkp_buffer{base::SecretBytes(bytes.size() + 1)});
   std::ranges::copy(bytes, buffer->bytes.reveal_mutable().begin());

@@ -76,6 +76,9 @@ base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, f
                                      const char* name);
 base::Result<files::HeldFile> borrow_json(const char* text, std::size_t size_bytes,
                                           base::Subject subject, const char* name);
+// Returns the caller's two texts, decompressed and decoded.
+base::Result<statement::Proof> copy_proof(const char* proof_json, std::size_t proof_size,
+                                          const char* public_json, std::size_t public_size);
 
 std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes);
 

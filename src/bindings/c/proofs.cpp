@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "bindings/c/handles.h"
+#include "statement/canonical_signals.h"
 
 namespace zkp::bindings {
 namespace {
@@ -83,13 +84,23 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
 zkp_error* zkp_verify(const zkp_verifier* verifier, const char* proof_json, size_t proof_size,
                       const char* public_json, size_t public_size) {
   const auto work = [&]() -> zkp::base::Status {
-    using zkp::base::Subject;
     ZKP_CHECK(require(verifier, "verifier"));
-    ZKP_TRY(const auto proof, borrow_json(proof_json, proof_size, Subject::proof, "proof_json"));
-    ZKP_TRY(const auto signals,
-            borrow_json(public_json, public_size, Subject::public_signals, "public_json"));
-    ZKP_CHECK(verifier->verifier->verify({.proof_json = std::string(proof.text()),
-                                          .public_signals_json = std::string(signals.text())}));
+    ZKP_TRY(const auto proof, copy_proof(proof_json, proof_size, public_json, public_size));
+    ZKP_CHECK(verifier->verifier->verify(proof));
+    return {};
+  };
+  return call(ZKP_INVALID_PROOF, work);
+}
+
+zkp_error* zkp_verify_strict(const zkp_verifier* verifier, const char* proof_json,
+                             size_t proof_size, const char* public_json, size_t public_size) {
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_CHECK(require(verifier, "verifier"));
+    ZKP_CHECK(require(proof_json, "proof_json"));
+    ZKP_CHECK(require(public_json, "public_json"));
+    ZKP_CHECK(zkp::statement::check_canonical_signals({public_json, public_size}));
+    ZKP_CHECK(verifier->verifier->verify({.proof_json = {proof_json, proof_size},
+                                          .public_signals_json = {public_json, public_size}}));
     return {};
   };
   return call(ZKP_INVALID_PROOF, work);

@@ -150,6 +150,23 @@ TEST_F(CircuitTest, VerificationNeedsTheExactSizes) {
   EXPECT_EQ(verify(claim_of("test/2", proved_test(1).proof)).json()["verified"], false);
 }
 
+TEST_F(CircuitTest, AStrictVerificationTakesOneSpellingOfASignal) {
+  publish(proved_addition());
+  json claim = claim_of("addition", proved_addition().proof);
+  claim["strict"] = true;
+  EXPECT_EQ(verify(claim).json()["verified"], true);
+  const std::string signal = claim["public_signals"][0];
+  for (const json& other : {json("0" + signal), json(signal + " "), json::parse(signal)}) {
+    claim["public_signals"][0] = other;
+    claim["strict"] = false;
+    EXPECT_EQ(verify(claim).json()["verified"], true);
+    claim["strict"] = true;
+    EXPECT_EQ(verify(claim).json()["errors"][0]["pointer"], "/public_signals/0");
+  }
+  claim["strict"] = "true";
+  EXPECT_EQ(verify(claim).json()["errors"][0]["pointer"], "/strict");
+}
+
 TEST_F(CircuitTest, CannotVerifyWithoutAKey) {
   const auto reply = verify(claim_of("addition", proved_addition().proof));
   EXPECT_EQ(reply.status, 404U);

@@ -5,7 +5,7 @@ import { BN254, curveNamed, curveOf } from "../base/curves.js";
 import { blamed, unknownCurve } from "../base/errors.js";
 import { platform, type Report } from "../base/platform.js";
 import type { Groth16Proof, Logger, PublicSignals, Untyped, VerificationKey } from "../base/types.js";
-import { flawsOfVerificationKey, warnOfKey } from "./flaws.js";
+import { warnOfKey } from "./flaws.js";
 import { withDecimals } from "./verify.js";
 import { zkp } from "./zkp.js";
 
@@ -49,8 +49,9 @@ async function exportAsJson(target: string, given: Partial<KeyToExport & ProofTo
     return ((await zkp(["export", `--for=${target}`, ...files], logger)) as Report & { export: object }).export;
   }
   const json = await library.call("zkp_js_export", [new TextEncoder().encode(target), ...texts], curveOf(first));
-  if (key) warnOfKey((await flawsOfVerificationKey(withDecimals(key))) ?? [], logger);
-  return JSON.parse(new TextDecoder().decode(json));
+  const exported = JSON.parse(new TextDecoder().decode(json));
+  warnOfKey(exported.key_warnings ?? [], logger);
+  return exported;
 }
 
 function faultOf(given: Partial<KeyToExport & ProofToExport>): string | undefined {

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <array>
 #include <span>
 
 #include "base/bytes.h"
@@ -8,9 +7,6 @@
 
 // These functions derive the challenges of PLONK and FFLONK in the same way as snarkjs' contracts.
 namespace zkp::prover::plonkish::inline ZKP_CURVE {
-
-// Computes Ethereum's hash, which is SHA3-256 (FIPS 202) with the padding of the original Keccak.
-std::array<std::uint8_t, 32> keccak256(base::ByteView message);
 
 // Appends big-endian numbers without padding. A point has two, and infinity is all zeros.
 void append_words(base::Bytes& message, const field::Fr& value);

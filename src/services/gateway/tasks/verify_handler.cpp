@@ -4,6 +4,7 @@
 #include "services/gateway/access/access.h"
 #include "services/gateway/requests/body_reader.h"
 #include "services/gateway/requests/replies.h"
+#include "statement/canonical_signals.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -21,7 +22,9 @@ base::Result<Claim> read_claim(std::string_view text) {
   ZKP_TRY(const json body, base::parse_json(text));
   BodyReader reader;
   Claim claim;
-  if (reader.is_object(body, "", {"circuit_type", "proof", "public_signals"})) {
+  bool is_strict = false;
+  if (reader.is_object(body, "", {"circuit_type", "proof", "public_signals", "strict"})) {
+    is_strict = reader.flag(body, "strict");
     claim.circuit_type = reader.name(body, "circuit_type");
     for (const char* member : {"proof", "public_signals"}) {
       if (!body.contains(member)) reader.refuse(std::string("/") + member, "is missing");
@@ -30,6 +33,7 @@ base::Result<Claim> read_claim(std::string_view text) {
   ZKP_CHECK(std::move(reader).status());
   claim.proof = {base::to_string(base::write_json(body["proof"]).reveal()),
                  base::to_string(base::write_json(body["public_signals"]).reveal())};
+  if (is_strict) ZKP_CHECK(statement::check_canonical_signals(claim.proof.public_signals_json));
   return claim;
 }
 

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <string_view>
+
+#include "base/result.h"
+
+namespace zkp::statement {
+
+// Checks that public signals are a JSON list of strings with decimal digits, without leading zeros
+// or escapes. Each number then has one spelling, so a caller can compare the texts. The verifier
+// checks that the numbers are below r. Fails with invalid_argument and the reason `malformed`.
+base::Status check_canonical_signals(std::string_view json);
+
+}  // namespace zkp::statement
