@@ -22,6 +22,7 @@ constexpr auto kSignatures = std::to_array<Signature>({
     {"ptau", Kind::ptau},
     {"zkey", Kind::zkey},
     {"r1cs", Kind::r1cs},
+    {"wtns.graph.", Kind::witness_graph},
     {"wtns", Kind::wtns},
     {"zkpcache", Kind::cache},
     {"\0asm"sv, Kind::wasm},
@@ -110,6 +111,8 @@ constexpr auto kFacts = std::to_array<Facts>({
      "use the .wasm that `circom --wasm` makes"},
     {Kind::pem, "a certificate or private key (PEM)"},
     {Kind::base64, "a file encoded in base64", Subject::none, "decode it with `base64 -d`"},
+    {Kind::witness_graph, "a witness graph of circom-witnesscalc", Subject::none,
+     "use the .wasm that `circom --wasm` makes"},
     {Kind::zkey_chunk, "one chunk of a key that was split (.zkeyb to .zkeyk)", Subject::none,
      "use the whole .zkey, as snarkjs itself writes it"},
 });

@@ -38,6 +38,7 @@ enum class Kind : std::uint8_t {
   executable,
   pem,
   base64,
+  witness_graph,
   zkey_chunk,  // One of the files .zkeyb to .zkeyk, into which a key was split.
 };
 
