@@ -17,7 +17,8 @@ const CHANGE_MS = 60_000;
 // `json` is the text of the body, for callers that have it already.
 export async function call(method, path, { body, json = JSON.stringify(body), key } = {}) {
   const signal = AbortSignal.timeout(method === "GET" ? READ_MS : CHANGE_MS);
-  const headers = {};
+  // The gateway repeats this key, which shows if a proxy has mixed up two answers.
+  const headers = { "Idempotency-Key": crypto.getRandomValues(new Uint32Array(4)).join("-") };
   if (json !== undefined) headers["Content-Type"] = "application/json";
   if (key) headers.Authorization = `Bearer ${key}`;
   let response, text;
@@ -26,6 +27,9 @@ export async function call(method, path, { body, json = JSON.stringify(body), ke
     text = await response.text();
   } catch {
     throw new Problem(0, "The gateway does not answer.");
+  }
+  if (![null, headers["Idempotency-Key"]].includes(response.headers.get("Idempotency-Key"))) {
+    throw new Problem(0, "The server has sent the answer to another request.");
   }
   const isJson = /\bjson\b/.test(response.headers.get("Content-Type") ?? "");
   const content = isJson ? JSON.parse(text) : text;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -63,10 +64,15 @@ struct CheckedKey {
   statement::InputSignals inputs = {};  // The inputs of the witness program.
 };
 
+// A hash of the values of inputs, which does not depend on their order or spelling. It has no key, so
+// it is as secret as inputs that can be guessed.
+using InputsDigest = std::array<std::uint8_t, 32>;
+
 // What check_inputs() found out.
 struct CheckedInputs {
   statement::InputSignals signals;               // The signals have the names that the inputs use.
   std::vector<base::ErrorDetail> warnings = {};  // The warnings about suspicious values.
+  InputsDigest digest = {};
 };
 
 struct CheckOptions {
@@ -99,6 +105,7 @@ struct FamilySize {
 struct FamilyRequest {
   Shape circuit;
   base::SecretBytes inputs;
+  InputsDigest digest;
 };
 
 // Implementations are thread-safe.

@@ -130,11 +130,12 @@ CREATE TABLE tasks (id uuid NOT NULL, status text NOT NULL, project text NOT NUL
   finished_at timestamptz, idempotency_key text, request_digest text NOT NULL DEFAULT '', proof_json text,
   public_signals_json text, receipt text NOT NULL DEFAULT '', circuit_digest text NOT NULL DEFAULT '',
   key_digest text NOT NULL DEFAULT '', failure_code text, failure_message text, traceparent text NOT NULL DEFAULT '',
-  losses integer NOT NULL DEFAULT 0, is_of_visitor boolean NOT NULL DEFAULT false, has_upload boolean, PRIMARY KEY (id),
-  UNIQUE (project, idempotency_key), CHECK ((status = ANY (ARRAY['completed', 'failed',
-  'cancelled'])) = (finished_at IS NOT NULL)), CHECK ((status = 'completed') = (proof_json IS NOT NULL)),
-  CHECK ((status = 'failed') = (failure_code IS NOT NULL)), CHECK (input_kind = ANY (ARRAY['signals', 'witness', 'share'])),
-  CHECK (status = ANY (ARRAY['pending', 'assigned', 'running', 'completed', 'failed', 'cancelled']))) WITH (fillfactor=85);
+  losses integer NOT NULL DEFAULT 0, is_of_visitor boolean NOT NULL DEFAULT false, has_upload boolean,
+  values_digest text NOT NULL DEFAULT '', PRIMARY KEY (id), UNIQUE (project, idempotency_key),
+  CHECK ((status = ANY (ARRAY['completed', 'failed', 'cancelled'])) = (finished_at IS NOT NULL)),
+  CHECK ((status = 'completed') = (proof_json IS NOT NULL)), CHECK ((status = 'failed') = (failure_code IS NOT NULL)),
+  CHECK (input_kind = ANY (ARRAY['signals', 'witness', 'share'])), CHECK (status = ANY (ARRAY['pending', 'assigned', 'running',
+  'completed', 'failed', 'cancelled']))) WITH (fillfactor=85);
 CREATE INDEX tasks_by_circuit ON tasks (circuit_id) WHERE status = 'pending';
 CREATE INDEX tasks_by_deadline ON tasks (deadline_at) WHERE finished_at IS NULL AND deadline_at IS NOT NULL;
 CREATE INDEX tasks_by_end ON tasks (finished_at) WHERE finished_at IS NOT NULL;
@@ -675,6 +676,11 @@ CREATE FUNCTION is_file_used(name text) RETURNS boolean LANGUAGE sql STABLE AS $
       OR EXISTS (SELECT FROM circuits c WHERE c.project = '' AND name IN (c.circuit_digest, c.key_digest))
 $$;
 
+CREATE FUNCTION is_same_request(request_digest text, values_digest text,
+  digests text) RETURNS boolean LANGUAGE sql IMMUTABLE AS $$
+  SELECT request_digest = split_part(digests, ' ', 1) OR (values_digest <> '' AND values_digest = split_part(digests, ' ', 2))
+$$;
+
 CREATE FUNCTION keep_upload_of_task() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM FROM tasks t WHERE t.id = OLD.id AND t.finished_at IS NULL;
@@ -1126,11 +1132,11 @@ BEGIN
     ORDER BY b.ordinality LIMIT room
   ), added AS (
     INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, max_attempts, queue_rank,
-                       created_at, not_before, deadline_at, idempotency_key, request_digest, input_bytes, traceparent,
-                       is_of_visitor, has_upload)
+                       created_at, not_before, deadline_at, idempotency_key, request_digest, values_digest, input_bytes,
+                       traceparent, is_of_visitor, has_upload)
     SELECT c.id, 'pending', of_project, c.circuit_type, c.circuit_id, c.input_kind, c.priority, c.max_attempts,
-           c.queue_rank, c.created_at, c.created_at, c.deadline_at, c.idempotency_key, c.request_digest,
-           octet_length(c.sealed), c.traceparent, by_visitor, false
+           c.queue_rank, c.created_at, c.created_at, c.deadline_at, c.idempotency_key, split_part(c.request_digest, ' ', 1),
+           split_part(c.request_digest, ' ', 2), octet_length(c.sealed), c.traceparent, by_visitor, false
     FROM chosen c ON CONFLICT DO NOTHING RETURNING id
   ), inputs AS (
     INSERT INTO task_inputs (task_id, sealed, expected_signals)
@@ -1144,7 +1150,7 @@ BEGIN
   of_own := of_own + cardinality(created);
   RETURN QUERY
   SELECT CASE WHEN b.is_new THEN 'created'
-              WHEN e.request_digest = b.request_digest THEN 'earlier'
+              WHEN is_same_request(e.request_digest, e.values_digest, b.request_digest) THEN 'earlier'
               WHEN e.id IS NOT NULL THEN 'key_taken'
               WHEN b.circuit_id = ANY (deleted) THEN 'deleted'
               WHEN EXISTS (SELECT FROM tasks t WHERE t.id = b.id OFFSET 0) THEN 'id_taken'
@@ -1164,7 +1170,7 @@ CREATE FUNCTION submit_one(new_id uuid, new_project text, new_circuit_type text,
   by_visitor boolean, with_upload boolean, OUT outcome text, OUT earlier_id uuid, OUT pending bigint,
   OUT newly_wanted boolean) RETURNS record LANGUAGE plpgsql AS $$
 DECLARE
-  earlier_digest text;
+  is_same boolean;
   is_ready boolean;
 BEGIN
   pending := enter_queue(most_pending);
@@ -1180,10 +1186,10 @@ BEGIN
                   WHEN pending >= most_pending AND 10 * pending_of(new_project) >= most_pending THEN 'full'
                   WHEN most_of_project > 0 AND pending_of(new_project) >= most_of_project THEN 'project_full' END;
   LOOP
-    SELECT t.id, t.request_digest INTO earlier_id, earlier_digest FROM tasks t
+    SELECT t.id, is_same_request(t.request_digest, t.values_digest, new_digest) INTO earlier_id, is_same FROM tasks t
     WHERE t.project = new_project AND t.idempotency_key = new_key;
     IF FOUND THEN
-      outcome := CASE WHEN earlier_digest = new_digest THEN 'earlier' ELSE 'key_taken' END;
+      outcome := CASE WHEN is_same THEN 'earlier' ELSE 'key_taken' END;
       RETURN;
     END IF;
     PERFORM FROM tasks t WHERE t.id = new_id;
@@ -1194,11 +1200,11 @@ BEGIN
       RETURN;
     END IF;
     INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, max_attempts, queue_rank,
-                       created_at, not_before, deadline_at, idempotency_key, request_digest, input_bytes,
+                       created_at, not_before, deadline_at, idempotency_key, request_digest, values_digest, input_bytes,
                        traceparent, is_of_visitor, has_upload)
     VALUES (new_id, 'pending', new_project, new_circuit_type, new_circuit, new_input_kind, new_priority,
-            new_max_attempts, new_rank, now, now, deadline, new_key, new_digest, octet_length(new_sealed),
-            new_traceparent, by_visitor, with_upload)
+            new_max_attempts, new_rank, now, now, deadline, new_key, split_part(new_digest, ' ', 1),
+            split_part(new_digest, ' ', 2), octet_length(new_sealed), new_traceparent, by_visitor, with_upload)
     ON CONFLICT DO NOTHING;
     EXIT WHEN FOUND;  -- otherwise, another transaction has just used the key or the id
   END LOOP;

@@ -60,9 +60,10 @@ CREATE TABLE tasks (id TEXT PRIMARY KEY NOT NULL, status TEXT NOT NULL CHECK (st
   finished_at INTEGER, idempotency_key TEXT, request_digest TEXT NOT NULL DEFAULT '', proof_json TEXT, public_signals_json TEXT,
   receipt TEXT NOT NULL DEFAULT '', circuit_digest TEXT NOT NULL DEFAULT '', key_digest TEXT NOT NULL DEFAULT '',
   failure_code TEXT, failure_message TEXT, traceparent TEXT NOT NULL DEFAULT '', losses INTEGER NOT NULL DEFAULT 0,
-  is_of_visitor INTEGER NOT NULL DEFAULT 0, has_upload INTEGER, CHECK ((status IN ('completed', 'failed',
-  'cancelled')) = (finished_at IS NOT NULL)), CHECK ((status = 'completed') = (proof_json IS NOT NULL)),
-  CHECK ((status = 'failed') = (failure_code IS NOT NULL)), UNIQUE (project, idempotency_key)) STRICT;
+  is_of_visitor INTEGER NOT NULL DEFAULT 0, has_upload INTEGER, values_digest TEXT NOT NULL DEFAULT '',
+  CHECK ((status IN ('completed', 'failed', 'cancelled')) = (finished_at IS NOT NULL)),
+  CHECK ((status = 'completed') = (proof_json IS NOT NULL)), CHECK ((status = 'failed') = (failure_code IS NOT NULL)),
+  UNIQUE (project, idempotency_key)) STRICT;
 CREATE INDEX queued_by_id ON tasks (id) WHERE status = 'pending';
 CREATE INDEX queued_in_order ON tasks (project, circuit_id, memory_floor_bytes, queue_rank, id) WHERE status = 'pending';
 CREATE INDEX tasks_by_circuit ON tasks (circuit_id) WHERE status = 'pending';

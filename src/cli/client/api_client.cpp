@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
+#include <strings.h>
 #include <thread>
 
 #include <fmt/format.h>
 
 #include "base/hex.h"
 #include "base/os/secret_file.h"
+#include "base/os/system_random.h"
 #include "cli/output/table.h"
 
 namespace zkp::apps {
@@ -94,6 +96,21 @@ base::Result<std::string> read_key(const ApiOptions& options) {
                "API key: want zkp_ID_SECRET, without spaces and line breaks"};
 }
 
+// Returns whether a proxy has mixed up the answers of two requests.
+bool is_for_another(const HttpRequest& request, const HttpResponse& response, const Json& body) {
+  const auto plain = [](std::string text) {
+    std::erase_if(text, [](char c) { return c == ' ' || c == '\t'; });  // HTTP trims a header.
+    return text;
+  };
+  const std::string& key = response.idempotency_key;
+  if (!key.empty() && plain(key) != plain(request.idempotency_key)) return true;
+  constexpr std::string_view kTasks = "/api/v1/proof/";
+  if (!body.contains("task_id") || !request.target.starts_with(kTasks)) return false;
+  const std::string asked =
+      request.target.substr(0, request.target.find('?')).substr(kTasks.size());
+  return strcasecmp(asked.c_str(), text_at(body, "task_id").c_str()) != 0;
+}
+
 bool is_under_way(const Json& task) {
   const std::string status = text_at(task, "status");
   return status == "pending" || status == "assigned" || status == "running";
@@ -136,9 +153,15 @@ base::Result<ApiClient> ApiClient::open(const ApiOptions& options) {
                            server.url)};
 }
 
-base::Result<Json> ApiClient::call_once(const Request& request) const {
+base::Result<Json> ApiClient::call_once(Request request) const {
+  base::SystemRandom random;
+  if (request.idempotency_key.empty()) request.idempotency_key = base::random_id(random);
   ZKP_TRY(const HttpResponse response, send_request(server_, request));
   Json body = Json::parse(response.body, nullptr, false);
+  if (is_for_another(request, response, body)) {
+    return Error{ErrorCode::unavailable,
+                 fmt::format("{} has sent the answer to another request", server_.url)};
+  }
   if (response.status >= 300) return error_of(response.status, body);
   if (!body.is_object()) {
     return Error{ErrorCode::internal,

@@ -42,7 +42,7 @@ class ApiClient {
   // Any other request is sent only once, after the server has answered GET /health.
   [[nodiscard]] base::Result<Json> call(const Request& request) const;
   // Works like call(), but never retries, and so shows the current state of the network.
-  [[nodiscard]] base::Result<Json> call_once(const Request& request) const;
+  [[nodiscard]] base::Result<Json> call_once(Request request) const;
 
   // Submits a task, with a random Idempotency-Key unless it has one, so that a retry creates no
   // second task. After a stop request, it still returns the task if one was created.

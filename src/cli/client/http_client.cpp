@@ -108,6 +108,10 @@ class Exchange {
     response_.status = info<long>(CURLINFO_RESPONSE_CODE);
     // A server that refuses a request may close the connection before the body is sent.
     if (code != CURLE_OK && response_.status < 400) return failure(code);
+    curl_header* key = nullptr;
+    if (curl_.easy_header(easy_, "Idempotency-Key", 0, CURLH_HEADER, -1, &key) == CURLHE_OK) {
+      response_.idempotency_key = key->value;
+    }
     return std::move(response_);
   }
 

@@ -28,6 +28,8 @@ constexpr std::chrono::milliseconds kEndTimeout{1'000}, kDrainTimeout{5'000};
 constexpr std::size_t kMaxDrainedBytes = 64 << 20;
 constexpr std::size_t kFirstRead = 4096;  // The size in bytes of the first read of a request.
 constexpr std::uint64_t kMaxUnusedBytes = 4096;  // The maximum body of a GET or DELETE request.
+constexpr std::size_t kMaxEchoedBytes =
+    255;  // The longest Idempotency-Key that a response repeats.
 
 bool is_sane_id(std::string_view id) {
   return !id.empty() && id.size() <= 64 && std::all_of(id.begin(), id.end(), [](char c) {
@@ -258,6 +260,9 @@ Awaitable<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
                    {options.max_body_bytes, options.body_timeout, options.min_bytes_per_second});
   Response response = co_await respond(request, message.target(), body, info);
   options.sites.add_headers(request, response);
+  if (const auto key = request.header("Idempotency-Key"); key && key->size() <= kMaxEchoedBytes) {
+    response.headers.emplace_back("Idempotency-Key", *key);
+  }
   body.release();
   Exchange exchange{.method = request.method, .route = info.route};
   const auto time_passed = [began] {

@@ -22,6 +22,7 @@ struct Exchange {
 
 // An HTTP/1.1 server, with or without TLS.
 //
+// A response repeats the Idempotency-Key of its request, by which a client knows its own answer.
 // Each response has an X-Request-Id: the client's, if it consists of 1 to 64 characters of
 // [A-Za-z0-9._-], or else a random one. Errors are problem+json. Clients that are too slow are
 // disconnected. Handlers run on the server's threads, one at a time for each connection. They may

@@ -135,7 +135,7 @@ void Sites::add_headers(const Request& request, Response& response) const {
   if (!is_cross_origin(request)) return;
   response.headers.emplace_back("Access-Control-Allow-Origin", *request.header("Origin"));
   response.headers.emplace_back("Access-Control-Expose-Headers",
-                                "Location, Retry-After, X-Request-Id");
+                                "Idempotency-Key, Location, Retry-After, X-Request-Id");
 }
 
 bool Sites::is_public(const std::string& host) const {

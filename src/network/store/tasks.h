@@ -29,9 +29,10 @@ struct Submission {
   statement::ExpectedSignals expected;
   task::Options options;
   // If a task of the project has the same idempotency key, submit() returns that task if the digest
-  // is also the same, and fails with `conflict` if not. A key lasts as long as its task. An empty
-  // key matches no task.
-  std::string idempotency_key, request_digest;
+  // of the request's text or that of its values is also the same, and fails with `conflict` if not.
+  // A key lasts as long as its task. An empty key or values_digest matches no task. REQUIRES: The
+  // digests have no spaces.
+  std::string idempotency_key, request_digest, values_digest = {};
   // The project's quota of pending tasks, or 0 if it has none. Processes that submit at the same
   // time can exceed it by a few tasks.
   std::uint64_t max_pending_of_project = 0;
@@ -77,10 +78,15 @@ struct Submitted {
   bool created;
 };
 
-// A task that was submitted with an idempotency key, and the digest of its request.
+// A task that was submitted with an idempotency key, and the digests of its request.
 struct Earlier {
   task::Task task;
   std::string request_digest;
+  std::string values_digest;  // It is empty if release 4 or an earlier one has stored the task.
+
+  [[nodiscard]] bool has_values(const std::string& digest) const {
+    return !digest.empty() && digest == values_digest;
+  }
 };
 // The facts by which a gateway decides whether to admit a submission, before it spends time on it.
 struct AdmissionState {

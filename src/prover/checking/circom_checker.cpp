@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "prover/checking/curve_checks.h"
+#include "prover/checking/inputs_digest.h"
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/curves/all_curves.h"
@@ -71,6 +72,23 @@ Result<const Curve*> curve_of_system(std::string_view proof_system) {
                      fmt::format("this gateway does not know {}: upgrade it", proof_system)};
 }
 
+Result<InputsDigest> digest_of_built_in(const circuit::Inputs& inputs) {
+  witness::Inputs numbers;
+  const auto add = [&](std::string name, const std::vector<std::string>& texts) -> base::Status {
+    base::SecretVector<field::Uint256> values(texts.size());
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+      ZKP_TRY(const field::Fr value, circuit::field_element_of_text(texts[i]));
+      values.reveal_mutable()[i] = value.to_standard();
+    }
+    numbers.push_back({std::move(name), std::move(values)});
+    return {};
+  };
+  ZKP_CHECK(add("public_inputs", inputs.public_inputs));
+  ZKP_CHECK(add("private_inputs", inputs.private_inputs));
+  for (const auto& input : inputs.inputs) ZKP_CHECK(add("inputs/" + input.name, input.values));
+  return digest_of_inputs(numbers);
+}
+
 }  // namespace
 
 std::span<const Family> CircomChecker::families() const {
@@ -114,7 +132,8 @@ Result<FamilyRequest> CircomChecker::read_request(std::string_view family,
   ZKP_TRY(auto read, circuit::read_inputs(body));
   const base::Wiped inputs(std::move(read));
   ZKP_TRY(Shape shape, circuit::shape_of(family, inputs));
-  return FamilyRequest{std::move(shape), circuit::write_inputs(inputs)};
+  ZKP_TRY(const InputsDigest digest, digest_of_built_in(inputs));
+  return FamilyRequest{std::move(shape), circuit::write_inputs(inputs), digest};
 }
 
 Result<CheckedInputs> CircomChecker::check_inputs(base::ByteView inputs,
@@ -124,6 +143,7 @@ Result<CheckedInputs> CircomChecker::check_inputs(base::ByteView inputs,
   CheckedInputs checked;
   ZKP_TRY(const auto read, curve->read_inputs(base::as_text(inputs), &checked.warnings));
   ZKP_TRY(checked.signals, witness::match_inputs(read, signals));
+  checked.digest = digest_of_inputs(read);
   return checked;
 }
 

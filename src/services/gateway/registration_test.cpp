@@ -666,6 +666,42 @@ TEST_F(RegistrationTest, ChecksThatInputsAreNumbers) {
   EXPECT_EQ(reduced.json()["warnings"][0]["pointer"], "/inputs/a");
 }
 
+TEST_F(RegistrationTest, AnIdempotencyKeyComparesValues) {
+  put("/api/v1/circuits/product", files());
+  const std::string minus_one =
+      "21888242871839275222246405745257275088548364400416034343698204186575808495616";
+  // A long body finds its earlier task before it is parsed, and a batch has a way of its own.
+  for (const std::string way : {"short", "long", "batch"}) {
+    const auto send = [&](const std::string& circuit, const std::string& members) {
+      const std::string task = "{" + members + R"(, "circuit_type": ")" + circuit + "\"}" +
+                               std::string(way == "long" ? 300 : 0, ' ');
+      const network::http::TestClient::Headers key{{"Idempotency-Key", way + circuit}};
+      const auto reply = way == "batch"
+                             ? client().post("/api/v1/proofs", R"({"tasks": [)" + task + "]}", key)
+                             : client().post("/api/v1/proof", task, key);
+      EXPECT_EQ(reply.header("Idempotency-Key"), way + circuit);
+      const json answer = way == "batch" ? reply.json()["results"][0].front() : reply.json();
+      return answer.value("task_id", answer["status"]);
+    };
+    const json first = send("product", R"("inputs": {"a": [1, 33], "b": -1})");
+    ASSERT_TRUE(first.is_string()) << first;
+    EXPECT_EQ(send("product", R"("inputs": {"b": ["-1"], "a": [[true], "0x21"]})"), first) << way;
+    EXPECT_EQ(send("product", R"("options": {"priority": 5}, "inputs": {"a": [1.0, "033"], "b": )" +
+                                  minus_one + "}"),
+              first);
+    EXPECT_EQ(send("product", R"("inputs": {"a": [33, 1], "b": -1})"), 409);
+    EXPECT_EQ(send("product", R"("inputs": {"a": [1], "b": [33, -1]})"), 409);
+    EXPECT_EQ(send("product", R"("inputs": {"a": [1, 33], "b": -1}, "options": {"priority": 6})"),
+              409);
+
+    const json sum = send("addition", R"("private_inputs": [3, 17])");
+    ASSERT_TRUE(sum.is_string()) << sum;
+    EXPECT_EQ(send("addition", R"("private_inputs": ["3", "0x11"])"), sum);
+    // A built-in circuit hashes this text.
+    EXPECT_EQ(send("addition", R"("private_inputs": ["0b11", 17])"), 409);
+  }
+}
+
 TEST_F(RegistrationTest, AcceptsTasksWithAWitness) {
   put("/api/v1/circuits/product", files());
   const std::string witness = test_file("testdata/product.wtns");
@@ -673,7 +709,8 @@ TEST_F(RegistrationTest, AcceptsTasksWithAWitness) {
   const Part task{"task", R"({"circuit_type": "product", "options": {"priority": 7}})"};
   const auto reply = post_parts({task, {"witness", witness}}, "key");
   ASSERT_EQ(reply.status, 202U) << reply.body;
-  EXPECT_EQ(post_parts({{"witness", witness}, task}, "key").json()["task_id"],
+  const Part reordered{"task", R"({"options":{"priority":7},"circuit_type":"product"})"};
+  EXPECT_EQ(post_parts({{"witness", witness}, reordered}, "key").json()["task_id"],
             reply.json()["task_id"]);
   EXPECT_EQ(
       post_parts({{"task", R"({"circuit_type": "product"})"}, {"witness", witness}}, "key").status,

@@ -96,6 +96,26 @@ TEST_P(StoreConformance, TheSameIdempotencyKeyAndRequestReturnTheFirstTask) {
   EXPECT_EQ(ok(store_->tasks().submit(second, kNoLimit)).task.status, Status::cancelled);
 }
 
+TEST_P(StoreConformance, EitherDigestRecognizesARequest) {
+  for (const bool is_batch : {false, true}) {
+    const auto send = [&](const char* text, const char* values) {
+      Submission next = submission();
+      next.idempotency_key = is_batch ? "many" : "one";
+      next.request_digest = text;
+      next.values_digest = values;
+      return is_batch ? ok(store_->tasks().submit_all({.submissions = {next}}, kNoLimit)).at(0)
+                      : store_->tasks().submit(next, kNoLimit);
+    };
+    const auto first = ok(send("a", "v")).task;
+    EXPECT_EQ(ok(send("b", "v")).task.id, first.id);
+    EXPECT_EQ(ok(send("a", "")).task.id, first.id);
+    EXPECT_EQ(code_of(send("b", "w")), ErrorCode::conflict);
+    const auto state = ok(store_->tasks().admission_state(first.project, {"many", "one"}));
+    EXPECT_EQ(state.earlier.begin()->second.request_digest, "a");
+    EXPECT_EQ(state.earlier.begin()->second.values_digest, "v");
+  }
+}
+
 TEST_P(StoreConformance, RequestsWithoutAnIdempotencyKeyAreNotMerged) {
   Submission first = submission(), second = submission();
   first.request_digest = second.request_digest = "a";

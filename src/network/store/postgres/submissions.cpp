@@ -8,7 +8,7 @@ constexpr Query kFindTask{"find_task", "SELECT " ZKP_TASK_COLUMNS " FROM tasks t
 constexpr Query kAdmissionState{
     "admission_state",
     "SELECT " ZKP_TASK_COLUMNS
-    ", t.idempotency_key, t.request_digest, p.of_all, p.of_project "
+    ", t.idempotency_key, t.request_digest, p.of_all, p.of_project, t.values_digest "
     "FROM (SELECT total_count('pending') AS of_all, pending_of($1) AS of_project OFFSET 0) p "
     "LEFT JOIN tasks_with_keys($1, $2) t ON true"};
 // In both submissions, $1 to $14 are the fields of the SQL type new_task (arrays in a batch).
@@ -36,7 +36,8 @@ Params fields_of(const Submission& submission) {
   fields.number(task.priority).number(task.max_attempts);
   fields.number(task::queue_rank(task.created_at, task.priority));
   fields.time(task.created_at).time(task.deadline_at);
-  fields.text_or_null(submission.idempotency_key).text(submission.request_digest);
+  fields.text_or_null(submission.idempotency_key);
+  fields.text(submission.request_digest + ' ' + submission.values_digest);
   fields.text(task.trace.to_string());
   return fields;
 }
@@ -138,7 +139,8 @@ base::Result<AdmissionState> admission_state(Database& database, const ProjectId
       .earlier = {}};
   for (int row = 0; row < rows.count() && !rows.is_null(row, 0); ++row) {
     ZKP_TRY(task::Task task, read_task(rows[row]));
-    found.earlier[rows.text(row, kAt)] = {std::move(task), rows.text(row, kAt + 1)};
+    found.earlier[rows.text(row, kAt)] = {std::move(task), rows.text(row, kAt + 1),
+                                          rows.text(row, kAt + 4)};
   }
   return found;
 }

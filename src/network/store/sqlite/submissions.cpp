@@ -8,14 +8,14 @@ namespace {
 
 base::Result<Earlier> read_earlier(const Row& row) {
   ZKP_TRY(task::Task task, read_task(row));
-  return Earlier{std::move(task), row.text(kTaskColumns)};
+  return Earlier{std::move(task), row.text(kTaskColumns), row.text(kTaskColumns + 1)};
 }
 
 base::Result<std::optional<Earlier>> find_earlier(Connection& connection, const ProjectId& project,
                                                   const std::string& idempotency_key) {
   return connection.first<Earlier>(read_earlier,
                                    "SELECT " ZKP_TASK_COLUMNS
-                                   ", t.request_digest FROM tasks t "
+                                   ", t.request_digest, t.values_digest FROM tasks t "
                                    "WHERE t.project = ? AND t.idempotency_key = ?",
                                    project, idempotency_key);
 }
@@ -39,13 +39,13 @@ base::Status insert_task(Connection& connection, const task::Task& task,
   ZKP_CHECK(connection.run(
       "INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, "
       "max_attempts, queue_rank, created_at, not_before, deadline_at, input_bytes, "
-      "request_digest, traceparent, is_of_visitor, has_upload, idempotency_key) "
-      "VALUES (?, 'pending', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''))",
+      "request_digest, values_digest, traceparent, is_of_visitor, has_upload, idempotency_key) "
+      "VALUES (?, 'pending', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''))",
       id, task.project, circuit.name().name, circuit.to_string(), name_of(task.statement.inputs),
       task.priority, task.max_attempts, task::queue_rank(task.created_at, task.priority),
       task.created_at, task.not_before, task.deadline_at, task.input_bytes,
-      submission.request_digest, task.trace.to_string(), task.is_from_visitor, task.has_upload,
-      submission.idempotency_key));
+      submission.request_digest, submission.values_digest, task.trace.to_string(),
+      task.is_from_visitor, task.has_upload, submission.idempotency_key));
   return connection.run(
       "INSERT INTO task_inputs (task_id, sealed, expected_signals) VALUES (?, ?, ?)", id,
       submission.sealed_inputs, submission.expected.json);
@@ -58,7 +58,8 @@ base::Result<Submitted> submit_one(Connection& connection, Notifications& notifi
                                    const base::Status& inputs_fit) {
   if (!submission.idempotency_key.empty()) {
     ZKP_TRY(auto earlier, find_earlier(connection, submission.project, submission.idempotency_key));
-    if (earlier && earlier->request_digest == submission.request_digest) {
+    if (earlier && (earlier->request_digest == submission.request_digest ||
+                    earlier->has_values(submission.values_digest))) {
       return Submitted{std::move(earlier->task), false};
     }
     if (earlier) return key_was_used();

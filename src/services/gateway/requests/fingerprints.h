@@ -12,6 +12,12 @@
 
 namespace zkp::services::gateway {
 
+// What recognizes a repeated request: its text or its values are those of the first one.
+struct Fingerprint {
+  std::vector<std::string> of_text;  // This is a result of Fingerprints::compute_for_parts().
+  std::string of_values = {};
+};
+
 // Computes keyed hashes of requests (HMAC-SHA256). The store keeps them to compare requests that
 // have the same idempotency key. Without the key, which all gateways of a cluster have, nobody can
 // recover a short request by brute force. The const functions are thread-safe.

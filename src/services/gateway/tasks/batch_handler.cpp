@@ -185,17 +185,18 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
   BatchCircuits found(deps_, caller, tasks, memory);
   const KnownCircuits circuits{deps_.checker, std::bind_front(&BatchCircuits::find, &found),
                                caller};
-  const auto idempotency_of = [&](std::size_t index) -> Submissions::Idempotency {
-    if (keys.empty()) return {};
-    return {keys[index], deps_.fingerprints.compute(base::write_json(tasks[index]).reveal())};
+  const auto fingerprint_of_text = [&](std::size_t index) {
+    return deps_.fingerprints.compute(base::write_json(tasks[index]).reveal());
   };
   BatchReply reply(tasks.size(), request.request_id);
   std::vector<Submissions::Item> items;
   std::vector<std::size_t> indexes;  // The items' positions in the batch.
   for (std::size_t index = 0; index < tasks.size(); ++index) {
     if (!keys.empty() && admission.earlier.contains(keys[index])) {
-      const auto task = Submissions::repeat(admission.earlier.at(keys[index]),
-                                            {idempotency_of(index).request_digest});
+      const auto task =
+          Submissions::repeat(admission.earlier.at(keys[index]), {{fingerprint_of_text(index)}},
+                              tasks[index], circuits, deps_.fingerprints);
+      if (!task.ok() && ends_batch(task.error())) return task.error();
       task.ok() ? reply.accept(index, *task, repeat_warnings(tasks[index], circuits))
                 : reply.refuse(index, task.error());
       continue;
@@ -207,7 +208,12 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
       continue;
     }
     ZKP_CHECK(memory.keep(kCopiesOfExpected * proof->expected.json.size()));
-    items.push_back({*std::move(proof), idempotency_of(index)});
+    Submissions::Idempotency idempotency;
+    if (!keys.empty()) {
+      idempotency = {keys[index], fingerprint_of_text(index),
+                     proof->values.fingerprint(deps_.fingerprints)};
+    }
+    items.push_back({*std::move(proof), std::move(idempotency)});
     indexes.push_back(index);
   }
   if (items.empty()) return std::move(reply).finish();

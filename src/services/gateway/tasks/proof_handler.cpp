@@ -93,20 +93,24 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
     return Accepted{std::move(task), {}};
   }
   const KnownCircuits circuits = known_circuits(deps_.checker, deps_.directory, caller);
-  const auto fingerprint = deps_.fingerprints.compute_for_parts({text.reveal()});
+  Fingerprint fingerprint{deps_.fingerprints.compute_for_parts({text.reveal()})};
+  const auto repeat = [&](const Submissions::Earlier& first) -> Submitted {
+    return Submissions::repeat(first, fingerprint, *json, circuits, deps_.fingerprints);
+  };
   if (earlier) {
-    ZKP_TRY(auto task, Submissions::repeat(*earlier, fingerprint));
+    ZKP_TRY(auto task, repeat(*earlier));
     return Accepted{std::move(task), repeat_warnings(*json, circuits)};
   }
   auto proof = read_proof_request(*json, circuits);
   if (proof.ok()) {
+    fingerprint.of_values = proof->values.fingerprint(deps_.fingerprints);
     ZKP_TRY(auto task, deps_.submissions.submit_once(request, *proof, fingerprint));
     return Accepted{std::move(task), std::move(proof->warnings)};
   }
   // A retry still gets its task if the circuit was deleted or replaced after the first request.
   if (proof.error().code == ErrorCode::unavailable) return proof.error();
   ZKP_TRY(earlier, deps_.submissions.find_earlier(request));
-  auto task = earlier ? Submissions::repeat(*earlier, fingerprint) : proof.error();
+  auto task = earlier ? repeat(*earlier) : proof.error();
   if (!task.ok()) return proof.error();
   return Accepted{*std::move(task), {}};
 }

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "base/hex.h"
 #include "base/json/json_text.h"
 #include "base/json/wiped.h"
 #include "services/gateway/requests/body_reader.h"
@@ -44,15 +45,10 @@ base::Status check_may_name(const Caller& caller, const std::string& name) {
   return Error{ErrorCode::permission_denied, "this token is for other circuits"};
 }
 
-// The request without its inputs.
-struct Head {
-  std::string circuit_type;
-  network::task::Options options;
-};
-
-base::Result<Head> read_head(const json& body, const Caller& caller,
-                             std::initializer_list<std::string_view> members) {
-  Head head;
+// Reads a request without its inputs.
+base::Result<RequestValues> read_head(const json& body, const Caller& caller,
+                                      std::initializer_list<std::string_view> members) {
+  RequestValues head;
   BodyReader reader;
   if (reader.is_object(body, "", members)) {
     head.circuit_type = reader.name(body, "circuit_type");
@@ -64,6 +60,11 @@ base::Result<Head> read_head(const json& body, const Caller& caller,
     return Error{ErrorCode::permission_denied, "options need an API key, not a token"};
   }
   return head;
+}
+
+base::Result<RequestValues> read_head_of_inputs(const json& body, const Caller& caller) {
+  return read_head(body, caller,
+                   {"circuit_type", "public_inputs", "private_inputs", "inputs", "options"});
 }
 
 bool is_family(const prover::Checker& checker, std::string_view name) {
@@ -99,6 +100,7 @@ base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit
   if (!checked.ok()) return in_member("/inputs", std::move(checked).error());
   ZKP_TRY(ProofRequest request,
           make_request(circuit, InputKind::signals, std::move(signals), checker));
+  request.values.inputs = checked->digest;
   for (auto& [pointer, detail] : checked->warnings) {
     request.warnings.push_back({"/inputs" + pointer, std::move(detail)});
   }
@@ -147,21 +149,53 @@ base::Result<ProofRequest> parse_proof_request(std::string_view text,
 }
 
 base::Result<ProofRequest> read_proof_request(const json& body, const KnownCircuits& circuits) {
-  ZKP_TRY(const Head head,
-          read_head(body, circuits.caller,
-                    {"circuit_type", "public_inputs", "private_inputs", "inputs", "options"}));
+  ZKP_TRY(const RequestValues head, read_head_of_inputs(body, circuits.caller));
   const auto read = [&]() -> base::Result<ProofRequest> {
     if (is_family(circuits.checker, head.circuit_type)) {
       ZKP_TRY(auto found, circuits.checker.read_request(head.circuit_type, body));
-      return make_request({.id = std::move(found.circuit)}, InputKind::signals,
-                          std::move(found.inputs), circuits.checker);
+      ZKP_TRY(auto request, make_request({.id = std::move(found.circuit)}, InputKind::signals,
+                                         std::move(found.inputs), circuits.checker));
+      request.values.inputs = found.digest;
+      return request;
     }
     ZKP_TRY(const Circuit circuit, find_registered(head.circuit_type, circuits));
     return read_signals(body, circuit, circuits.checker);
   };
   ZKP_TRY(ProofRequest request, read());
   request.options = head.options;
+  request.values = {head.circuit_type, head.options, request.values.inputs};
   return request;
+}
+
+std::string RequestValues::fingerprint(const Fingerprints& fingerprints) const {
+  return fingerprints.compute(base::as_bytes(fmt::format(
+      "values {} {} {} {} {}", base::to_hex(inputs), options.priority, options.max_attempts,
+      options.deadline ? options.deadline->count() : 0, circuit_type)));
+}
+
+base::Result<std::string> fingerprint_of_values(const json& body,
+                                                const network::task::Task& earlier,
+                                                const KnownCircuits& circuits,
+                                                const Fingerprints& fingerprints) {
+  const auto read = [&]() -> base::Result<RequestValues> {
+    ZKP_TRY(RequestValues values, read_head_of_inputs(body, circuits.caller));
+    if (is_family(circuits.checker, values.circuit_type)) {
+      ZKP_TRY(const auto found, circuits.checker.read_request(values.circuit_type, body));
+      values.inputs = found.digest;
+      return values;
+    }
+    // The name may mean a later version by now, which can have other inputs.
+    ZKP_TRY(const Circuit circuit,
+            circuits.find_registered(earlier.statement.circuit.id_in_project()));
+    ZKP_TRY(const ProofRequest request, read_signals(body, circuit, circuits.checker));
+    values.inputs = request.values.inputs;
+    return values;
+  };
+  const auto values = read();
+  if (values.ok()) return values->fingerprint(fingerprints);
+  const ErrorCode code = values.error().code;
+  if (code == ErrorCode::unavailable || code == ErrorCode::too_large) return values.error();
+  return std::string();
 }
 
 std::vector<base::ErrorDetail> repeat_warnings(const json& body, const KnownCircuits& circuits) {
@@ -189,10 +223,14 @@ base::Result<Circuit> find_for_witness(const std::string& name, InputKind kind,
                                 circuit.id.id_in_project(), protocol)});
 }
 
+base::Result<RequestValues> parse_witness_values(std::string_view text, const Caller& caller) {
+  ZKP_TRY(const json body, base::parse_json(text));
+  return read_head(body, caller, {"circuit_type", "options"});
+}
+
 base::Result<WitnessTask> parse_witness_task(std::string_view text, InputKind kind,
                                              const KnownCircuits& circuits) {
-  ZKP_TRY(const json body, base::parse_json(text));
-  ZKP_TRY(const Head head, read_head(body, circuits.caller, {"circuit_type", "options"}));
+  ZKP_TRY(const RequestValues head, parse_witness_values(text, circuits.caller));
   ZKP_TRY(Circuit circuit, find_for_witness(head.circuit_type, kind, circuits));
   return WitnessTask{std::move(circuit), kind, head.options};
 }
@@ -223,7 +261,7 @@ Error upload_of_other_circuit(const statement::CircuitId& actual, const std::str
 }
 
 base::Result<UploadTask> read_upload_task(const json& body, const Caller& caller) {
-  ZKP_TRY(Head head, read_head(body, caller, {"circuit_type", "upload_id", "options"}));
+  ZKP_TRY(RequestValues head, read_head(body, caller, {"circuit_type", "upload_id", "options"}));
   const json& text = body.at("upload_id");
   const auto id = network::task::TaskId::parse(text.is_string() ? text.get<std::string>() : "");
   if (!id.ok())

@@ -14,9 +14,20 @@
 #include "prover/checker.h"
 #include "services/gateway/access/access.h"
 #include "services/gateway/lookup/circuit_directory.h"
+#include "services/gateway/requests/fingerprints.h"
 
 // Parses and validates the bodies of POST /api/v1/proof.
 namespace zkp::services::gateway {
+
+// What a request asks for, however its text is written.
+struct RequestValues {
+  std::string circuit_type;
+  network::task::Options options;
+  prover::InputsDigest inputs = {};  // For a witness or a share, this is a hash of its bytes.
+
+  // The store keeps the result, so the bytes that are hashed must never change.
+  [[nodiscard]] std::string fingerprint(const Fingerprints& fingerprints) const;
+};
 
 struct ProofRequest {
   statement::Statement statement;
@@ -30,6 +41,7 @@ struct ProofRequest {
   statement::InputSignals named_inputs = {};
   std::vector<base::ErrorDetail> warnings = {};       // Warnings have JSON pointers into the body.
   std::optional<network::store::Upload> upload = {};  // If it is set, it replaces `inputs`.
+  RequestValues values = {};                          // Only read_proof_request() sets them.
 };
 
 // The circuits that a request can name.
@@ -66,6 +78,14 @@ base::Result<ProofRequest> parse_proof_request(std::string_view body,
 base::Result<ProofRequest> read_proof_request(const nlohmann::json& body,
                                               const KnownCircuits& circuits);
 
+// Returns the fingerprint of the values in a body that may repeat `earlier`, without the expensive
+// work of read_proof_request(). It is empty if the body is no valid request for that task's circuit.
+// Fails only with unavailable or too_large.
+base::Result<std::string> fingerprint_of_values(const nlohmann::json& body,
+                                                const network::task::Task& earlier,
+                                                const KnownCircuits& circuits,
+                                                const Fingerprints& fingerprints);
+
 // Returns the warnings of read_proof_request() for a task that was accepted before. Built-in
 // circuits have no warnings, so their expensive work is skipped.
 std::vector<base::ErrorDetail> repeat_warnings(const nlohmann::json& body,
@@ -85,6 +105,8 @@ struct WitnessTask {
 };
 base::Result<WitnessTask> parse_witness_task(std::string_view body, statement::InputKind kind,
                                              const KnownCircuits& circuits);
+// Reads the same body without looking for its circuit. The result has no inputs.
+base::Result<RequestValues> parse_witness_values(std::string_view body, const Caller& caller);
 base::Result<ProofRequest> request_with_witness(const WitnessTask& task, base::SecretBytes witness,
                                                 const prover::Checker& checker);
 // REQUIRES: the upload is complete, and is for this task.

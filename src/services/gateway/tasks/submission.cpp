@@ -44,11 +44,22 @@ base::Result<std::optional<Submissions::Earlier>> Submissions::admit(const Reque
 
 base::Result<network::task::Task> Submissions::repeat(const Earlier& earlier,
                                                       const Fingerprint& fingerprint) {
-  if (std::ranges::count(fingerprint, earlier.request_digest) == 0) {
+  if (std::ranges::count(fingerprint.of_text, earlier.request_digest) == 0 &&
+      !earlier.has_values(fingerprint.of_values)) {
     return network::store::key_was_used();
   }
   log_submitted({earlier.task, false});
   return earlier.task;
+}
+
+base::Result<network::task::Task> Submissions::repeat(const Earlier& earlier,
+                                                      Fingerprint fingerprint,
+                                                      const nlohmann::json& body,
+                                                      const KnownCircuits& circuits,
+                                                      const Fingerprints& fingerprints) {
+  if (auto same = repeat(earlier, fingerprint); same.ok()) return same;
+  ZKP_TRY(fingerprint.of_values, fingerprint_of_values(body, earlier.task, circuits, fingerprints));
+  return repeat(earlier, fingerprint);
 }
 
 template <class T>
@@ -86,15 +97,16 @@ base::Result<network::store::Submitted> Submissions::store_one(
 
 base::Result<network::task::Task> Submissions::submit_once(const Request& request,
                                                            const ProofRequest& proof,
-                                                           const Fingerprint& fingerprints) {
+                                                           const Fingerprint& fingerprint) {
   ZKP_TRY(const auto key, idempotency_key(request));
-  const auto submit_with = [&](const std::string& fingerprint) {
-    return submit(caller_of(request), request.trace, proof, {key, key.empty() ? "" : fingerprint});
+  const auto submit_with = [&](const std::string& of_text) {
+    return submit(caller_of(request), request.trace, proof,
+                  key.empty() ? Idempotency() : Idempotency{key, of_text, fingerprint.of_values});
   };
-  auto task = submit_with(fingerprints.front());
-  if (task.ok() || task.error().code != base::ErrorCode::conflict || fingerprints.size() == 1)
-    return task;
-  return submit_with(fingerprints.back());
+  auto task = submit_with(fingerprint.of_text.front());
+  const bool is_conflict = !task.ok() && task.error().code == base::ErrorCode::conflict;
+  if (!is_conflict || fingerprint.of_text.size() == 1) return task;
+  return submit_with(fingerprint.of_text.back());
 }
 
 base::Result<std::vector<base::Result<network::store::Submitted>>> Submissions::submit_all(
@@ -137,6 +149,7 @@ base::Result<network::store::Submission> Submissions::seal(const Caller& caller,
                                     .options = request.options,
                                     .idempotency_key = std::move(idempotency.key),
                                     .request_digest = std::move(idempotency.request_digest),
+                                    .values_digest = std::move(idempotency.values_digest),
                                     .max_pending_of_project = caller.max_pending_tasks,
                                     .now = now,
                                     .is_from_visitor = caller.is_visitor(),

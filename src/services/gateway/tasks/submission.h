@@ -37,8 +37,6 @@ class Submissions {
 
   using Request = network::http::Request;
   using Earlier = network::store::Earlier;
-  // A request's keyed hash, and optionally a second one in the format of release 1.
-  using Fingerprint = std::vector<std::string>;
 
   // Finds the task that has the request's Idempotency-Key.
   base::Result<std::optional<Earlier>> find_earlier(const Request& request);
@@ -48,17 +46,22 @@ class Submissions {
   // Answers a request whose Idempotency-Key has a task. Fails with conflict if the requests differ.
   static base::Result<network::task::Task> repeat(const Earlier& earlier,
                                                   const Fingerprint& fingerprint);
+  // Does the same for a request with inputs, whose values it reads only if the texts differ.
+  static base::Result<network::task::Task> repeat(const Earlier& earlier, Fingerprint fingerprint,
+                                                  const nlohmann::json& body,
+                                                  const KnownCircuits& circuits,
+                                                  const Fingerprints& fingerprints);
 
-  // The client's Idempotency-Key and the request's fingerprint. Both are empty without that header.
+  // The client's Idempotency-Key and the request's fingerprints. All are empty without that header.
   struct Idempotency {
-    std::string key, request_digest;
+    std::string key, request_digest, values_digest = {};
   };
   // Submits a task with the request's trace. Fails as TaskStore::submit() and charge().
   base::Result<network::task::Task> submit(const Caller& caller, const base::Trace& trace,
                                            const ProofRequest& request, Idempotency idempotency);
   // Works like submit(), with the sender and the Idempotency-Key of the request.
   base::Result<network::task::Task> submit_once(const Request& request, const ProofRequest& proof,
-                                                const Fingerprint& fingerprints);
+                                                const Fingerprint& fingerprint);
 
   struct Item {
     ProofRequest request;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/crypto/sha256.h"
 #include "services/gateway/requests/body_reader.h"
 #include "services/gateway/requests/plain_content.h"
 
@@ -38,6 +39,19 @@ bool has_options(const network::task::Task& task, const network::task::Options& 
 // After `unavailable`, the store may still have committed the task.
 bool may_have_task(const WitnessSubmissions::Submitted& task) {
   return !task.ok() && task.error().code == ErrorCode::unavailable;
+}
+
+// `content` stands for the witness in the fingerprint of the text, and `digest` is its SHA-256.
+Fingerprint fingerprint_of(const WitnessUpload& upload, base::ByteView content,
+                           const base::Sha256Digest& digest, const Caller& caller,
+                           const Fingerprints& fingerprints) {
+  Fingerprint fingerprint{fingerprints.compute_for_parts({upload.task.reveal(), content})};
+  if (auto values = parse_witness_values(base::as_text(upload.task.reveal()), caller);
+      values.ok()) {
+    values->inputs = digest;
+    fingerprint.of_values = values->fingerprint(fingerprints);
+  }
+  return fingerprint;
 }
 
 }  // namespace
@@ -115,8 +129,9 @@ base::Status WitnessSubmissions::unpack(Arrival& arrival, WitnessUpload& upload)
 
 WitnessSubmissions::Submitted WitnessSubmissions::submit_small(Arrival& arrival,
                                                                WitnessUpload& upload) {
-  const auto fingerprints =
-      deps_.fingerprints.compute_for_parts({upload.task.reveal(), upload.witness.reveal()});
+  const base::ByteView witness = upload.witness.reveal();
+  const auto fingerprints = fingerprint_of(upload, witness, base::sha256(witness),
+                                           arrival.circuits.caller, deps_.fingerprints);
   if (arrival.earlier) return Submissions::repeat(*arrival.earlier, fingerprints);
   ZKP_TRY(const WitnessTask task,
           parse_witness_task(base::as_text(upload.task.reveal()), upload.kind, arrival.circuits));
@@ -131,8 +146,8 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_large(Arrival& arrival,
   bool is_sent = false;
   const auto submit = [&]() -> Submitted {
     ZKP_CHECK(stream.finish(upload.witness));
-    const auto fingerprints =
-        deps_.fingerprints.compute_for_parts({upload.task.reveal(), stream.digest()});
+    const auto fingerprints = fingerprint_of(upload, stream.digest(), stream.digest(),
+                                             arrival.circuits.caller, deps_.fingerprints);
     if (arrival.earlier) return Submissions::repeat(*arrival.earlier, fingerprints);
     ZKP_TRY(const ProofRequest proof, stream.request());
     is_sent = true;
@@ -199,10 +214,11 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_open_upload(const Reque
 
   // The fingerprint omits the upload's id, so that a client that resends the file finds its task.
   const std::string options = body.value("options", nlohmann::json::object()).dump();
+  const base::ByteView content = base::as_bytes(upload->fingerprint);  // It covers the circuit.
   Submitted task = deps_.submissions.submit_once(
       request, proof,
-      deps_.fingerprints.compute_for_parts(
-          {base::as_bytes(options), base::as_bytes(upload->fingerprint)}));
+      {deps_.fingerprints.compute_for_parts({base::as_bytes(options), content}),
+       RequestValues{"", asked.options, base::sha256(content)}.fingerprint(deps_.fingerprints)});
   // The task has an earlier upload, so the new one is not needed. If the removal fails, it expires.
   if (task.ok() && task->id != upload->id) (void)deps_.uploads.remove(*upload);
   if (task.ok() || task.error().reason != base::Reason::upload_lost) return task;
