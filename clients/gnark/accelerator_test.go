@@ -1,3 +1,5 @@
+//go:build go1.23 && cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+
 package zkpgnark
 
 import (
@@ -79,6 +81,18 @@ func TestMultiExpAgreesWithGnark(t *testing.T) {
 	_, _, h1, h2 := bls12381.Generators()
 	checkMultiExp(t, h1, bls12381.BatchScalarMultiplicationG1, (*bls12381.G1Affine).MultiExp, BLS12381{}.MultiExpG1)
 	checkMultiExp(t, h2, bls12381.BatchScalarMultiplicationG2, (*bls12381.G2Affine).MultiExp, BLS12381{}.MultiExpG2)
+}
+
+func TestTakesSlicesOfAStructWithPointers(t *testing.T) {
+	_, _, generator, _ := bn254.Generators()
+	owner := &struct {
+		other   *int
+		points  [1]bn254.G1Affine
+		scalars [1]fr.Element
+	}{new(int), [1]bn254.G1Affine{generator}, [1]fr.Element{fr.One()}}
+	if sum := must(BN254{}.MultiExpG1(owner.points[:], owner.scalars[:])); sum != generator {
+		t.Error(sum, owner.other)
+	}
 }
 
 // checkComputeH multiplies the polynomials on a domain of twice the size. The upper half of the

@@ -4,7 +4,6 @@ import (
 	"github.com/consensys/gnark-crypto/ecc/bn254"
 	"github.com/consensys/gnark-crypto/ecc/bn254/fr"
 	"github.com/consensys/gnark-crypto/ecc/bn254/fr/fft"
-	"github.com/consensys/gnark-crypto/ecc/bn254/fr/hash_to_field"
 	groth16 "github.com/consensys/gnark/backend/groth16/bn254"
 	cs "github.com/consensys/gnark/constraint/bn254"
 )
@@ -44,16 +43,15 @@ func proveBN254(pk *groth16.ProvingKey, s statement) (*groth16.Proof, error) {
 			a: pk.G1.A, b1: pk.G1.B, b2: pk.G2.B, k: pk.G1.K, z: pk.G1.Z,
 			notInA: pk.InfinityA, notInB: pk.InfinityB,
 		},
-		marshal:   (*bn254.G1Affine).Marshal,
-		hash:      fr.Hash,
-		newHasher: hash_to_field.New,
+		marshal: (*bn254.G1Affine).Marshal,
+		hash:    fr.Hash,
 		solution: func(solved any) (wires, a, b []fr.Element) {
 			solution := solved.(*cs.R1CSSolution)
 			return solution.W, solution.A, solution.B
 		},
 	}
 	for _, key := range pk.CommitmentKeys {
-		p.key.addCommitment(key.Basis, key.BasisExpSigma)
+		p.key.addCommitment(key)
 	}
 	made, err := p.prove(s)
 	if err != nil {

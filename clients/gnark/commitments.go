@@ -22,9 +22,6 @@ const (
 // commitmentHint answers the solver when it needs a challenge. The hint's inputs are the number of
 // the commitment, the public values to hash, and the private values to commit to.
 func (p *prover[Fr, P, G1, G2]) commitmentHint(commitments constraint.Groth16Commitments, hasher hash.Hash) solver.Option {
-	if hasher == nil {
-		hasher = p.newHasher([]byte(constraint.CommitmentDst))
-	}
 	var hashing sync.Mutex // The solver may run several hints at once.
 	p.proof.commitments, p.committed = make([]G1, len(commitments)), make([][]Fr, len(commitments))
 
@@ -43,15 +40,28 @@ func (p *prover[Fr, P, G1, G2]) commitmentHint(commitments constraint.Groth16Com
 
 		hashing.Lock()
 		defer hashing.Unlock()
-		defer hasher.Reset()
-		if _, err := hasher.Write(constraint.SerializeCommitment(p.marshal(point), public, scalarBytes)); err != nil {
-			return err
-		}
-		digest := hasher.Sum(nil)[:min(hasher.Size(), scalarBytes)]
+		digest, err := p.challenge(hasher, constraint.SerializeCommitment(p.marshal(point), public, scalarBytes))
 		outputs[0].Mod(new(big.Int).SetBytes(digest), modulus)
-		return nil
+		return err
 	}
 	return solver.OverrideHint(solver.GetHintID(cs.Bsb22CommitmentComputePlaceholder), hint)
+}
+
+// challenge returns a big-endian number. Without a hasher, it hashes to the field as in RFC 9380.
+func (p *prover[Fr, P, G1, G2]) challenge(hasher hash.Hash, message []byte) ([]byte, error) {
+	if hasher == nil {
+		elements, err := p.hash(message, []byte(constraint.CommitmentDst), 1)
+		if err != nil {
+			return nil, err
+		}
+		return P(&elements[0]).Marshal(), nil
+	}
+	defer hasher.Reset()
+	_, err := hasher.Write(message)
+	if hasher.Size() < scalarBytes {
+		return hasher.Sum(nil)[:hasher.Size()], err
+	}
+	return hasher.Sum(nil)[:scalarBytes], err
 }
 
 // proveKnowledge proves knowledge of each commitment's values. It folds these proofs into one, with

@@ -1,8 +1,20 @@
+//go:build cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+
 package zkpgnark
 
 // #cgo pkg-config: zkp
 // #include <stdlib.h>
 // #include <zkp.h>
+//
+// // For a void*, cgo checks the whole allocation around a slice, and panics if that has a pointer.
+// static zkp_error* msm(int group, const char* curve, char* points, char* scalars, size_t count,
+//                       zkp_job* job, void* sum) {
+//   return (group == 1 ? zkp_msm_g1 : zkp_msm_g2)(curve, points, scalars, count, job, sum);
+// }
+// static zkp_error* quotient(const char* curve, char* a, char* b, size_t count, void* root,
+//                            size_t size, zkp_job* job, char* h) {
+//   return zkp_quotient(curve, a, b, count, root, size, job, h);
+// }
 import "C"
 
 import (
@@ -10,6 +22,8 @@ import (
 	"runtime"
 	"unsafe"
 )
+
+const hasLibrary = true
 
 // library calls libzkp for one curve. gnark-crypto stores scalars and points as libzkp reads them,
 // so slices are passed without a copy.
@@ -23,22 +37,15 @@ var largeSlots = make(chan struct{}, (runtime.GOMAXPROCS(0)+7)/8)
 
 const largeCount = 1 << 18
 
-func (l library[Fr, G1, G2]) msmG1(points []G1, scalars []Fr) (sum G1, err error) {
-	if len(points) != len(scalars) {
-		return sum, fmt.Errorf("zkpgnark: %d points have %d scalars", len(points), len(scalars))
-	}
-	if len(points) >= largeCount {
-		largeSlots <- struct{}{}
-		defer func() { <-largeSlots }()
-	}
-	err = call(l.curve, func(curve *C.char, job *C.zkp_job) *C.zkp_error {
-		count := C.size_t(len(points))
-		return C.zkp_msm_g1(curve, data(points), data(scalars), count, job, unsafe.Pointer(&sum))
-	})
-	return sum, err
+func (l library[Fr, G1, G2]) msmG1(points []G1, scalars []Fr) (G1, error) {
+	return msm(l.curve, 1, points, scalars)
 }
 
-func (l library[Fr, G1, G2]) msmG2(points []G2, scalars []Fr) (sum G2, err error) {
+func (l library[Fr, G1, G2]) msmG2(points []G2, scalars []Fr) (G2, error) {
+	return msm(l.curve, 2, points, scalars)
+}
+
+func msm[Fr, Point any](curveName string, group C.int, points []Point, scalars []Fr) (sum Point, err error) {
 	if len(points) != len(scalars) {
 		return sum, fmt.Errorf("zkpgnark: %d points have %d scalars", len(points), len(scalars))
 	}
@@ -46,9 +53,9 @@ func (l library[Fr, G1, G2]) msmG2(points []G2, scalars []Fr) (sum G2, err error
 		largeSlots <- struct{}{}
 		defer func() { <-largeSlots }()
 	}
-	err = call(l.curve, func(curve *C.char, job *C.zkp_job) *C.zkp_error {
+	err = call(curveName, func(curve *C.char, job *C.zkp_job) *C.zkp_error {
 		count := C.size_t(len(points))
-		return C.zkp_msm_g2(curve, data(points), data(scalars), count, job, unsafe.Pointer(&sum))
+		return C.msm(group, curve, data(points), data(scalars), count, job, unsafe.Pointer(&sum))
 	})
 	return sum, err
 }
@@ -60,11 +67,16 @@ func (l library[Fr, G1, G2]) quotient(a, b []Fr, root Fr, h []Fr) error {
 	}
 	return call(l.curve, func(curve *C.char, job *C.zkp_job) *C.zkp_error {
 		count, size := C.size_t(len(a)), C.size_t(len(h))
-		return C.zkp_quotient(curve, data(a), data(b), count, unsafe.Pointer(&root), size, job, data(h))
+		return C.quotient(curve, data(a), data(b), count, unsafe.Pointer(&root), size, job, data(h))
 	})
 }
 
-func data[T any](list []T) unsafe.Pointer { return unsafe.Pointer(unsafe.SliceData(list)) }
+func data[T any](list []T) *C.char {
+	if len(list) == 0 {
+		return nil
+	}
+	return (*C.char)(unsafe.Pointer(&list[0]))
+}
 
 // call runs a function of libzkp on at most GOMAXPROCS threads, which is gnark's own limit.
 func call(curve string, function func(*C.char, *C.zkp_job) *C.zkp_error) error {

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"hash"
 	"math/big"
-	"slices"
 
 	"github.com/consensys/gnark/backend"
 	"github.com/consensys/gnark/backend/witness"
 	"github.com/consensys/gnark/constraint"
+	"github.com/consensys/gnark/constraint/solver"
 )
 
 // This file and commitments.go drive a proof for the versions of gnark that take no accelerator.
@@ -44,7 +44,9 @@ type provingKey[Fr, G1, G2 any] struct {
 	bases, sigmaBases    [][]G1 // Each commitment has one list of each.
 }
 
-func (k *provingKey[Fr, G1, G2]) addCommitment(bases, sigmaBases []G1) {
+func (k *provingKey[Fr, G1, G2]) addCommitment(pedersenKey any) {
+	bases, _ := field[[]G1](pedersenKey, "Basis")
+	sigmaBases, _ := field[[]G1](pedersenKey, "BasisExpSigma")
 	k.bases, k.sigmaBases = append(k.bases, bases), append(k.sigmaBases, sigmaBases)
 }
 
@@ -57,12 +59,11 @@ type proof[G1, G2 any] struct {
 
 // prover makes one proof. Its functions are those that gnark has once for each curve.
 type prover[Fr any, P element[Fr], G1 comparable, G2 any] struct {
-	library   library[Fr, G1, G2]
-	key       provingKey[Fr, G1, G2]
-	marshal   func(*G1) []byte
-	hash      func(message, domain []byte, count int) ([]Fr, error)
-	newHasher func(domain []byte) hash.Hash
-	solution  func(solved any) (wires, a, b []Fr)
+	library  library[Fr, G1, G2]
+	key      provingKey[Fr, G1, G2]
+	marshal  func(*G1) []byte
+	hash     func(message, domain []byte, count int) ([]Fr, error)
+	solution func(solved any) (wires, a, b []Fr)
 
 	proof     proof[G1, G2]
 	committed [][]Fr // These are the private values of each commitment.
@@ -81,8 +82,9 @@ func (p *prover[Fr, P, G1, G2]) prove(s statement) (*proof[G1, G2], error) {
 			count, len(commitments))
 	}
 
-	hint := p.commitmentHint(commitments, config.HashToFieldFn)
-	solved, err := s.r1cs.Solve(s.witness, append(slices.Clip(config.SolverOpts), hint)...)
+	hasher, _ := field[hash.Hash](config, "HashToFieldFn")
+	options := append([]solver.Option{}, config.SolverOpts...)
+	solved, err := s.r1cs.Solve(s.witness, append(options, p.commitmentHint(commitments, hasher))...)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +95,7 @@ func (p *prover[Fr, P, G1, G2]) prove(s statement) (*proof[G1, G2], error) {
 
 	// The verifier accounts for the public wires and for those of the commitments.
 	notInK := make([]bool, len(wires))
-	for i := range public {
+	for i := 0; i < public; i++ {
 		notInK[i] = true
 	}
 	for _, commitment := range commitments {
@@ -139,8 +141,12 @@ func (p *prover[Fr, P, G1, G2]) sumAndBlind(wires, a, b []Fr, notInK []bool) (er
 	}
 
 	key := &p.key
-	buffer := make([]Fr, max(key.size, len(wires)))
-	defer clear(buffer)
+	size := key.size
+	if len(wires) > size {
+		size = len(wires)
+	}
+	buffer := make([]Fr, size)
+	defer wipe(buffer)
 	err = p.library.quotient(a, b, key.root, buffer[:key.size])
 	sumZ := inG1(key.z, buffer[:len(key.z)]...)
 	sumK := inG1(key.k, without(notInK, wires, buffer)...)
@@ -159,6 +165,13 @@ func (p *prover[Fr, P, G1, G2]) sumAndBlind(wires, a, b []Fr, notInK []bool) (er
 	p.proof.b = inG2([]G2{key.beta2, sumB, key.delta2}, u, u, us)
 	p.proof.c = inG1([]G1{pointC, pointA}, one, s)
 	return err
+}
+
+func wipe[Fr any](values []Fr) {
+	var zero Fr
+	for i := range values {
+		values[i] = zero
+	}
 }
 
 // without returns the wires that are not omitted, in the memory of the buffer.

@@ -1,20 +1,17 @@
+//go:build go1.23
+
 package zkpgnark
 
 import (
 	"bytes"
-	"crypto/sha256"
-	"crypto/sha512"
 	"errors"
 	"fmt"
-	"hash"
-	"hash/fnv"
 	"reflect"
 	"sync"
 	"testing"
 
 	"github.com/consensys/gnark-crypto/ecc"
 	points "github.com/consensys/gnark-crypto/ecc/bn254"
-	"github.com/consensys/gnark/backend"
 	"github.com/consensys/gnark/backend/groth16"
 	bn254 "github.com/consensys/gnark/backend/groth16/bn254"
 	"github.com/consensys/gnark/backend/witness"
@@ -81,8 +78,8 @@ func setUp(t *testing.T, curve ecc.ID, circuit squares) fixture {
 	return fixture{system, pk, vk, witnessOf(curve, 3, 9)}
 }
 
-func (f fixture) verify(proof groth16.Proof, options ...backend.VerifierOption) error {
-	return groth16.Verify(proof, f.vk, must(f.witness.Public()), options...)
+func (f fixture) verify(proof groth16.Proof) error {
+	return groth16.Verify(proof, f.vk, must(f.witness.Public()))
 }
 
 var curves = []ecc.ID{ecc.BN254, ecc.BLS12_381}
@@ -111,7 +108,11 @@ func TestConcurrentProofsAreBlindedAndLeaveTheKey(t *testing.T) {
 	proofs := make([]groth16.Proof, 6)
 	var group sync.WaitGroup
 	for i := range proofs {
-		group.Go(func() { proofs[i] = must(Prove(f.system, f.pk, f.witness)) })
+		group.Add(1)
+		go func() {
+			defer group.Done()
+			proofs[i] = must(Prove(f.system, f.pk, f.witness))
+		}()
 	}
 	group.Wait()
 	seen := map[any]bool{}
@@ -135,7 +136,7 @@ func TestConcurrentProofsAreBlindedAndLeaveTheKey(t *testing.T) {
 func TestBlindsAPointAtInfinity(t *testing.T) {
 	f := setUp(t, ecc.BN254, squares{length: 3})
 	pk := f.pk.(*bn254.ProvingKey)
-	pk.G1.Alpha.SetInfinity()
+	pk.G1.Alpha = points.G1Affine{}
 	clear(pk.G1.A)
 	ours, theirs := must(Prove(f.system, pk, f.witness)).(*bn254.Proof), must(groth16.Prove(f.system, pk, f.witness)).(*bn254.Proof)
 	if ours.Ar.IsInfinity() {
@@ -150,20 +151,25 @@ func TestBlindsAPointAtInfinity(t *testing.T) {
 	}
 }
 
-func TestTakesTheHashOfTheOptions(t *testing.T) {
-	f := setUp(t, ecc.BN254, squares{commitments: 2})
-	for _, newHash := range []func() hash.Hash{sha256.New, sha512.New, fnv.New128} {
-		proof := must(Prove(f.system, f.pk, f.witness, backend.WithProverHashToFieldFunction(newHash())))
-		if err := f.verify(proof, backend.WithVerifierHashToFieldFunction(newHash())); err != nil {
-			t.Error(err)
+func TestSaysWhichProverItUses(t *testing.T) {
+	for curve, want := range map[ecc.ID]error{ecc.BN254: nil, ecc.BLS12_381: nil, ecc.BLS12_377: ErrUnsupportedCurve} {
+		if !hasLibrary {
+			want = ErrNoLibrary
 		}
-		if f.verify(proof) == nil {
-			t.Error("the proof is valid with the default hash")
+		f := setUp(t, curve, squares{length: 3})
+		if name, reason := Prover(f.system, f.pk); reason != want || (name == "libzkp") != (want == nil) {
+			t.Error(curve, name, reason)
+		}
+		if err := f.verify(must(Prove(f.system, f.pk, f.witness))); err != nil {
+			t.Error(curve, err)
 		}
 	}
 }
 
 func TestRefusesWhatDoesNotFit(t *testing.T) {
+	if !hasLibrary {
+		t.Skip("gnark's own prover does not check its arguments")
+	}
 	f, other := setUp(t, ecc.BN254, squares{length: 3}), setUp(t, ecc.BN254, squares{length: 4})
 	for name, wrong := range map[string]fixture{
 		"unsatisfied":              {system: f.system, pk: f.pk, witness: witnessOf(ecc.BN254, 3, 10)},
@@ -179,8 +185,8 @@ func TestRefusesWhatDoesNotFit(t *testing.T) {
 		}
 	}
 	pk := groth16.NewProvingKey(ecc.BLS12_377)
-	if _, err := Prove(f.system, pk, f.witness); !errors.Is(err, ErrUnsupportedCurve) {
-		t.Error(err)
+	if _, err := Prove(f.system, pk, f.witness); err == nil {
+		t.Error("the key has another curve than the circuit")
 	}
 	if err := Accelerate(pk); !errors.Is(err, ErrUnsupportedCurve) {
 		t.Error(err)
@@ -190,8 +196,8 @@ func TestRefusesWhatDoesNotFit(t *testing.T) {
 func TestAccelerate(t *testing.T) {
 	for _, curve := range curves {
 		f := setUp(t, curve, squares{length: 100, commitments: 2})
-		if err := Accelerate(f.pk); errors.Is(err, ErrNoHook) {
-			t.Skip("this version of gnark takes no accelerator")
+		if err := Accelerate(f.pk); errors.Is(err, ErrNoHook) || errors.Is(err, ErrNoLibrary) {
+			t.Skip(err)
 		} else if err != nil {
 			t.Fatal(err)
 		}
