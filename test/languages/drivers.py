@@ -7,6 +7,8 @@ from harness import TOP, run
 
 BUILT = TOP / "build/languages"
 PYTHON = BUILT / "python/bin/python"
+HOSTS_PYTHON = BUILT / "hosts/bin/python"  # It also has the packages of hosts/requirements.txt.
+REPOSITORY = "github.com/zkp-network/zkp-network"
 COMMANDS = {
     "python": [PYTHON, TOP / "test/languages/python/driver.py"],
     "go": [BUILT / "go-driver"],

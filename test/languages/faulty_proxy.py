@@ -4,6 +4,7 @@ import contextlib
 import http.client
 import http.server
 import re
+import ssl
 import threading
 
 LOSE_ANSWER = object()
@@ -13,11 +14,15 @@ class FaultyProxy(http.server.ThreadingHTTPServer):
     """Each fault is a pattern for "METHOD PATH" and what happens once: LOSE_ANSWER, a status with headers and a body, or a function
     that runs when the request has arrived, and may return one of these."""
 
-    def __init__(self, gateway_url):
+    def __init__(self, gateway_url, certificate_and_key=None):
         super().__init__(("127.0.0.1", 0), Handler)
         self.gateway = gateway_url.removeprefix("http://")
-        self.url = f"http://127.0.0.1:{self.server_port}"
-        self.faults, self.requests = [], []
+        if certificate_and_key:
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(*certificate_and_key)
+            self.socket = context.wrap_socket(self.socket, server_side=True)
+        self.url = f"{'https' if certificate_and_key else 'http'}://127.0.0.1:{self.server_port}"
+        self.faults, self.requests, self.answers = [], [], []
         threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
 
     def headers_of(self, pattern):
@@ -40,7 +45,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
             with contextlib.closing(http.client.HTTPConnection(self.server.gateway)) as gateway:
                 gateway.request(self.command, self.path, body, dict(self.headers))
                 response = gateway.getresponse()
-                real = (response.status, {"Content-Type": response.getheader("Content-Type")}, response.read())
+                headers = {name: value for name, value in response.getheaders() if name in ("Content-Type", "Idempotency-Key")}
+                real = (response.status, headers, response.read())
+            self.server.answers.append(real)
             if answer is LOSE_ANSWER:
                 return
             answer = real

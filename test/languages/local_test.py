@@ -2,9 +2,11 @@
 
 import gzip
 import json
+import re
 
 import pytest
 from drivers import COMMANDS, COUNT, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, stages
+from harness import program, run
 from harness.verifier import snarkjs_accepts
 
 R = 21888242871839275222246405745257275088548364400416034343698204186575808495617
@@ -111,6 +113,34 @@ def test_rejects_proofs(drive):
         assert True not in answer.get("results", [])
 
 
+def test_a_strict_verifier_takes_one_spelling(drive):
+    claim = {"key": KEY, "proof": PROOF}
+    assert [drive.result("verify", **claim, public_signals=[signal], strict=True) for signal in ("178", "179")] == [True, False]
+    assert drive.result("verify", **claim, public_signals=["0xb2"]) is True
+    for signal in ("0xb2", "0178", str(R + 178)):
+        assert blame(drive.error("verify", **claim, public_signals=[signal], strict=True)) == "invalid_argument malformed public_signals"
+
+
+@pytest.mark.parametrize(("system", "selector"), [("", "43753b4d"), ("fflonk_", "9121da8a")])
+def test_calldata_has_the_words_of_snarkjs(drive, system, selector):
+    text = (DATA / f"{system}calldata.txt").read_text().strip()
+    call = drive.result("calldata", proof=json.loads((DATA / f"{system}proof.json").read_text()), public_signals=["178"])
+    words = re.findall(r"0x(\w+)", text)
+    assert (call["text"], call["words"], call["data"]) == (text, words, selector + "".join(words))
+
+
+def test_exports_what_the_command_does(drive):
+    proof, files = {"proof": PROOF, "public_signals": ["178"]}, [DATA / "proof.json", DATA / "public.json"]
+    for given, paths in (({"key": KEY}, [KEY]), (proof, files), ({"key": KEY, **proof}, [KEY, *files])):
+        assert drive.result("export", target="solana", **given) == json.loads(run(program("zkp"), "export", "--for", "solana", *paths))
+    assert drive.error("export", target="sui", key=KEY, proof=PROOF, public_signals=["179"])["code"] == "invalid_proof"
+    assert drive.error("export", target="ethereum", key=KEY)["reason"] == "wrong_arguments"
+
+
+def test_a_panic_of_the_logger_does_not_abort_rust():
+    assert Driver("rust", **PRODUCT).error("full_prove", values={"x": str(R), "y": 7}, fail="warning")["code"] == "callback"
+
+
 def test_an_unsafe_key_warns_and_verifies_nothing_unasked(drive, tmp_path):
     assert drive("full_prove")["warnings"] == []
     unsafe = {"zkey": DATA / "product_0000.zkey"}
@@ -120,6 +150,7 @@ def test_an_unsafe_key_warns_and_verifies_nothing_unasked(drive, tmp_path):
     verification = {"key": tmp_path / "key.json", **answer["results"][0]}
     assert drive.error("verify", **verification)["code"] == "unsafe_key"
     assert drive.result("verify", **verification, allow_unsafe_key=True) is True
+    assert "forge" in drive("export", target="sui", **verification)["warnings"][0]
 
 
 def test_a_damaged_cache_warns(drive, tmp_path):

@@ -11,7 +11,7 @@ import time
 import pytest
 from drivers import COMMANDS, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, stages
 from faulty_proxy import LOSE_ANSWER, FaultyProxy
-from harness import ENVIRONMENT, run
+from harness import ENVIRONMENT, program, run
 from harness.verifier import snarkjs_accepts
 
 WITNESS = DATA / "product.wtns"
@@ -98,6 +98,40 @@ def test_an_idempotency_key_finds_its_task_again(drive, api, action):
     assert open_witnesses(api) == []
 
 
+def test_an_idempotency_key_compares_values(drive):
+    key = {"idempotency_key": f"{drive.language}-values"}
+    assert drive.result("full_prove", **key) == drive.result("full_prove", **key, inputs='{"y": 7, "x": "0x05"}')
+
+
+def mix_up(proxy):
+    """Answers the next submission, and then the next question about its task, with the last answer that another call has got."""
+    status, headers, body = proxy.answers[-1]
+    assert json.loads(body)["status"] == "completed"
+    # The second answer is as from release 4, which repeats no key.
+    proxy.faults = [(SUBMISSION, (status, headers, body)), ("GET /api/v1/proof/.*", (status, {}, body))]
+
+
+def test_takes_no_answer_of_another_call(drive, proxy):
+    drive.result("full_prove", inputs='{"x": 1, "y": 1}')
+    mix_up(proxy)
+    assert drive.result("full_prove")["public_signals"] == ["178"]
+
+
+@pytest.mark.parametrize("action", ["full_prove", "prove", "key"])
+def test_says_that_an_answer_is_for_another_request(drive, proxy, action):
+    drive.result(action)
+    proxy.faults = [(".*", proxy.answers[0])]
+    error = drive.error(action, retries=0)
+    assert error == {"code": "unreachable", "message": f"{proxy.url} has sent the answer to another request"}
+
+
+def test_zkp_takes_no_answer_of_another_call(proxy, api):
+    command = [program("zkp"), "proof", "submit", "product", "--inputs", "-", "--calldata", "--url", proxy.url]
+    run(*command, input='{"x": 1, "y": 1}', settings={"ZKP_API_KEY": api.key})
+    mix_up(proxy)
+    assert f"{178:064x}" in run(*command, input=INPUTS, settings={"ZKP_API_KEY": api.key})
+
+
 def test_waits_as_long_as_the_gateway_asks(drive, proxy):
     proxy.faults, start = [(SUBMISSION, (429, {"Retry-After": 1}, b""))], time.monotonic()
     assert drive.result("full_prove")["public_signals"] == ["178"]
@@ -138,10 +172,8 @@ def test_another_server_is_not_taken_for_a_gateway(drive, proxy, answer):
     assert len(proxy.requests) == 2
 
 
-def test_a_broken_handshake_is_repeated_but_not_an_untrusted_one(drive, tmp_path):
-    files, handshakes = [tmp_path / "certificate.pem", tmp_path / "key.pem"], []
-    run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=localhost",
-        "-out", files[0], "-keyout", files[1])  # fmt: skip
+def test_a_broken_handshake_is_repeated_but_not_an_untrusted_one(drive, certificate):
+    files, handshakes = certificate[1:], []
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(*files)
     answers = [b"", bytes.fromhex("15 0303 0002 02 50")]  # The second is the alert internal_error.

@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/tls"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -34,7 +36,8 @@ type request struct {
 	member         string // A gateway's answer has this member.
 	contentType    string // The default is JSON.
 	body           []byte
-	idempotencyKey string
+	idempotencyKey string        // The default is a random one.
+	taskID         string        // If it is set, the answer must be about this task.
 	timeout        time.Duration // The default is answerTimeout.
 }
 
@@ -44,8 +47,9 @@ type detail struct{ Pointer, Detail string }
 func (d detail) String() string { return d.Pointer + ": " + d.Detail }
 
 // call sends a request, and repeats it after passing failures. Each request may be repeated,
-// because those that submit a task have an idempotency key.
+// because it has an idempotency key.
 func (c *Client) call(ctx context.Context, r request, answer any) error {
+	r.idempotencyKey = cmp.Or(r.idempotencyKey, randomKey())
 	for attempt := 0; ctx.Err() == nil; attempt++ {
 		retryAfter, err := c.send(ctx, r, answer)
 		if err == nil {
@@ -65,6 +69,21 @@ func (c *Client) call(ctx context.Context, r request, answer any) error {
 	return encode.Cancellation(ctx)
 }
 
+func randomKey() string {
+	random := make([]byte, 16)
+	if _, err := rand.Read(random); err != nil {
+		panic(err) // From Go 1.24 on, the standard library itself ends the program here.
+	}
+	return hex.EncodeToString(random)
+}
+
+// isForAnother reports whether a proxy has mixed up two answers. A gateway after release 4 repeats the
+// Idempotency-Key of each request, and an answer about a task names that.
+func (r request) isForAnother(response *http.Response, members map[string]json.RawMessage) bool {
+	key, id := response.Header.Get("Idempotency-Key"), members["task_id"]
+	return (key != "" && key != r.idempotencyKey) || (r.taskID != "" && id != nil && string(id) != strconv.Quote(r.taskID))
+}
+
 func isPassing(err *zkp.Error) bool {
 	switch err.Status {
 	case 0:
@@ -79,7 +98,7 @@ func isPassing(err *zkp.Error) bool {
 
 // discard tries once to delete something that would otherwise run to its end or expire.
 func (c *Client) discard(ctx context.Context, path string) {
-	r := request{method: http.MethodDelete, path: path, timeout: cleanupTimeout}
+	r := request{method: http.MethodDelete, path: path, idempotencyKey: randomKey(), timeout: cleanupTimeout}
 	_, _ = c.send(context.WithoutCancel(ctx), r, new(struct{}))
 }
 
@@ -97,7 +116,11 @@ func (c *Client) send(ctx context.Context, r request, answer any) (retryAfter ti
 		return 0, &zkp.Error{Code: zkp.CodeUnreachable, Message: fmt.Sprintf("%s does not answer: %v", c.url, err), Cause: err}
 	}
 	var members map[string]json.RawMessage
-	if response.StatusCode < 300 && json.Unmarshal(body, &members) == nil && members[r.member] != nil && json.Unmarshal(body, answer) == nil {
+	_ = json.Unmarshal(body, &members) // Anything but an object has no members.
+	if r.isForAnother(response, members) {
+		return 0, &zkp.Error{Code: zkp.CodeUnreachable, Message: c.url + " has sent the answer to another request"}
+	}
+	if response.StatusCode < 300 && members[r.member] != nil && json.Unmarshal(body, answer) == nil {
 		return 0, nil
 	}
 	seconds, _ := strconv.ParseUint(response.Header.Get("Retry-After"), 10, 16)
@@ -112,9 +135,7 @@ func (c *Client) exchange(ctx context.Context, r request) (*http.Response, []byt
 	if r.body != nil {
 		outgoing.Header.Set("Content-Type", cmp.Or(r.contentType, "application/json"))
 	}
-	if r.idempotencyKey != "" {
-		outgoing.Header.Set("Idempotency-Key", r.idempotencyKey)
-	}
+	outgoing.Header.Set("Idempotency-Key", r.idempotencyKey)
 	if c.apiKey != "" {
 		outgoing.Header.Set("Authorization", "Bearer "+c.apiKey)
 	}

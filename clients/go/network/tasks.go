@@ -3,8 +3,6 @@ package network
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"io"
@@ -106,11 +104,7 @@ func (c *Client) Prove(ctx context.Context, circuit string, witness io.ReadSeeke
 }
 
 func newSubmission(circuit string, options []Option) (*submission, error) {
-	random := make([]byte, 16)
-	if _, err := rand.Read(random); err != nil {
-		return nil, &zkp.Error{Code: zkp.CodeInternal, Message: err.Error(), Cause: err}
-	}
-	s := &submission{Circuit: circuit, Options: map[string]int{}, key: hex.EncodeToString(random)}
+	s := &submission{Circuit: circuit, Options: map[string]int{}, key: randomKey()}
 	for _, option := range options {
 		option(s)
 	}
@@ -143,7 +137,7 @@ func (c *Client) wait(ctx context.Context, t task, progress zkp.Progress) (*Resu
 	for t.Status == "pending" || t.Status == "assigned" || t.Status == "running" {
 		progress(zkp.StageProof, t.Progress)
 		var failure *zkp.Error
-		if errors.As(c.call(ctx, request{method: http.MethodGet, path: path + query, member: "task_id"}, &t), &failure) {
+		if errors.As(c.call(ctx, request{method: http.MethodGet, path: path + query, member: "task_id", taskID: t.ID}, &t), &failure) {
 			// After a failure of the gateway, a call with the same idempotency key can still get the proof.
 			isAbandoned = ctx.Err() != nil
 			failure.TaskID = t.ID

@@ -1,6 +1,20 @@
+//go:build cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+
 package prover
 
 // #include <zkp.h>
+//
+// // For a void*, cgo checks the whole allocation around a slice, and panics if that has a pointer.
+// static zkp_error* load_program(char* wasm, size_t size, zkp_program** program) {
+//   return zkp_program_from_memory(wasm, size, NULL, program);
+// }
+// static zkp_error* load_key(char* zkey, size_t size, zkp_key** key) {
+//   return zkp_key_from_memory(zkey, size, NULL, key);
+// }
+// static zkp_error* prove(zkp_key* key, char* wtns, size_t size, zkp_job* job, zkp_buffer** proof,
+//                         zkp_buffer** signals) {
+//   return zkp_prove(key, wtns, size, job, proof, signals);
+// }
 import "C"
 
 import (
@@ -34,11 +48,11 @@ func Open(wasmPath, zkeyPath string) (*Circuit, error) {
 	var failure *C.zkp_error
 	if wasmPath != "" {
 		path, _ := view([]byte(wasmPath + "\x00"))
-		failure = C.zkp_program_open((*C.char)(path), nil, &program)
+		failure = C.zkp_program_open(path, nil, &program)
 	}
 	if failure == nil {
 		path, _ := view([]byte(zkeyPath + "\x00"))
-		failure = C.zkp_key_open((*C.char)(path), nil, &key)
+		failure = C.zkp_key_open(path, nil, &key)
 	}
 	return newCircuit(program, key, failure)
 }
@@ -50,11 +64,11 @@ func Load(wasm, zkey []byte) (*Circuit, error) {
 	var failure *C.zkp_error
 	if wasm != nil {
 		data, size := view(wasm)
-		failure = C.zkp_program_from_memory(data, size, nil, &program)
+		failure = C.load_program(data, size, &program)
 	}
 	if failure == nil {
 		data, size := view(zkey)
-		failure = C.zkp_key_from_memory(data, size, nil, &key)
+		failure = C.load_key(data, size, &key)
 	}
 	return newCircuit(program, key, failure)
 }
@@ -86,7 +100,7 @@ func (c *Circuit) Close() {
 // FullProve calculates the witness and proves it. The proof is verified before it is returned.
 //
 // The inputs are the content of an input.json, as bytes or a string, or a value that encoding/json
-// turns into one, such as a map with strings, integers and *big.Int.
+// turns into one, such as a map with strings, integers, *big.Int and field elements.
 func (c *Circuit) FullProve(ctx context.Context, inputs any, options ...Option) (*zkp.Result, error) {
 	text, err := encode.Inputs(inputs)
 	if err != nil {
@@ -97,7 +111,7 @@ func (c *Circuit) FullProve(ctx context.Context, inputs any, options ...Option) 
 		if err := c.requireProgram(); err != nil {
 			return err
 		}
-		return takeError(C.zkp_full_prove(c.key, c.program, (*C.char)(data), size, job, proof, signals))
+		return takeError(C.zkp_full_prove(c.key, c.program, data, size, job, proof, signals))
 	})
 }
 
@@ -105,7 +119,7 @@ func (c *Circuit) FullProve(ctx context.Context, inputs any, options ...Option) 
 func (c *Circuit) Prove(ctx context.Context, witness []byte, options ...Option) (*zkp.Result, error) {
 	data, size := view(witness)
 	return c.proveWith(ctx, options, func(job *C.zkp_job, proof, signals **C.zkp_buffer) error {
-		return takeError(C.zkp_prove(c.key, data, size, job, proof, signals))
+		return takeError(C.prove(c.key, data, size, job, proof, signals))
 	})
 }
 
@@ -139,7 +153,7 @@ func (c *Circuit) CalculateWitness(ctx context.Context, inputs any, options ...O
 			return err
 		}
 		var buffer *C.zkp_buffer
-		failure := C.zkp_calculate_witness(c.program, (*C.char)(data), size, job, &buffer)
+		failure := C.zkp_calculate_witness(c.program, data, size, job, &buffer)
 		witness = takeBytes(buffer)
 		return takeError(failure)
 	})

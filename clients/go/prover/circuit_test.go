@@ -1,8 +1,12 @@
+//go:build cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+
 package prover
 
 import (
 	"context"
 	"errors"
+	"log/slog"
+	"os"
 	"testing"
 	"time"
 
@@ -49,4 +53,55 @@ func TestCloseWaitsForARunningCall(t *testing.T) {
 	if _, err := circuit.FullProve(context.Background(), inputs); !errors.Is(err, zkp.ReasonWrongArguments) {
 		t.Error(err)
 	}
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+// besidePointer returns a copy of the content in an allocation that also has a pointer.
+func besidePointer(content []byte) []byte {
+	owner := &struct {
+		Other *int
+		Array [1 << 17]byte
+	}{Other: new(int)}
+	return owner.Array[:copy(owner.Array[:], content)]
+}
+
+func TestTakesSlicesOfAStructWithPointers(t *testing.T) {
+	read := func(suffix string) []byte {
+		return besidePointer(must(os.ReadFile("../../../src/prover/testdata/product." + suffix)))
+	}
+	circuit := must(Load(read("wasm"), read("zkey")))
+	defer circuit.Close()
+	result := must(circuit.Prove(context.Background(), read("wtns")))
+	verifier := must(NewVerifier(besidePointer(must(circuit.VerificationKey()))))
+	if err := verifier.VerifyStrict(besidePointer(result.Proof), result.PublicSignals); err != nil {
+		t.Error(err)
+	}
+	verifier.Close()
+	verifier.Close()
+	if err := verifier.Verify(result.Proof, result.PublicSignals); !errors.Is(err, zkp.ReasonWrongArguments) {
+		t.Error(err)
+	}
+}
+
+type panickingWriter struct{}
+
+func (panickingWriter) Write([]byte) (int, error) { panic("the logger has failed") }
+
+func TestAPanicOfTheLoggerWaitsForTheLibrary(t *testing.T) {
+	circuit, hasEnded := openCount(t), false
+	defer slog.SetDefault(slog.New(slog.NewTextHandler(os.Stderr, nil)))
+	slog.SetDefault(slog.New(slog.NewTextHandler(panickingWriter{}, nil)))
+	defer func() {
+		if panicked := recover(); panicked == nil || !hasEnded {
+			t.Error(panicked, hasEnded)
+		}
+	}()
+	const reducedToZero = `{"n": 1, "index": "21888242871839275222246405745257275088548364400416034343698204186575808495617"}`
+	must(circuit.FullProve(context.Background(), reducedToZero, WithProgress(func(_ zkp.Stage, done float64) { hasEnded = done == 1 })))
 }

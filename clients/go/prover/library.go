@@ -1,3 +1,5 @@
+//go:build cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+
 package prover
 
 /*
@@ -60,11 +62,11 @@ func takeBytes(buffer *C.zkp_buffer) []byte {
 }
 
 // view returns the address and size of bytes for one call. libzkp takes no null for an empty file.
-func view(content []byte) (unsafe.Pointer, C.size_t) {
+func view(content []byte) (*C.char, C.size_t) {
 	if len(content) == 0 {
-		return unsafe.Pointer(new(byte)), 0
+		return new(C.char), 0
 	}
-	return unsafe.Pointer(&content[0]), C.size_t(len(content))
+	return (*C.char)(unsafe.Pointer(&content[0])), C.size_t(len(content))
 }
 
 // An Option changes how one call runs.
@@ -82,7 +84,8 @@ type job struct {
 	handle   *C.zkp_job
 	ctx      context.Context
 	progress zkp.Progress
-	panicked any // A panic must not unwind through libzkp, so it is raised again after the call.
+	warnings []string // They are logged after the call, because a logger may panic.
+	panicked any      // A panic must not unwind through libzkp, so it is raised again after the call.
 }
 
 //export zkpGoProgress
@@ -104,8 +107,9 @@ func zkpGoProgress(reference unsafe.Pointer, stage C.zkp_stage, fraction C.doubl
 }
 
 //export zkpGoWarning
-func zkpGoWarning(_ unsafe.Pointer, line *C.char, size C.size_t) {
-	slog.Warn(C.GoStringN(line, C.int(size)))
+func zkpGoWarning(reference unsafe.Pointer, line *C.char, size C.size_t) {
+	j := (*cgo.Handle)(reference).Value().(*job)
+	j.warnings = append(j.warnings, C.GoStringN(line, C.int(size)))
 }
 
 // runJob runs the work with a job that has these options, and that the context cancels.
@@ -118,17 +122,17 @@ func runJob(ctx context.Context, options []Option, work func(*C.zkp_job) error) 
 		return err
 	}
 	defer C.zkp_job_free(handle)
-	C.zkp_job_set_warning(handle, C.zkp_log_callback(C.zkpGoWarning), nil)
 	j := &job{handle: handle, ctx: ctx}
 	for _, option := range options {
 		option(j)
 	}
+	reference := cgo.NewHandle(j)
+	defer reference.Delete()
+	var pinner runtime.Pinner
+	pinner.Pin(&reference)
+	defer pinner.Unpin()
+	C.zkp_job_set_warning(handle, C.zkp_log_callback(C.zkpGoWarning), unsafe.Pointer(&reference))
 	if j.progress != nil {
-		reference := cgo.NewHandle(j)
-		defer reference.Delete()
-		var pinner runtime.Pinner
-		pinner.Pin(&reference)
-		defer pinner.Unpin()
 		C.zkp_job_set_progress(handle, C.zkp_progress_callback(C.zkpGoProgress), unsafe.Pointer(&reference))
 	}
 
@@ -143,6 +147,9 @@ func runJob(ctx context.Context, options []Option, work func(*C.zkp_job) error) 
 		}
 	}()
 	err := work(handle)
+	for _, warning := range j.warnings {
+		slog.WarnContext(ctx, warning)
+	}
 	if j.panicked != nil {
 		panic(j.panicked)
 	}

@@ -1,3 +1,5 @@
+//go:build cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+
 package prover
 
 // #include <zkp.h>
@@ -7,15 +9,22 @@ import (
 	"encoding/json"
 	"errors"
 	"runtime"
+	"sync"
 
 	"github.com/zkp-network/zkp-network/clients/go/zkp"
 )
 
-// Verifier is a verification key, prepared for many proofs. It is safe for concurrent use, and
-// Go's collector frees it.
+// Verifier is a verification key, prepared for many proofs. It is safe for concurrent use. Go's
+// collector frees it in the end, and Close frees it at once.
 type Verifier struct {
+	lock   sync.RWMutex // Calls share the lock, and Close takes it alone.
 	handle *C.zkp_verifier
+	// The collector sees only Go's memory. This has about the size of the library's part, so that
+	// dropped verifiers lead to a collection.
+	ballast []byte
 }
+
+const verifierBytes = 64 << 10
 
 // NewVerifier takes the content of a verification_key.json. It fails with zkp.CodeUnsafeKey if
 // anyone can forge proofs with the key.
@@ -26,6 +35,7 @@ func NewVerifier(key []byte) (*Verifier, error) {
 	}
 	defer runtime.KeepAlive(v)
 	if err := takeError(C.zkp_verifier_check_safety(v.handle)); errors.Is(err, zkp.CodeUnsafeKey) {
+		v.Close()
 		return nil, err
 	}
 	return v, nil
@@ -35,23 +45,52 @@ func NewVerifier(key []byte) (*Verifier, error) {
 func NewUnsafeVerifier(key []byte) (*Verifier, error) {
 	var handle *C.zkp_verifier
 	data, size := view(key)
-	if err := takeError(C.zkp_verifier_from_memory((*C.char)(data), size, &handle)); err != nil {
+	if err := takeError(C.zkp_verifier_from_memory(data, size, &handle)); err != nil {
 		return nil, err
 	}
-	v := &Verifier{handle}
-	runtime.SetFinalizer(v, func(v *Verifier) { C.zkp_verifier_free(v.handle) })
+	v := &Verifier{handle: handle, ballast: make([]byte, verifierBytes)}
+	runtime.SetFinalizer(v, (*Verifier).Close)
 	return v, nil
 }
 
 // Verify returns nil only if the proof is valid for these public signals. zkp.CodeInvalidProof and
 // zkp.CodeInvalidArgument reject the proof. Any other error means that it has not been checked.
+//
+// Like snarkjs, it takes "33", "033" and "0x21" for the same signal. For proofs from others, call
+// VerifyStrict.
 func (v *Verifier) Verify(proof json.RawMessage, publicSignals []string) error {
-	defer runtime.KeepAlive(v)
-	list, err := json.Marshal(append([]string{}, publicSignals...))
-	if err != nil {
-		return err
+	return v.verify(proof, publicSignals, false)
+}
+
+// VerifyStrict works like Verify, but each signal must be decimal digits without leading zeros. A
+// nullifier then has only one text, which you can store and compare.
+func (v *Verifier) VerifyStrict(proof json.RawMessage, publicSignals []string) error {
+	return v.verify(proof, publicSignals, true)
+}
+
+func (v *Verifier) verify(proof json.RawMessage, publicSignals []string, isStrict bool) error {
+	v.lock.RLock()
+	defer v.lock.RUnlock()
+	if v.handle == nil {
+		return &zkp.Error{Code: zkp.CodeInvalidArgument, Reason: zkp.ReasonWrongArguments, Message: "the verifier is closed"}
 	}
 	proofData, proofSize := view(proof)
-	listData, listSize := view(list)
-	return takeError(C.zkp_verify(v.handle, (*C.char)(proofData), proofSize, (*C.char)(listData), listSize))
+	listData, listSize := viewSignals(publicSignals)
+	if isStrict {
+		return takeError(C.zkp_verify_strict(v.handle, proofData, proofSize, listData, listSize))
+	}
+	return takeError(C.zkp_verify(v.handle, proofData, proofSize, listData, listSize))
+}
+
+// Close waits for running calls, and frees the verifier. Later calls fail.
+func (v *Verifier) Close() {
+	v.lock.Lock()
+	defer v.lock.Unlock()
+	C.zkp_verifier_free(v.handle)
+	v.handle, v.ballast = nil, nil
+}
+
+func viewSignals(signals []string) (*C.char, C.size_t) {
+	list, _ := json.Marshal(append([]string{}, signals...)) // Strings always have a JSON.
+	return view(list)
 }

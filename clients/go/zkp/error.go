@@ -30,7 +30,7 @@ type Code string
 
 func (c Code) Error() string { return string(c) }
 
-// The codes of libzkp, and that of a network that does not answer.
+// The codes of libzkp, that of a network that does not answer, and that of a build without libzkp.
 const (
 	CodeInvalidArgument Code = "invalid_argument"
 	CodeNotFound        Code = "not_found"
@@ -44,6 +44,7 @@ const (
 	CodeUnsafeKey       Code = "unsafe_key"
 	CodeDevelopmentKey  Code = "development_key"
 	CodeUnreachable     Code = "unreachable"
+	CodeUnsupported     Code = "unsupported"
 )
 
 // Reason says what is wrong. Later versions may add reasons.

@@ -17,6 +17,8 @@ export { Client } from "./network/client.js";
 export type { DeletedCircuit, RegisterOptions } from "./network/client.js";
 export { exportFor } from "./provers/chains.js";
 export type { ExportedKey, ExportedProof, ExportTarget } from "./provers/chains.js";
+export { verifyStrict } from "./provers/verify_strict.js";
+export type { StrictOptions } from "./provers/verify_strict.js";
 export { curves } from "./snarkjs/curve/curves.js";
 export { ZkpError } from "./base/errors.js";
 export type { InputError, Reason, Subject } from "./base/errors.js";

@@ -42,6 +42,26 @@ test("submits inputs as decimals, which it does not reduce, and waits for the pr
   assert.equal(remembered(), 0);
 });
 
+test("takes no answer that is for another request or about another task", async () => {
+  const foreign = { ...completed, task_id: "t2" };
+  const answers = [{ body: foreign, headers: { "Idempotency-Key": "another" } }, { body: task("pending") }, { body: foreign }, { body: completed }];
+  const client = await start(({ headers }) => ({ headers: { "Idempotency-Key": headers["idempotency-key"] }, ...answers.shift() }));
+  assert.equal((await client.prove("vote", { a: 1 })).taskId, "t1");
+  assert.deepEqual(answers, []);
+});
+
+test("reads a number that is an array of limbs, as in JSBI, and refuses a Buffer", async () => {
+  class Limbs extends Array {
+    sign = false;
+    toString = () => String(this.reduceRight((sum, limb) => sum * 2 ** 30 + limb, 0));
+    valueOf = () => assert.fail("JSBI throws here");
+  }
+  const client = await start(() => ({ body: completed }));
+  await client.prove("vote", { v: [Limbs.of(), Limbs.of(5, 1)] });
+  assert.deepEqual(JSON.parse(server.requests[0].body).inputs, { v: ["0", "1073741829"] });
+  await assert.rejects(client.prove("vote", { v: Buffer.from("3132", "hex") }), { reason: "wrong_input" });
+});
+
 test("reduces the inputs of a built-in circuit, which would hash a negative number", async () => {
   const client = await start(() => ({ body: completed }));
   const r = 21888242871839275222246405745257275088548364400416034343698204186575808495617n;

@@ -2,9 +2,10 @@
 //!
 //! | feature | what it adds |
 //! |---|---|
-//! | `local` (default) | `Circuit` and `Verifier`, which link libzkp |
+//! | `local` (default) | `Circuit`, `Verifier` and exports for contracts, which link libzkp |
 //! | `network` | `network::Client`, which proves on a network and runs on tokio |
-//! | `arkworks` | conversions to the types of ark-groth16 |
+//! | `network-no-provider` | the same, with the provider of rustls that the application installs |
+//! | `arkworks`, `arkworks-05` | conversions to the types of ark-groth16 0.6 and 0.5 |
 //!
 //! Warnings, such as those about an unsafe key, go to the crate `log`.
 
@@ -12,15 +13,22 @@
 
 #[cfg(feature = "arkworks")]
 pub mod arkworks;
+#[cfg(feature = "arkworks-05")]
+pub mod arkworks_05;
 mod error;
+mod inputs;
 #[cfg(feature = "local")]
 #[allow(unsafe_code)]
 mod local;
-#[cfg(feature = "network")]
+#[cfg(feature = "network-no-provider")]
 pub mod network;
 mod values;
 
 pub use error::{Code, Error, Reason, Result};
+pub use inputs::Inputs;
 #[cfg(feature = "local")]
-pub use local::{Circuit, Job, Verifier};
-pub use values::{Inputs, Proved, Stage};
+pub use local::{
+    Calldata, Circuit, Exported, ExportedKey, ExportedProof, ExportedSignals, Job, Verifier,
+    export_for,
+};
+pub use values::{Proved, Stage};

@@ -6,7 +6,7 @@ use ark_ff::PrimeField;
 use ark_groth16::{Groth16, Proof, prepare_verifying_key};
 use serde_json::json;
 use zkp_network::arkworks::{Curve, verifying_key};
-use zkp_network::{Circuit, Inputs, Job, Proved, Reason};
+use zkp_network::{Circuit, Inputs, Job, Proved, Reason, arkworks_05};
 
 fn prove(folder: &str, zkey: &str) -> (Proved, serde_json::Value) {
     let folder = format!("{}/../../src/prover/testdata/{folder}", env!("CARGO_MANIFEST_DIR"));
@@ -33,6 +33,24 @@ fn check<C: Curve>(folder: &str) {
 fn arkworks_verifies_proofs_over_both_curves() {
     check::<Bn254>("");
     check::<Bls12_381>("bls12381");
+}
+
+fn check_05<C: arkworks_05::Curve>(folder: &str) {
+    let (proved, key) = prove(folder, "product");
+    let key =
+        ark_groth16_05::prepare_verifying_key(&arkworks_05::verifying_key::<C>(&key).unwrap());
+    let (proof, inputs) = proved.to_arkworks_05::<C>().unwrap();
+    assert!(ark_groth16_05::Groth16::<C>::verify_proof(&key, &proof, &inputs).unwrap());
+    assert_eq!(Proved::from_arkworks_05(&proof, &inputs), proved);
+
+    let zeros = (ark_groth16_05::Proof::<C>::default(), vec![0u64.into()]);
+    assert_eq!(Proved::from_arkworks_05(&zeros.0, &zeros.1).to_arkworks_05().unwrap(), zeros);
+}
+
+#[test]
+fn arkworks_05_verifies_them_too() {
+    check_05::<ark_bn254_05::Bn254>("");
+    check_05::<ark_bls12_381_05::Bls12_381>("bls12381");
 }
 
 #[test]

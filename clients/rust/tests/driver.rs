@@ -26,6 +26,8 @@ struct Request {
     proof: Value,
     public_signals: Vec<String>,
     allow_unsafe_key: bool,
+    strict: bool,
+    target: String,
     cancel: String,
     fail: String,
     repeat: usize,
@@ -59,6 +61,7 @@ impl log::Log for Warnings {
         true
     }
     fn log(&self, record: &log::Record) {
+        assert!(REQUEST.fail != "warning", "the logger has failed");
         add("warnings", record.args().to_string());
     }
     fn flush(&self) {}
@@ -116,10 +119,45 @@ fn verify(request: &Request) -> Result<()> {
     }?;
     let proved =
         Proved { proof: request.proof.clone(), public_signals: request.public_signals.clone() };
-    repeat(|| match verifier.verify(&proved) {
+    let verify = if request.strict { Verifier::verify_strict } else { Verifier::verify };
+    repeat(|| match verify(&verifier, &proved) {
         Err(error) if error.code == Code::InvalidProof => Ok(json!(false)),
         outcome => outcome.map(|()| json!(true)),
     })
+}
+
+fn hex(bytes: impl AsRef<[u8]>) -> Value {
+    bytes.as_ref().iter().map(|byte| format!("{byte:02x}")).collect::<String>().into()
+}
+
+fn export(request: &Request) -> Result<Value> {
+    let proved =
+        Proved { proof: request.proof.clone(), public_signals: request.public_signals.clone() };
+    if request.action == "calldata" {
+        let call = proved.export_calldata()?;
+        let words: Value = call.proof.iter().chain(&call.public_signals).map(hex).collect();
+        return Ok(
+            json!({"signature": call.signature, "data": hex(call.data), "words": words, "text": call.text}),
+        );
+    }
+    let key = fs::read(&request.key).ok().map(|text| serde_json::from_slice(&text).unwrap());
+    let all = zkp_network::export_for(
+        &request.target,
+        (!proved.proof.is_null()).then_some(&proved),
+        key.as_ref(),
+    )?;
+    let mut answer = json!({"target": request.target, "curve": all.curve});
+    if let Some(key) = all.verification_key {
+        answer["verification_key"] = json!({
+            "bytes": hex(key.bytes), "alpha": hex(key.alpha), "beta": hex(key.beta), "gamma": hex(key.gamma),
+            "delta": hex(key.delta), "ic": Value::from_iter(key.ic.iter().map(hex)),
+        });
+    }
+    if let (Some(proof), Some(signals)) = (all.proof, all.public_signals) {
+        answer["proof"] = json!({"bytes": hex(proof.bytes), "a": hex(proof.a), "b": hex(proof.b), "c": hex(proof.c)});
+        answer["public_signals"] = json!({"bytes": hex(signals.bytes), "values": Value::from_iter(signals.values.iter().map(hex))});
+    }
+    Ok(answer)
 }
 
 fn local(request: &Request) -> Result<()> {
@@ -150,12 +188,7 @@ fn local(request: &Request) -> Result<()> {
         Ok(match request.action.as_str() {
             "full_prove" => json!(circuit.full_prove(&inputs()?, &job)?),
             "prove" => json!(circuit.prove(&fs::read(&request.witness).unwrap(), &job)?),
-            "witness" => circuit
-                .calculate_witness(&inputs()?, &job)?
-                .iter()
-                .map(|byte| format!("{byte:02x}"))
-                .collect::<String>()
-                .into(),
+            "witness" => hex(circuit.calculate_witness(&inputs()?, &job)?),
             _ => circuit.verification_key()?,
         })
     })
@@ -240,6 +273,7 @@ fn main() {
     let outcome = match REQUEST.url.clone() {
         Some(url) => on_network(&REQUEST, url),
         None if REQUEST.action == "verify" => verify(&REQUEST),
+        None if ["calldata", "export"].contains(&&*REQUEST.action) => repeat(|| export(&REQUEST)),
         None => local(&REQUEST),
     };
     let mut answer = json!(*LISTS.lock().unwrap());

@@ -21,12 +21,13 @@ import (
 )
 
 var request struct {
-	Action, Wasm, Zkey, Witness, Key, Inputs, Cancel, Fail, Circuit string
+	Action, Wasm, Zkey, Witness, Key, Inputs, Cancel, Fail, Circuit, Target string
 
 	Values            map[string]any
 	Proof             json.RawMessage
 	URL               *string
 	Retries, Priority *int
+	Strict            bool
 	Repeat            int
 	AtOnce            int      `json:"at_once"`
 	InputsFile        string   `json:"inputs_file"`
@@ -88,16 +89,43 @@ func verification() (call, error) {
 	}
 	verifier, err := newVerifier(must(os.ReadFile(request.Key)))
 	return func() (any, error) {
-		if err := verifier.Verify(request.Proof, request.PublicSignals); !errors.Is(err, zkp.ReasonInvalidProof) {
+		verify := verifier.Verify
+		if request.Strict {
+			verify = verifier.VerifyStrict
+		}
+		if err := verify(request.Proof, request.PublicSignals); !errors.Is(err, zkp.ReasonInvalidProof) {
 			return true, err
 		}
 		return false, nil
 	}, err
 }
 
+func export() (any, error) {
+	var result *zkp.Result
+	if request.Proof != nil {
+		result = &zkp.Result{Proof: request.Proof, PublicSignals: request.PublicSignals}
+	}
+	if request.Action == "export" {
+		key, _ := os.ReadFile(request.Key)
+		return prover.ExportFor(request.Target, result, key)
+	}
+	c, err := prover.ExportCalldata(result)
+	if err != nil {
+		return nil, err
+	}
+	var words []string
+	for _, word := range append(c.Proof, c.PublicSignals...) {
+		words = append(words, fmt.Sprintf("%064x", word))
+	}
+	return map[string]any{"signature": c.Signature, "data": zkp.Hex(c.Data), "words": words, "text": c.Text}, nil
+}
+
 func local() (call, error) {
-	if request.Action == "verify" {
+	switch request.Action {
+	case "verify":
 		return verification()
+	case "calldata", "export":
+		return export, nil
 	}
 	var circuit *prover.Circuit
 	var err error

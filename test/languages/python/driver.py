@@ -46,9 +46,25 @@ inputs = Path(request["inputs_file"]) if "inputs_file" in request else request.g
 watched = {"cancel": cancel, "on_progress": None if "repeat" in request else on_progress}
 
 
+def words_of(value):
+    if isinstance(value, list):
+        return [word for part in value for word in words_of(part)]
+    return [value if isinstance(value, bytes) else value.to_bytes(32, "big")]
+
+
+def export():
+    result = zkp_network.Result(request["proof"], request["public_signals"]) if "proof" in request else None
+    if request["action"] == "export":
+        return zkp_network.export_for(request["target"], result, key=request.get("key"))
+    call = zkp_network.export_calldata(result)
+    return {"signature": call.signature, "data": call.data, "words": words_of(call.arguments), "text": call.text}
+
+
 def local():
+    if request["action"] in ("calldata", "export"):
+        return export
     if request["action"] == "verify":
-        verifier = zkp_network.Verifier(request["key"], allow_unsafe_key=request.get("allow_unsafe_key", False))
+        verifier = zkp_network.Verifier(request["key"], **{name: request.get(name, False) for name in ("strict", "allow_unsafe_key")})
         return lambda: verifier.verify(request["public_signals"], request["proof"])
     circuit = zkp_network.Circuit(file("wasm"), file("zkey"))
     return {
@@ -89,4 +105,4 @@ with warnings.catch_warnings(record=True) as caught:
         answer["error"]["message"] = str(error)
     except LookupError as failure:
         answer["error"] = {"code": "callback", "message": str(failure)}
-print(json.dumps({**answer, "warnings": [str(warning.message) for warning in caught]}))
+print(json.dumps({**answer, "warnings": [str(warning.message) for warning in caught]}, default=bytes.hex))

@@ -1,5 +1,8 @@
 """What only the package for Python has. These tests run in the environment that has the wheel."""
 
+import asyncio
+import collections
+import enum
 import json
 import multiprocessing
 import os
@@ -9,6 +12,7 @@ import signal
 import subprocess
 import sys
 import threading
+import types
 from pathlib import Path
 
 import pytest
@@ -93,14 +97,15 @@ def test_other_threads_run_during_a_call():
 
 
 def test_repeated_calls_share_their_threads():
-    used = {zkp_network._library.run_job(lambda _job: threading.get_native_id(), 0, None, None) for _ in range(50)}
+    used = {zkp_network._jobs.run_job(lambda _job: threading.get_native_id(), 0, None, zkp_network._stop.Stop()) for _ in range(50)}
     assert len(used) < 25
 
 
-def test_ctrl_c_ends_a_call_and_the_process():
-    script = """if True:
-        import sys, zkp_network
-        zkp_network.full_prove({"n": -1, "index": 0}, *sys.argv[1:], on_progress=lambda *_: print("started", flush=True))"""
+@pytest.mark.parametrize("call", ["(zkp_network.full_prove", "asyncio.run(zkp_network.full_prove_async"])
+def test_ctrl_c_ends_a_call_and_the_process(call):
+    script = f"""if True:
+        import asyncio, sys, zkp_network
+        {call}(dict(n=-1, index=0), *sys.argv[1:], on_progress=lambda *_: print("started", flush=True)))"""
     with subprocess.Popen(
         [sys.executable, "-c", script, *COUNT],
         stdout=subprocess.PIPE,
@@ -119,7 +124,7 @@ def test_python_exits_while_the_library_calls_back_in_a_daemon_thread(setter, ar
     script = f"""if True:
         import sys, threading, time, zkp_network
         circuit, started = zkp_network.Circuit(*sys.argv[1:]), threading.Event()
-        functions = zkp_network._library._functions()
+        functions = zkp_network._library.functions()
         install = functions["job_set_{setter}"]
         slow = install.argtypes[1](lambda *_: started.is_set() or started.set() or time.sleep(0.3))
         functions["job_set_{setter}"] = lambda job, _callback, context: install(job, slow, context)
@@ -140,7 +145,7 @@ def test_the_exit_neither_waits_for_the_call_of_a_daemon_thread_nor_fails_it(on_
         atexit.register(lambda: print(calls.acquire(timeout=60)))
         import zkp_network
         circuit = zkp_network.Circuit(*sys.argv[1:])
-        functions = zkp_network._library._functions()
+        functions = zkp_network._library.functions()
         full_prove = functions["full_prove"]
         functions["full_prove"] = lambda *arguments: calls.release() or full_prove(*arguments)
         threading.Thread(target=lambda: circuit.full_prove({"n": -1, "index": 0}, on_progress=PROGRESS), daemon=True).start()
@@ -199,3 +204,105 @@ def test_a_forked_process_proves_with_the_circuit_of_its_parent():
     assert [prove_product(x) for x in (1, 2, 3)] == [["4"], ["7"], ["12"]]
     with multiprocessing.get_context("fork").Pool(2) as pool:
         assert pool.map(prove_product, (1, 2, 3)) == [["4"], ["7"], ["12"]]
+
+
+def test_a_circuit_and_a_verifier_can_be_pickled(tmp_path):
+    circuit = zkp_network.Circuit(PRODUCT[0], shutil.copy(PRODUCT[1], tmp_path))
+    pickled = pickle.dumps((circuit, zkp_network.Verifier(circuit.verification_key(), strict=True)))
+    copy, verifier = pickle.loads(pickled)
+    proof = copy.full_prove({"x": 5, "y": 7}).proof
+    assert verifier.verify(["178"], proof)
+    with pytest.raises(zkp_network.ZkpError, match="strict"):
+        verifier.verify(["0178"], proof)
+    shutil.copy(DATA / "product_plonk.zkey", tmp_path / "product.zkey")
+    with pytest.raises(zkp_network.ZkpError, match="has changed"):
+        pickle.loads(pickled)
+    with pytest.raises(TypeError, match="from paths"):
+        pickle.dumps(zkp_network.Circuit(None, PRODUCT[1].read_bytes()))
+
+
+def test_verifies_any_mapping_and_any_sequence_and_json():
+    key, proof = ((DATA / f"{name}.json").read_text() for name in ("verification_key", "proof"))
+    assert zkp_network.verify(key, '["178"]', proof)
+    assert zkp_network.verify(key, str(DATA / "public.json"), str(DATA / "proof.json"))
+    assert zkp_network.verify(types.MappingProxyType(json.loads(key)), range(178, 179), collections.UserDict(json.loads(proof)))
+
+
+def test_a_strict_verifier_opens_no_file_and_raises_only_its_own_error():
+    verifier, proof = zkp_network.Verifier(DATA / "verification_key.json", strict=True), (DATA / "proof.json").read_text()
+    assert verifier.verify(("178",), proof)
+    deep = []
+    for _ in range(100_000):
+        deep = [deep]
+    anything = [None, 1, 10**5000, float("nan"), "\ud800", "\0", {"178": 1}, {(): 1}, deep, object()]
+    for signals in [
+        *anything,
+        *([each] for each in anything),
+        [178],
+        '["178"]',
+        b'["178"]',
+        DATA / "public.json",
+        str(DATA / "public.json"),
+    ]:
+        with pytest.raises(zkp_network.ZkpError) as caught:
+            verifier.verify(signals, proof)
+        assert caught.value.subject == "public_signals"
+    for other in [*anything, DATA / "proof.json", str(DATA / "proof.json")]:
+        with pytest.raises(zkp_network.ZkpError) as caught:
+            verifier.verify(["178"], other)
+        assert caught.value.subject == "proof"
+
+
+def test_a_flag_is_one_number():
+    assert prove_product(enum.IntFlag("Rights", "READ WRITE RUN")(5)) == ["28"]
+
+
+ENDLESS = {"n": -1, "index": 0}
+
+
+def test_a_time_out_ends_a_call():
+    with pytest.raises(TimeoutError) as caught:
+        zkp_network.full_prove(ENDLESS, *COUNT, timeout=0.05)
+    assert pickle.loads(pickle.dumps(caught.value)).code == "timeout"
+    with pytest.raises(zkp_network.TimedOutError):
+        asyncio.run(zkp_network.full_prove_async(ENDLESS, *COUNT, timeout=0.05))
+
+
+def test_coroutines_get_their_own_proofs_and_report_in_their_tasks():
+    circuit = zkp_network.Circuit(*PRODUCT)
+
+    async def prove(x):
+        tasks = set()
+        witness = await circuit.calculate_witness_async({"x": x, "y": 1})
+        result = await circuit.prove_async(witness, on_progress=lambda *_: tasks.add(asyncio.current_task()))
+        assert tasks == {asyncio.current_task()}
+        return int(result.public_signals[0])
+
+    async def main():
+        return await asyncio.gather(*map(prove, range(20)))
+
+    assert asyncio.run(main()) == [x * x + 3 for x in range(20)]
+
+
+def test_a_cancelled_coroutine_has_stopped_its_proof():
+    async def main():
+        started = asyncio.Event()
+        tasks = [asyncio.create_task(zkp_network.full_prove_async(ENDLESS, *COUNT, on_progress=lambda *_: started.set())) for _ in range(9)]
+        await started.wait()
+        assert zkp_network._exit.stoppers.get()
+        for task in tasks:
+            task.cancel()
+        await asyncio.wait(tasks)
+        assert all(task.cancelled() for task in tasks)
+        assert not zkp_network._exit.stoppers.get()
+
+    asyncio.run(main())
+
+
+def test_proves_where_no_thread_can_start():
+    script = """if True:
+        import _thread, sys, zkp_network
+        def refuse(*_): raise RuntimeError("can't create new thread at interpreter shutdown")
+        _thread.start_new_thread = refuse
+        print(*zkp_network.full_prove({"x": 5, "y": 7}, *sys.argv[1:]).public_signals, "ssl" in sys.modules)"""
+    assert run(sys.executable, "-c", script, *PRODUCT) == "178 False\n"

@@ -3,6 +3,7 @@
 rustdoc would have to compile the dependencies. So types count as they are spelled, and Send and Sync are not seen.
 """
 
+import itertools
 import re
 import tomllib
 from dataclasses import dataclass
@@ -57,8 +58,8 @@ def items_of(lines, outer_features):
 class Crate:
     """`modules` has the items of each module by its path, which is a tuple of names."""
 
-    def __init__(self, folder, edition):
-        self.folder, self.edition, self.modules = folder, edition, {}
+    def __init__(self, folder, manifest):
+        self.folder, self.edition, self.features, self.modules = folder, manifest["package"]["edition"], manifest["features"], {}
         self.add((), self.read(folder / "lib.rs", set()))
 
     def read(self, file, features):
@@ -73,6 +74,8 @@ class Crate:
             if item.kind == "mod":
                 stem = self.folder.joinpath(*module, item.name)
                 file = stem / "mod.rs" if (stem / "mod.rs").exists() else stem.with_suffix(".rs")
+                if path := re.search(r'#\[path = "(.*?)"', item.attributes):
+                    file = self.folder.joinpath(*module[:-1], path[1])
                 self.add((*module, item.name), self.read(file, item.features) if item.text.endswith(";") else item.children)
 
     def exports(self, module):
@@ -110,10 +113,17 @@ class Crate:
                 yield from ((f"implements {trait.split('::')[-1]}", set()) for trait in traits.split(", "))
             yield from self.implementations(item)
 
+    def ways_to_get(self, features):
+        others = self.features.keys() - {"default"}
+        return [{needed, *(other for other in others if needed in self.features[other])} for needed in features]
+
     def lines(self, module=()):
         for name, item, features in self.exports(module):
             place = "::".join([*module, name])
-            yield from (f"{place}: {fact}; with the features at most:{words(features | more)}" for fact, more in self.facts(item))
+            for fact, more in self.facts(item):
+                # A feature also serves in place of those that it enables.
+                ways = itertools.product(*self.ways_to_get(features | more))
+                yield from (f"{place}: {fact}; with the features at most:{words(way)}" for way in ways)
             if members := members_that_users_list(item):
                 yield f"{place} needs at most:{words(member.name for member in members)}"
             if item.kind == "mod":
@@ -136,4 +146,4 @@ def rust(tree):
     for feature, enabled in manifest["features"].items():
         yield f"feature {feature} enables at least:{words(manifest['features'].keys() & enabled)}"
     yield from variables(folder.glob("src/**/*.rs"))
-    yield from Crate(folder / "src", manifest["package"]["edition"]).lines()
+    yield from Crate(folder / "src", manifest).lines()

@@ -4,14 +4,11 @@ package encode
 import (
 	"bytes"
 	"context"
-	"encoding"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"math"
-	"reflect"
 	"regexp"
 	"strings"
 	"unicode/utf16"
@@ -39,8 +36,8 @@ func Inputs(inputs any) ([]byte, error) {
 	if err != nil {
 		return nil, wrongInput(fmt.Sprintf("inputs: encoding/json cannot encode them (%T)", err))
 	}
-	if place, problem := findPitfall(reflect.ValueOf(inputs)); problem != "" {
-		return nil, wrongInput(fmt.Sprintf("inputs%s: %s", place, problem))
+	if text, err = withExactNumbers(inputs, text); err != nil {
+		return nil, err
 	}
 	return stringOrNumber.ReplaceAllFunc(text, quoteIfLarge), nil
 }
@@ -78,55 +75,6 @@ func Text(content []byte) (json.RawMessage, error) {
 
 func wrongInput(message string) error {
 	return &zkp.Error{Code: zkp.CodeInvalidArgument, Reason: zkp.ReasonWrongInput, Subject: "inputs", Message: message}
-}
-
-// findPitfall looks for a value whose JSON could be read as another number than the caller means.
-func findPitfall(value reflect.Value) (place, problem string) {
-	if !value.IsValid() || encodesItself(value.Type()) {
-		return "", ""
-	}
-	if encodesItself(reflect.PointerTo(value.Type())) {
-		if value.CanAddr() {
-			return "", ""
-		}
-		return "", fmt.Sprintf("encoding/json needs a pointer to a %s", value.Type())
-	}
-	visit := func(name any, part reflect.Value) {
-		if place, problem = findPitfall(part); problem != "" {
-			place = fmt.Sprint("/", name, place)
-		}
-	}
-	switch value.Kind() {
-	case reflect.Float32, reflect.Float64:
-		if math.Abs(value.Float()) >= 1<<53 || (value.Kind() == reflect.Float32 && math.Abs(value.Float()) >= 1<<24) {
-			return "", "the float may have lost digits; use a string, a *big.Int or a json.Number"
-		}
-	case reflect.Interface, reflect.Pointer:
-		return findPitfall(value.Elem())
-	case reflect.Slice, reflect.Array:
-		if value.Kind() == reflect.Slice && value.Type().Elem().Kind() == reflect.Uint8 {
-			return "", "encoding/json writes a []byte in base64; use an array or a []int"
-		}
-		for i := 0; i < value.Len() && problem == ""; i++ {
-			visit(i, value.Index(i))
-		}
-	case reflect.Map:
-		for entry := value.MapRange(); problem == "" && entry.Next(); {
-			visit(entry.Key(), entry.Value())
-		}
-	case reflect.Struct:
-		for i := 0; i < value.NumField() && problem == ""; i++ {
-			if field := value.Type().Field(i); (field.IsExported() || field.Anonymous) && field.Tag.Get("json") != "-" {
-				visit(field.Name, value.Field(i))
-			}
-		}
-	}
-	return place, problem
-}
-
-func encodesItself(t reflect.Type) bool {
-	return t.Implements(reflect.TypeFor[json.Marshaler]()) ||
-		t.Implements(reflect.TypeFor[encoding.TextMarshaler]())
 }
 
 // Cancellation returns the error of a call whose context is done.

@@ -23,6 +23,38 @@ func TestEncodesGoValues(t *testing.T) {
 	}
 }
 
+// doubled stores twice its value, as a field element stores a multiple. test/languages has real libraries.
+type doubled [1]uint64
+
+func (d *doubled) BigInt(to *big.Int) *big.Int { return to.SetUint64(d[0] / 2) }
+
+type unknownField [4]uint64
+
+func (unknownField) Mul() {}
+
+func TestCorrectsNumbersWhereverTheyAre(t *testing.T) {
+	type embedded struct{ A doubled }
+	type inputs struct {
+		embedded
+		List   [][]doubled `json:"b,omitempty"`
+		Others map[string]any
+		Limbs  [2]uint64
+	}
+	values := inputs{embedded{doubled{2}}, [][]doubled{{{4}, {6}}}, map[string]any{"c": &doubled{8}, "d": *big.NewInt(-5)}, [2]uint64{6, 1 << 63}}
+	for _, each := range []any{values, &values} {
+		text, err := Inputs(each)
+		if want := `{"A":1,"Limbs":[6,"9223372036854775808"],"Others":{"c":4,"d":-5},"b":[[2,3]]}`; err != nil || string(text) != want {
+			t.Errorf("got %s and %v", text, err)
+		}
+	}
+	if text, err := Inputs(struct {
+		embedded
+		A int
+	}{embedded{doubled{2}}, 7}); !errors.Is(err, zkp.ReasonWrongInput) {
+		t.Errorf("a hidden field gave %s", text)
+	}
+}
+
 func TestRefusesValuesThatJSONWouldChange(t *testing.T) {
 	cycle := map[string]any{}
 	cycle["x"] = cycle
@@ -30,12 +62,13 @@ func TestRefusesValuesThatJSONWouldChange(t *testing.T) {
 	for start, inputs := range map[string]any{
 		"inputs/x/1: the float":                   map[string]any{"x": []any{1.0, float64(1 << 53)}},
 		"inputs/X: the float":                     struct{ X float32 }{1 << 24},
-		"inputs/embedded/X: ":                     struct{ embedded }{embedded{-1e19}},
+		"inputs/X: ":                              struct{ embedded }{embedded{-1e19}},
 		"inputs/x: encoding":                      map[string][]byte{"x": {0xd7, 0x6d, 0xf8}}, // In base64, this is "1234".
-		"inputs/y: encoding/json needs a pointer": map[string]any{"y": *big.NewInt(1)},
-		"inputs: a string":                        "input.json",
-		"inputs: want the content":                strings.NewReader("{}"),
-		"inputs: encoding":                        cycle,
+		"inputs/y: encoding/json needs a pointer": map[string]any{"y": *big.NewRat(1, 1)},
+		"inputs/z: encoding/json writes the limbs of a encode.unknownField": map[string]any{"z": unknownField{}},
+		"inputs: a string":         "input.json",
+		"inputs: want the content": strings.NewReader("{}"),
+		"inputs: encoding":         cycle,
 	} {
 		if _, err := Inputs(inputs); !errors.Is(err, zkp.ReasonWrongInput) || !strings.HasPrefix(err.Error(), start) {
 			t.Errorf("%s: got %v", start, err)

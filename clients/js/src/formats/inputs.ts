@@ -4,7 +4,7 @@ import { blamed } from "../base/errors.js";
 import { warnOnConsole } from "../base/log.js";
 import type { CircuitInputs, InputValue } from "../base/types.js";
 import { reduce } from "./field.js";
-import { integerOf } from "./integer.js";
+import { integerOf, isList } from "./integer.js";
 
 /** Gets a message about a value that may not be what its author meant. */
 export type Warn = (message: string) => void;
@@ -51,7 +51,7 @@ export class InputReader {
   }
 
   private buses(name: string, value: unknown): InputValue {
-    if (Array.isArray(value)) return Array.from(value, (element, i) => this.buses(`${name}[${i}]`, element));
+    if (isList(value)) return Array.from(value, (element, i) => this.buses(`${name}[${i}]`, element));
     if (isBus(value)) return this.fields(`${name}.`, value);
     throw wrongInput(`the input '${name}': want a list of values or a list of buses, got both`);
   }
@@ -61,7 +61,7 @@ export class InputReader {
     const values: bigint[] = [];
     let isUnsafe = false;
     const read = (value: unknown): InputValue => {
-      if (Array.isArray(value)) return Array.from(value, read);
+      if (isList(value)) return Array.from(value, read);
       const integer = typeof value === "boolean" ? BigInt(value) : integerOf(value);
       if (typeof integer === "string") {
         throw wrongInput(`the input '${name}' has a value that is not an integer, but ${integer}`);
@@ -81,7 +81,7 @@ export class InputReader {
 export function copyOf(inputs: CircuitInputs): CircuitInputs {
   const fields = (bus: object) => Object.fromEntries(Object.entries(bus).map(([name, value]) => [name, copy(value)]));
   const copy = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(copy);
+    if (isList(value)) return value.map(copy);
     return isBus(value) ? fields(value) : value;
   };
   return typeof inputs === "object" && inputs !== null ? (fields(inputs) as CircuitInputs) : inputs;

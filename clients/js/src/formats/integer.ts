@@ -23,12 +23,17 @@ function ofText(text: string): bigint | string {
 
 // The big numbers of libraries such as ethers and bn.js. The valueOf() of some of them rounds.
 function ofObject(value: object): bigint | string {
-  const primitive: unknown = value.valueOf();
+  const primitive: unknown = Array.isArray(value) ? undefined : value.valueOf(); // That of JSBI throws.
   if (typeof primitive === "bigint" || Number.isSafeInteger(primitive)) return BigInt(primitive as number);
-  const integer = ofText(String(value));
-  const isBytes = typeof integer === "string" && ArrayBuffer.isView(value);
+  const text = String(value);
+  const integer = ofText(text);
+  // A Buffer decodes its bytes, so the number 0x3132 would become 12.
+  const isBytes = ArrayBuffer.isView(value) && (typeof integer === "string" || text !== String((value as Uint8Array)[0]));
   return isBytes ? "a typed array: convert it to one BigInt, or with Array.from() to a list" : integer;
 }
+
+/** An integer of JSBI is an array too, of its limbs. */
+export const isList = (value: unknown): value is unknown[] => Array.isArray(value) && !("sign" in value && typeof value.sign === "boolean");
 
 /** The integer, or what the value is instead, in words that do not give it away. */
 export function integerOf(value: unknown): bigint | string {

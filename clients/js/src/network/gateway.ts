@@ -36,6 +36,9 @@ async function errorOf(response: Response): Promise<ZkpError> {
   }
 }
 
+// crypto.randomUUID() is missing in pages without HTTPS.
+export const randomKey = (): string => Array.from(crypto.getRandomValues(new Uint32Array(4)), (word) => word.toString(36)).join("-");
+
 export const JSON_HEADERS = { "Content-Type": "application/json" };
 export const withJson = (value: unknown) => ({ body: JSON.stringify(value), headers: JSON_HEADERS });
 
@@ -55,21 +58,30 @@ export class Gateway {
   }
 
   /**
-   * Repeats a request that did not arrive, or whose answer was lost. All requests may be repeated: those that submit a
-   * task have an Idempotency-Key.
+   * Repeats a request that did not arrive, or whose answer was lost. All requests may be repeated, because they have an
+   * Idempotency-Key. A gateway after release 4 sends that back, and an answer about a task names it. So an answer that a
+   * proxy has mixed up with another counts as lost.
    */
   async call<Answer = void>(path: string, init: RequestInit = {}): Promise<Answer> {
+    const own = { "Idempotency-Key": randomKey(), ...init.headers };
+    const taskId = /^\/api\/v1\/proof\/([^/?]+)/.exec(path)?.[1];
     for (let attempt = 0; ; ++attempt) {
       const key = typeof this.key === "function" ? await this.key() : this.key;
-      const headers = { ...init.headers, ...(key && { Authorization: `Bearer ${key}` }) };
+      const headers = { ...own, ...(key && { Authorization: `Bearer ${key}` }) };
       let error: ZkpError;
       let wait = RETRIES_AFTER_MS[attempt];
       try {
         const response = await fetch(this.url + path, { ...init, headers });
-        if (response.ok) return await response.json();
-        error = await errorOf(response);
-        if (!PASSING_STATUSES.includes(response.status)) throw error;
-        wait = Math.max(wait, 1000 * (Number(response.headers.get("Retry-After")) || 0));
+        const answer = response.ok ? await response.json() : await errorOf(response);
+        const echo = response.headers.get("Idempotency-Key");
+        if ((echo && echo !== String(own["Idempotency-Key"]).trim()) || (taskId && (answer?.task_id ?? taskId) !== taskId)) {
+          error = new ZkpError("unreachable", `${this.url} has sent the answer to another request`);
+        } else {
+          if (response.ok) return answer;
+          error = answer;
+          if (!PASSING_STATUSES.includes(response.status)) throw error;
+          wait = Math.max(wait, 1000 * (Number(response.headers.get("Retry-After")) || 0));
+        }
       } catch (cause) {
         if (cause instanceof ZkpError || init.signal?.aborted) throw cause;
         error = new ZkpError("unreachable", `${this.url} does not answer`, { cause });

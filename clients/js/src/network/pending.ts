@@ -1,4 +1,5 @@
 import { platform } from "../base/platform.js";
+import { randomKey } from "./gateway.js";
 
 // A page or process can end while its proof is being made. So the task is remembered until its result was delivered,
 // and the same call then gets the same task. The name of the entry is a hash of the request.
@@ -13,9 +14,6 @@ const MOST_MS = 24 * 60 * 60 * 1000;
 
 // The entries of calls that wait now. An equal call at the same time has an entry, and a task, of its own.
 const inUse = new Set<string>();
-
-// crypto.randomUUID() is missing in pages without HTTPS.
-const randomKey = () => Array.from(crypto.getRandomValues(new Uint32Array(4)), (word) => word.toString(36)).join("-");
 
 export class PendingTask {
   private constructor(

@@ -5,7 +5,7 @@ import { platform } from "../base/platform.js";
 import { expectSystem, type ProofOf, type System } from "../base/systems.js";
 import type { Groth16Proof, Logger, PublicSignals, Untyped, VerificationKey } from "../base/types.js";
 import { isBus } from "../formats/inputs.js";
-import { integerOf } from "../formats/integer.js";
+import { integerOf, isList } from "../formats/integer.js";
 import { flawsOfVerificationKey, warnOfKey, warnOfUnjudgedKey } from "./flaws.js";
 import { zkp } from "./zkp.js";
 
@@ -16,7 +16,7 @@ const falseIfClaimIsWrong = (error: unknown): false | Promise<never> =>
   ["proof", "public_signals"].includes(blameOf(error).subject!) ? false : Promise.reject(error);
 
 /** The verdict of the addon or the WebAssembly module, or else of the program. All take numbers as decimal texts. */
-async function isValid(protocol: System, key: object, publicSignals: unknown, proof: object): Promise<boolean> {
+export async function isValid(protocol: System, key: object, publicSignals: unknown, proof: object): Promise<boolean> {
   const curve = curveOf(key);
   // As in snarkjs, the key alone says which curve the proof has.
   const parts = [{ ...key, protocol }, publicSignals, { ...proof, protocol, curve: curve.name }];
@@ -48,7 +48,7 @@ function decimals(value: unknown, depth: number): Untyped {
 
 const INFINITY = ["0", "0"];
 
-const pointsOf = (key: VerificationKey): VerificationKey =>
+export const pointsOf = (key: VerificationKey): VerificationKey =>
   ({
     curve: curveOf(key).name,
     vk_alpha_1: decimals(key.vk_alpha_1 ?? (key as Untyped).vk_alfa_1, 1), // the name of snarkjs 0.1
@@ -84,7 +84,7 @@ async function isValidGroth16(given: VerificationKey, publicSignals: PublicSigna
 
 /** A copy in which all numbers are decimal texts. */
 export function withDecimals(value: unknown): Untyped {
-  if (Array.isArray(value)) return Array.from(value, withDecimals);
+  if (isList(value)) return Array.from(value, withDecimals);
   if (isBus(value)) return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, withDecimals(part)]));
   const integer = integerOf(value);
   return typeof integer === "bigint" ? String(integer) : (value ?? null);

@@ -1,7 +1,9 @@
 """Proofs for circom circuits, with the files and results of snarkjs: in this process, or on a network."""
 
+from ._contracts import Calldata, export_calldata, export_for
 from ._errors import (
     CancelledError,
+    TimedOutError,
     UnreachableError,
     UnsafeKeyError,
     UnsatisfiedError,
@@ -9,11 +11,13 @@ from ._errors import (
     ZkpError,
     ZkpWarning,
 )
-from ._local import Circuit, Verifier, full_prove, prove, verify
+from ._local import Circuit, full_prove, full_prove_async, prove, prove_async
 from ._network import Client, NetworkResult
 from ._values import File, Inputs, Progress, Result
+from ._verifier import Verifier, verify
 
 __all__ = [
+    "Calldata",
     "CancelledError",
     "Circuit",
     "Client",
@@ -22,6 +26,7 @@ __all__ = [
     "NetworkResult",
     "Progress",
     "Result",
+    "TimedOutError",
     "UnreachableError",
     "UnsafeKeyError",
     "UnsatisfiedError",
@@ -29,7 +34,11 @@ __all__ = [
     "WrongInputError",
     "ZkpError",
     "ZkpWarning",
+    "export_calldata",
+    "export_for",
     "full_prove",
+    "full_prove_async",
     "prove",
+    "prove_async",
     "verify",
 ]

@@ -33,6 +33,10 @@ class CancelledError(ZkpError):
     """The call or its task was cancelled."""
 
 
+class TimedOutError(ZkpError, TimeoutError):
+    """The call has reached its `timeout`."""
+
+
 class UnreachableError(ZkpError):
     """The network has not answered, also after retries."""
 
@@ -46,6 +50,7 @@ _CLASSES: dict[str, type[ZkpError]] = {
     "unsatisfied": UnsatisfiedError,
     "unsafe_key": UnsafeKeyError,
     "cancelled": CancelledError,
+    "timeout": TimedOutError,
     "unreachable": UnreachableError,
 }
 

@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 import atexit
-import os
 import threading
 from typing import Callable
+
+from ._forks import PerProcess
 
 has_begun = threading.Event()
 # Each job that may call back has a function here, which cancels the job and waits for it. A job adds its function before it
 # reads `has_begun`, so either the exit stops the job, or the job sees the exit and installs no callbacks.
-stoppers: set[Callable[[], None]] = set()
-os.register_at_fork(after_in_child=stoppers.clear)
+stoppers: PerProcess[set[Callable[[], None]]] = PerProcess(set)
 
 
 @atexit.register
 def _stop_jobs() -> None:
     has_begun.set()
-    for stop in stoppers.copy():
+    for stop in stoppers.get().copy():
         stop()

@@ -1,4 +1,4 @@
-"""Proofs and verification in this process."""
+"""Witnesses and proofs in this process."""
 
 from __future__ import annotations
 
@@ -7,14 +7,21 @@ import json
 import os
 import threading
 import warnings
-from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, Callable, TypeVar
 
-from ._errors import UnsafeKeyError, ZkpError, ZkpWarning, make_error
-from ._library import Handle, bytes_of, call, run_job
+from ._coroutines import in_thread
+from ._errors import ZkpError, ZkpWarning, make_error
+from ._forks import PerProcess
+from ._jobs import run_job
+from ._library import Handle, bytes_of, call
+from ._stop import POLL_SECONDS, Stop
 from ._values import File, Inputs, Progress, Result, encode_inputs, path_of, read
 
+T = TypeVar("T")
+
 _KEPT_CIRCUITS = 4
+# Nothing else limits how many coroutines a server starts, and each running proof needs memory.
+_turns = PerProcess(lambda: threading.Semaphore(max(4, len(os.sched_getaffinity(0)))))
 
 
 def _load(kind: str, file: File, subject: str, job: Handle) -> Handle:
@@ -27,10 +34,14 @@ def _load(kind: str, file: File, subject: str, job: Handle) -> Handle:
     return call(f"{kind}_open", path, job, outputs=(kind,))[0]
 
 
-def _json_of(value: Mapping[str, Any] | Sequence[str | int] | File, subject: str) -> bytes:
-    if isinstance(value, (str, os.PathLike, bytes, bytearray, memoryview)):
-        return read(value, subject)
-    return json.dumps(value).encode()
+def _in_turn(work: Callable[..., T], *arguments: object, on_progress: Progress | None, cancel: threading.Event, timeout: float | None) -> T:
+    stop = Stop(cancel, timeout)
+    while not _turns.get().acquire(timeout=POLL_SECONDS):
+        stop.check()
+    try:
+        return work(*arguments, on_progress=on_progress, cancel=cancel, timeout=stop.seconds_left())
+    finally:
+        _turns.get().release()
 
 
 def _result_of(name: str, *arguments: object) -> Result:
@@ -45,7 +56,8 @@ class Circuit:
     each call; 0 means all cores.
 
     The methods that calculate release the GIL, and end at Ctrl-C. They call `on_progress` on other threads, one call at a time.
-    If `cancel` is set, they raise CancelledError.
+    If `cancel` is set, they raise CancelledError, and after `timeout` seconds TimedOutError. Their coroutines call `on_progress` in
+    the awaiting task, and stop if that is cancelled.
     """
 
     def __init__(self, wasm: File | None, zkey: File, *, threads: int = 0) -> None:
@@ -53,7 +65,8 @@ class Circuit:
             return None if wasm is None else _load("program", wasm, "wasm", job), _load("key", zkey, "zkey", job)
 
         self._threads = threads
-        self._program, self._key = run_job(load, threads, None, None)
+        self._paths = [os.path.abspath(file) if isinstance(file, (str, os.PathLike)) else None for file in (wasm, zkey) if file is not None]
+        self._program, self._key = run_job(load, threads, None, Stop())
         for check, harmless in (("key_check_safety", "development_key"), ("key_check_cache", "not_found")):
             try:
                 call(check, self._key)
@@ -61,27 +74,56 @@ class Circuit:
                 if flaw.code != harmless:
                     warnings.warn(str(flaw), ZkpWarning, stacklevel=2)
 
-    def full_prove(self, inputs: Inputs, *, on_progress: Progress | None = None, cancel: threading.Event | None = None) -> Result:
+    def full_prove(
+        self, inputs: Inputs, *, on_progress: Progress | None = None, cancel: threading.Event | None = None, timeout: float | None = None
+    ) -> Result:
         """Calculates the witness and proves it. The proof is verified before it is returned."""
         program, text = self._require_program(), encode_inputs(inputs)
         work = functools.partial(_result_of, "full_prove", self._key, program, text, len(text))
-        return run_job(work, self._threads, on_progress, cancel, warns=True)
+        return run_job(work, self._threads, on_progress, Stop(cancel, timeout), warns=True)
 
-    def prove(self, witness: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None) -> Result:
+    def prove(
+        self, witness: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None, timeout: float | None = None
+    ) -> Result:
         """Proves a .wtns. The proof is verified before it is returned."""
         wtns = read(witness, "wtns")
-        return run_job(functools.partial(_result_of, "prove", self._key, wtns, len(wtns)), self._threads, on_progress, cancel)
+        return run_job(
+            functools.partial(_result_of, "prove", self._key, wtns, len(wtns)), self._threads, on_progress, Stop(cancel, timeout)
+        )
 
-    def calculate_witness(self, inputs: Inputs, *, on_progress: Progress | None = None, cancel: threading.Event | None = None) -> bytes:
+    def calculate_witness(
+        self, inputs: Inputs, *, on_progress: Progress | None = None, cancel: threading.Event | None = None, timeout: float | None = None
+    ) -> bytes:
         """Returns the content of a .wtns, which is as secret as the inputs."""
         program, text = self._require_program(), encode_inputs(inputs)
         work = functools.partial(call, "calculate_witness", program, text, len(text), outputs=("buffer",))
-        return bytes_of(run_job(work, self._threads, on_progress, cancel, warns=True)[0])
+        return bytes_of(run_job(work, self._threads, on_progress, Stop(cancel, timeout), warns=True)[0])
+
+    async def full_prove_async(self, inputs: Inputs, *, on_progress: Progress | None = None, timeout: float | None = None) -> Result:
+        """Is full_prove() as a coroutine."""
+        return await in_thread(_in_turn, self.full_prove, inputs, on_progress=on_progress, timeout=timeout)
+
+    async def prove_async(self, witness: File, *, on_progress: Progress | None = None, timeout: float | None = None) -> Result:
+        """Is prove() as a coroutine."""
+        return await in_thread(_in_turn, self.prove, witness, on_progress=on_progress, timeout=timeout)
+
+    async def calculate_witness_async(self, inputs: Inputs, *, on_progress: Progress | None = None, timeout: float | None = None) -> bytes:
+        """Is calculate_witness() as a coroutine."""
+        return await in_thread(_in_turn, self.calculate_witness, inputs, on_progress=on_progress, timeout=timeout)
 
     def verification_key(self) -> dict[str, Any]:
         """Returns the content of snarkjs' verification_key.json."""
         key: dict[str, Any] = json.loads(bytes_of(call("key_export_verification_key", self._key, outputs=("buffer",))[0]))
         return key
+
+    def __reduce__(self) -> tuple[object, ...]:
+        """Another process loads the files again, once for all of its tasks."""
+        if None in self._paths:
+            raise TypeError("only a Circuit that was loaded from paths can be pickled; load this one in each process, or before a fork")
+        return _reopen, (self._program and self._paths[0], self._paths[-1], self._threads, self.verification_key())
+
+    def __copy__(self) -> Circuit:
+        return self
 
     def _require_program(self) -> Handle:
         if self._program is None:
@@ -89,38 +131,18 @@ class Circuit:
         return self._program
 
 
-class Verifier:
-    """A verification key, as a dictionary or a file, prepared for many proofs. Threads may share it.
-
-    A key with which anyone can forge proofs raises UnsafeKeyError. Only tests should pass `allow_unsafe_key`.
-    """
-
-    def __init__(self, key: Mapping[str, Any] | File, *, allow_unsafe_key: bool = False) -> None:
-        text = _json_of(key, "verification_key")
-        (self._verifier,) = call("verifier_from_memory", text, len(text), outputs=("verifier",))
-        try:
-            call("verifier_check_safety", self._verifier)
-        except ZkpError as flaw:
-            if isinstance(flaw, UnsafeKeyError) and not allow_unsafe_key:
-                raise
-
-    def verify(self, public_signals: Sequence[str | int] | File, proof: Mapping[str, Any] | File) -> bool:
-        """Returns whether the proof is valid. A malformed proof or list of signals raises ZkpError."""
-        proof_json, signals = _json_of(proof, "proof"), _json_of(public_signals, "public_signals")
-        try:
-            call("verify", self._verifier, proof_json, len(proof_json), signals, len(signals))
-        except ZkpError as error:
-            if error.code != "invalid_proof":
-                raise
-            return False
-        return True
+def _reopen(wasm: str | None, zkey: str, threads: int, verification_key: dict[str, Any]) -> Circuit:
+    circuit = _circuit_of(wasm, zkey, threads)
+    if circuit.verification_key() != verification_key:
+        raise make_error("invalid_argument", f"{zkey}: the file has changed since the pickled Circuit loaded it", "mismatch", "zkey")
+    return circuit
 
 
-def _circuit_of(wasm: File | None, zkey: File) -> Circuit:
+def _circuit_of(wasm: File | None, zkey: File, threads: int = 0) -> Circuit:
     """Loads a circuit, unless one of the last calls had the same files, and they have not changed."""
     program, key = None if wasm is None else _hashable(wasm), _hashable(zkey)
     paths = [file for file in (program, key, isinstance(key, str) and f"{key}.prepared") if isinstance(file, str)]
-    return _kept_circuit(program, key, tuple(map(_version_of, paths)))
+    return _kept_circuit(program, key, threads, tuple(map(_version_of, paths)))
 
 
 def _hashable(file: File) -> str | bytes:
@@ -136,22 +158,39 @@ def _version_of(path: str) -> tuple[int, ...]:
 
 
 @functools.lru_cache(maxsize=_KEPT_CIRCUITS)
-def _kept_circuit(wasm: str | bytes | None, zkey: str | bytes, _versions: object) -> Circuit:
-    return Circuit(wasm, zkey)
+def _kept_circuit(wasm: str | bytes | None, zkey: str | bytes, threads: int, _versions: object) -> Circuit:
+    return Circuit(wasm, zkey, threads=threads)
 
 
 def full_prove(
-    inputs: Inputs, wasm: File, zkey: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None
+    inputs: Inputs,
+    wasm: File,
+    zkey: File,
+    *,
+    on_progress: Progress | None = None,
+    cancel: threading.Event | None = None,
+    timeout: float | None = None,
 ) -> Result:
     """Works like snarkjs' fullProve(). The last four circuits stay loaded; a Circuit gives you control over that."""
-    return _circuit_of(wasm, zkey).full_prove(inputs, on_progress=on_progress, cancel=cancel)
+    stop = Stop(cancel, timeout)
+    return _circuit_of(wasm, zkey).full_prove(inputs, on_progress=on_progress, cancel=cancel, timeout=stop.seconds_left())
 
 
-def prove(zkey: File, witness: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None) -> Result:
+def prove(
+    zkey: File, witness: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None, timeout: float | None = None
+) -> Result:
     """Works like snarkjs' prove(), and keeps keys like full_prove()."""
-    return _circuit_of(None, zkey).prove(witness, on_progress=on_progress, cancel=cancel)
+    stop = Stop(cancel, timeout)
+    return _circuit_of(None, zkey).prove(witness, on_progress=on_progress, cancel=cancel, timeout=stop.seconds_left())
 
 
-def verify(key: Mapping[str, Any] | File, public_signals: Sequence[str | int] | File, proof: Mapping[str, Any] | File) -> bool:
-    """Works like snarkjs' verify(), but refuses an unsafe key. A Verifier is faster for many proofs."""
-    return Verifier(key).verify(public_signals, proof)
+async def full_prove_async(
+    inputs: Inputs, wasm: File, zkey: File, *, on_progress: Progress | None = None, timeout: float | None = None
+) -> Result:
+    """Is full_prove() as a coroutine."""
+    return await in_thread(_in_turn, full_prove, inputs, wasm, zkey, on_progress=on_progress, timeout=timeout)
+
+
+async def prove_async(zkey: File, witness: File, *, on_progress: Progress | None = None, timeout: float | None = None) -> Result:
+    """Is prove() as a coroutine."""
+    return await in_thread(_in_turn, prove, zkey, witness, on_progress=on_progress, timeout=timeout)

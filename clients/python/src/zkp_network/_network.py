@@ -9,14 +9,17 @@ import threading
 import uuid
 import warnings
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-import requests
-
+from ._coroutines import in_thread
 from ._errors import ZkpError, ZkpWarning, make_error
 from ._gateway import Gateway
+from ._stop import Stop
 from ._uploads import Uploads
 from ._values import File, Inputs, Progress, Result, encode_inputs, wrong_input
+
+if TYPE_CHECKING:
+    import requests
 
 _REGISTRATION_SECONDS = 3600  # The gateway checks all points of a key before it answers.
 
@@ -61,7 +64,8 @@ class Client:
     or one that the gateway asks to send later, is repeated `retries` times. `session` can bring certificates or a proxy.
 
     Calls with the same `idempotency_key` and arguments get the same task, also after a crash. Ctrl-C, or setting `cancel`, cancels
-    the task. `priority` is from 0 to 9, and a task fails after `deadline_s` seconds.
+    the task. `priority` is from 0 to 9, and a task fails after `deadline_s` seconds. After `timeout` seconds, a call cancels its task
+    and raises TimedOutError. The client's `timeout` is the default of its calls. Threads and forked processes may share a client.
     """
 
     def __init__(
@@ -72,16 +76,25 @@ class Client:
         allow_http: bool = False,
         retries: int = 6,
         session: requests.Session | None = None,
+        timeout: float | None = None,
     ) -> None:
         url = os.environ.get("ZKP_URL") or "http://localhost:8080" if url is None else url
         api_key = os.environ.get("ZKP_API_KEY") if api_key is None else api_key
-        self._gateway = Gateway(url.strip(), api_key, allow_http, retries, session or requests.Session())
+        self._gateway = Gateway(url.strip(), api_key, allow_http, retries, session)
+        self._timeout = timeout
 
     def register(
-        self, name: str, wasm: File, zkey: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None
+        self,
+        name: str,
+        wasm: File,
+        zkey: File,
+        *,
+        on_progress: Progress | None = None,
+        cancel: threading.Event | None = None,
+        timeout: float | None = None,
     ) -> str:
         """Registers a circuit, and returns its version, such as "vote@1". The same files get the same version again."""
-        path, stop = _circuit_path(name), cancel or threading.Event()
+        path, stop = _circuit_path(name), self._stop(cancel, timeout)
 
         def put(ids: dict[str, str]) -> dict[str, Any]:
             form = {f"{kind}_upload": (None, upload) for kind, upload in ids.items()}
@@ -102,12 +115,14 @@ class Client:
         deadline_s: int | None = None,
         on_progress: Progress | None = None,
         cancel: threading.Event | None = None,
+        timeout: float | None = None,
     ) -> NetworkResult:
         """Proves a circuit, such as "vote" or "vote@2", from its inputs."""
+        stop = self._stop(cancel, timeout)
         head = json.dumps({"circuit_type": circuit, **_options(priority, deadline_s)})
         body = f'{head[:-1]}, "inputs": {_json_text(inputs)}}}'.encode()
-        task = self._gateway.call("POST", "/proof", "task_id", cancel or threading.Event(), data=body, headers=_headers(idempotency_key))
-        return self._wait(task, on_progress, cancel)
+        task = self._gateway.call("POST", "/proof", "task_id", stop, data=body, headers=_headers(idempotency_key))
+        return self._wait(task, on_progress, stop)
 
     def prove(
         self,
@@ -119,22 +134,66 @@ class Client:
         deadline_s: int | None = None,
         on_progress: Progress | None = None,
         cancel: threading.Event | None = None,
+        timeout: float | None = None,
     ) -> NetworkResult:
         """Proves a circuit from an uncompressed .wtns, which is sent in parts."""
-        stop, headers = cancel or threading.Event(), _headers(idempotency_key)
+        stop, headers = self._stop(cancel, timeout), _headers(idempotency_key)
 
         def submit(ids: dict[str, str]) -> dict[str, Any]:
             request = {"circuit_type": circuit, "upload_id": ids["witness"], **_options(priority, deadline_s)}
             return self._gateway.call("POST", "/proof", "task_id", stop, json=request, headers=headers)
 
         task = Uploads(self._gateway, circuit, on_progress, stop).send({"witness": witness}, submit)
-        return self._wait(task, on_progress, cancel)
+        return self._wait(task, on_progress, stop)
 
-    def verification_key(self, circuit: str) -> dict[str, Any]:
+    def verification_key(self, circuit: str, *, cancel: threading.Event | None = None, timeout: float | None = None) -> dict[str, Any]:
         """Returns the verification key of a circuit, such as the one that a result names."""
-        return self._gateway.call("GET", f"{_circuit_path(circuit)}/verification_key.json", "protocol", threading.Event())
+        return self._gateway.call("GET", f"{_circuit_path(circuit)}/verification_key.json", "protocol", self._stop(cancel, timeout))
 
-    def _wait(self, task: dict[str, Any], on_progress: Progress | None, cancel: threading.Event | None) -> NetworkResult:
+    async def register_async(
+        self, name: str, wasm: File, zkey: File, *, on_progress: Progress | None = None, timeout: float | None = None
+    ) -> str:
+        """Is register() as a coroutine."""
+        return await in_thread(self.register, name, wasm, zkey, on_progress=on_progress, timeout=timeout)
+
+    async def full_prove_async(
+        self,
+        circuit: str,
+        inputs: Inputs,
+        *,
+        idempotency_key: str | None = None,
+        priority: int | None = None,
+        deadline_s: int | None = None,
+        on_progress: Progress | None = None,
+        timeout: float | None = None,
+    ) -> NetworkResult:
+        """Is full_prove() as a coroutine. Cancelling it cancels the task."""
+        options = {"idempotency_key": idempotency_key, "priority": priority, "deadline_s": deadline_s, "timeout": timeout}
+        return await in_thread(self.full_prove, circuit, inputs, on_progress=on_progress, **options)
+
+    async def prove_async(
+        self,
+        circuit: str,
+        witness: File,
+        *,
+        idempotency_key: str | None = None,
+        priority: int | None = None,
+        deadline_s: int | None = None,
+        on_progress: Progress | None = None,
+        timeout: float | None = None,
+    ) -> NetworkResult:
+        """Is prove() as a coroutine. Cancelling it cancels the task."""
+        options = {"idempotency_key": idempotency_key, "priority": priority, "deadline_s": deadline_s, "timeout": timeout}
+        return await in_thread(self.prove, circuit, witness, on_progress=on_progress, **options)
+
+    async def verification_key_async(self, circuit: str, *, timeout: float | None = None) -> dict[str, Any]:
+        """Is verification_key() as a coroutine."""
+        return await in_thread(lambda cancel, **_: self.verification_key(circuit, cancel=cancel, timeout=timeout), on_progress=None)
+
+    def _stop(self, cancel: threading.Event | None, timeout: float | None) -> Stop:
+        return Stop(cancel, self._timeout if timeout is None else timeout)
+
+    def _wait(self, task: dict[str, Any], on_progress: Progress | None, stop: Stop) -> NetworkResult:
         path, wait = f"/proof/{task['task_id']}", "500ms" if on_progress else "30s"
         try:
             for warning in task.get("warnings", []):
@@ -142,10 +201,10 @@ class Client:
             while task["status"] in ("pending", "assigned", "running"):
                 if on_progress:
                     on_progress("proof", task["progress"])
-                task = self._gateway.call("GET", f"{path}?wait={wait}", "task_id", cancel or threading.Event())
+                task = self._gateway.call("GET", f"{path}?wait={wait}", "task_id", stop, task["task_id"])
         except BaseException as interruption:
             # After a failure of the gateway, a call with the same idempotency key can still get the proof.
-            if not isinstance(interruption, ZkpError) or interruption.code == "cancelled":
+            if not isinstance(interruption, ZkpError) or interruption.code in ("cancelled", "timeout"):
                 self._gateway.discard(path)
             if isinstance(interruption, ZkpError):
                 interruption.task_id = task["task_id"]

@@ -1,28 +1,81 @@
-"""Daemon threads that are used again. In a new thread, a short proof takes a tenth longer, because it leaves a core idle for a while."""
+"""Threads of the operating system, also where gevent or eventlet has turned those of the module `threading` into greenlets."""
 
 from __future__ import annotations
 
-import os
-import threading
-from queue import SimpleQueue
-from typing import Callable
+import _thread
+import sys
+import time
+from _queue import SimpleQueue  # gevent replaces the class of this name in the module `queue`.
+from typing import Any, Callable
 
-# Each idle thread waits at one of these queues.
-_idle: list[SimpleQueue[Callable[[], None]]] = []
-os.register_at_fork(after_in_child=_idle.clear)
+from ._forks import PerProcess
+
+# Each idle thread waits at one of these queues. Threads are used again, because a short proof takes a tenth longer in a new one.
+_idle: PerProcess[list[SimpleQueue[Callable[[], None]]]] = PerProcess(list)
+
+
+def _unpatched(name: str) -> Any:
+    """Returns a function of the module `_thread`. A server may patch that before or after it imports this package."""
+    if (gevent := sys.modules.get("gevent.monkey")) and gevent.is_module_patched("_thread"):
+        return gevent.get_original("_thread", name)
+    if (eventlet := sys.modules.get("eventlet.patcher")) and eventlet.is_monkey_patched("thread"):
+        return getattr(eventlet.original("_thread"), name)
+    return getattr(_thread, name)
+
+
+def scheduler_of_greenlets() -> Any:
+    """Returns the module gevent or eventlet if the caller shares its thread with other greenlets, and otherwise None."""
+    if gevent := sys.modules.get("gevent"):
+        monkey = sys.modules.get("gevent.monkey")
+        if isinstance(gevent.getcurrent(), gevent.Greenlet) or (monkey and monkey.is_module_patched("socket")):
+            return gevent
+    patcher = sys.modules.get("eventlet.patcher")
+    return sys.modules["eventlet"] if patcher and patcher.is_monkey_patched("socket") else None
+
+
+def sleep(seconds: float) -> None:
+    (scheduler_of_greenlets() or time).sleep(seconds)
+
+
+class Signal:
+    """An event that one real thread sets once. Other greenlets run while one waits for it."""
+
+    def __init__(self) -> None:
+        self.is_set = False
+        self._made_at, self._lock = time.monotonic(), _unpatched("allocate_lock")()
+        self._lock.acquire()
+
+    def set(self) -> None:
+        self.is_set = True
+        self._lock.release()
+
+    def wait(self, max_seconds: float) -> bool:
+        """Returns whether the signal is set. It may return early without that."""
+        if self.is_set:
+            return True
+        if scheduler_of_greenlets():
+            # A greenlet polls, and learns of the end after at most 2 % more time.
+            sleep(min(max((time.monotonic() - self._made_at) / 50, 0.001), max_seconds))
+        elif self._lock.acquire(timeout=max_seconds):
+            self._lock.release()
+        return self.is_set
 
 
 def start(task: Callable[[], None]) -> None:
-    """Runs a task, which must not raise, at once. If no thread is idle, it starts another one."""
+    """Runs a task, which must not raise, at once in a daemon thread. If Python starts none, as during its exit, the caller runs it."""
     try:
-        tasks = _idle.pop()
+        tasks = _idle.get().pop()
     except IndexError:
         tasks = SimpleQueue()
-        threading.Thread(target=_serve, args=(tasks,), name="zkp-network", daemon=True).start()
+        try:
+            _unpatched("start_new_thread")(_serve, (tasks,))
+        except RuntimeError:
+            task()
+            return
     tasks.put(task)
 
 
 def _serve(tasks: SimpleQueue[Callable[[], None]]) -> None:
     while True:
         tasks.get()()
-        _idle.append(tasks)
+        _idle.get().append(tasks)

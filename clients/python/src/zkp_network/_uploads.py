@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import hashlib
 import os
-import threading
 from typing import Any, Callable
 
-from ._errors import ZkpError, make_error
+from ._errors import ZkpError
 from ._gateway import Gateway
+from ._stop import Stop
 from ._values import File, Progress, read, unreadable
 
 # Calls with the same witness share an upload, and in each round only one of them gets it.
@@ -38,8 +38,8 @@ class _Reader:
 class Uploads:
     """The files of one call, by their kinds. `circuit` is only for a witness."""
 
-    def __init__(self, gateway: Gateway, circuit: str | None, on_progress: Progress | None, cancel: threading.Event) -> None:
-        self._gateway, self._circuit, self._on_progress, self._cancel = gateway, circuit, on_progress, cancel
+    def __init__(self, gateway: Gateway, circuit: str | None, on_progress: Progress | None, stop: Stop) -> None:
+        self._gateway, self._circuit, self._on_progress, self._stop = gateway, circuit, on_progress, stop
         self._ids: dict[str, str] = {}
 
     def send(self, files: dict[str, File], use: Callable[[dict[str, str]], dict[str, Any]]) -> dict[str, Any]:
@@ -68,20 +68,19 @@ class Uploads:
     def _send_file(self, kind: str, reader: _Reader) -> None:
         digest, size = hashlib.sha256(), 0
         while block := reader.read(size, _HASHED_AT_ONCE):
-            if self._cancel.is_set():
-                raise make_error("cancelled", "the call was cancelled")
+            self._stop.check()
             digest.update(block)
             size += len(block)
         request = {"kind": kind, "size_bytes": size, "sha256": digest.hexdigest()}
         if self._circuit is not None:
             request["circuit_type"] = self._circuit
-        upload = self._gateway.call("POST", "/uploads", "upload_id", self._cancel, json=request)
+        upload = self._gateway.call("POST", "/uploads", "upload_id", self._stop, json=request)
         self._ids[kind] = upload["upload_id"]
         for sent, number in enumerate(upload["missing_parts"], 1):
             part = reader.read(number * upload["part_bytes"], upload["part_bytes"])
             path, headers = f"/uploads/{upload['upload_id']}/parts/{number}", {"Content-Type": "application/octet-stream"}
             try:
-                self._gateway.call("PUT", path, "upload_id", self._cancel, data=part, headers=headers)
+                self._gateway.call("PUT", path, "upload_id", self._stop, data=part, headers=headers)
             except ZkpError as error:
                 if error.status == 404:  # Another call has used the upload.
                     error.reason = "upload_lost"

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
+import numbers
 import operator
 import os
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Any, Callable, SupportsIndex, Union
+from typing import Any, Callable, SupportsFloat, SupportsInt, Union
 
 from ._errors import ZkpError, make_error
 
@@ -21,6 +23,8 @@ Progress = Callable[[str, float], object]
 """Gets a stage ("witness", "proof" or, on a network, "upload") and its finished fraction, from 0 to 1."""
 
 _MAX_EXACT_FLOAT = 2**53
+_MAX_DEPTH = 64  # The library reads fewer levels.
+_MAX_DOCUMENT_BYTES = 256 << 20  # A verification key of this size has over a million public signals.
 
 
 @dataclass(frozen=True)
@@ -44,19 +48,19 @@ def path_of(file: str | os.PathLike[str], subject: str) -> str:
     return path
 
 
-def read(file: File, subject: str) -> bytes:
+def read(file: File, subject: str, max_bytes: int = -1) -> bytes:
     if not isinstance(file, (str, os.PathLike)):
         return file if isinstance(file, bytes) else memoryview(file).tobytes()
     try:
         with open(path_of(file, subject), "rb") as opened:
-            return opened.read()
+            return opened.read(max_bytes)
     except OSError as error:
         raise unreadable(error, subject) from error
 
 
 def encode_inputs(inputs: Inputs) -> bytes:
     if isinstance(inputs, Mapping):
-        return json.dumps(_plain(inputs, "")).encode()
+        return json.dumps(_plain(inputs, "inputs")).encode()
     if isinstance(inputs, (bytes, bytearray, os.PathLike)):
         return read(inputs, "inputs")
     if isinstance(inputs, str) and _looks_like_json(inputs):
@@ -64,31 +68,67 @@ def encode_inputs(inputs: Inputs) -> bytes:
     raise wrong_input("inputs: want a dictionary, the text of a JSON object, or a pathlib.Path")
 
 
+def encode_document(value: object, subject: str, *, opens_files: bool = True) -> bytes:
+    """Returns the JSON of a proof, of public signals or of a verification key, which may be values, JSON or a path."""
+    if isinstance(value, str) and (not opens_files or (_looks_like_json(value, "{[") and not os.path.exists(value))):
+        return value.encode(errors="replace")
+    if isinstance(value, (bytes, bytearray, memoryview)) or (opens_files and isinstance(value, (str, os.PathLike))):
+        content = read(value, subject, _MAX_DOCUMENT_BYTES + 1)
+        if len(content) > _MAX_DOCUMENT_BYTES:
+            raise malformed(subject, f"want at most {_MAX_DOCUMENT_BYTES >> 20} MiB")
+        return content
+    try:
+        return json.dumps(value, default=lambda other: dict(other) if isinstance(other, Mapping) else _plain(other, subject)).encode()
+    except ZkpError as error:
+        raise make_error("invalid_argument", str(error), "malformed", subject) from None
+    except (TypeError, ValueError, RecursionError):
+        raise malformed(subject, "JSON cannot hold these values") from None
+
+
+def malformed(subject: str, message: str) -> ZkpError:
+    return make_error("invalid_argument", f"{subject}: {message}", "malformed", subject)
+
+
 def wrong_input(message: str) -> ZkpError:
     return make_error("invalid_argument", message, "wrong_input", "inputs")
 
 
-def _looks_like_json(text: str) -> bool:
-    return text.lstrip("\ufeff \t\r\n").startswith("{")
+def _looks_like_json(text: str, brackets: str = "{") -> bool:
+    return text.lstrip("\ufeff \t\r\n").startswith(tuple(brackets))
 
 
-def _plain(value: Any, place: str) -> Any:
-    """Converts an input to what JSON holds without losing digits. Anything like an integer or a list counts."""
-    if hasattr(value, "dtype") and getattr(value.dtype, "kind", "f") != "f":  # NumPy's own floats may be short.
-        value = value.tolist()
+def _integer_of(value: Any) -> int | None:
+    """Takes integers of any library, and field elements that equal their int(), such as those of py_ecc. No fraction is cut off."""
+    with contextlib.suppress(TypeError):
+        return operator.index(value)
+    if isinstance(value, SupportsInt) and not isinstance(value, (SupportsFloat, numbers.Number, Iterable)):
+        with contextlib.suppress(TypeError, ValueError):
+            if value == (number := int(value)):
+                return number
+    return None
+
+
+def _plain(value: Any, place: str, depth: int = 0) -> Any:
+    """Converts a value to what JSON holds without losing digits. Anything like an integer or a list counts."""
     if isinstance(value, (str, bool)):
         return value
+    # Integers come before lists, because one can iterate over the bits of some, such as an IntFlag or gmpy2's xmpz.
+    if (number := _integer_of(value)) is not None:
+        return str(number) if number >= _MAX_EXACT_FLOAT else number
+    if depth > _MAX_DEPTH:
+        raise wrong_input(f"{place}: the lists are nested too deeply, or contain themselves")
+    if hasattr(value, "to_numpy"):  # A table of pandas would iterate over the names of its columns.
+        value = value.to_numpy()
+    if hasattr(value, "dtype") and getattr(value.dtype, "kind", "f") != "f":  # NumPy's own floats may be short.
+        return _plain(value.tolist(), place, depth + 1)
     if isinstance(value, Mapping):
-        return {str(name): _plain(member, f"{place}/{name}") for name, member in value.items()}
+        return {str(name): _plain(member, f"{place}/{name}", depth + 1) for name, member in value.items()}
     if isinstance(value, (bytes, bytearray, memoryview)):
-        raise wrong_input(f"inputs{place}: bytes could mean a text or a list; use decode() or list()")
-    if isinstance(value, Iterable) and not isinstance(value, (set, frozenset)):
-        return [_plain(element, f"{place}/{index}") for index, element in enumerate(value)]
-    if isinstance(value, float):
-        if not value.is_integer() or abs(value) >= _MAX_EXACT_FLOAT:
-            raise wrong_input(f"inputs{place}: a float must be a whole number below 2^53, or it may have lost digits")
-        return int(value)
-    if not isinstance(value, SupportsIndex):
-        raise wrong_input(f"inputs{place}: want an integer, a text or a list, got the type {type(value).__name__}")
-    number = operator.index(value)
-    return str(number) if number >= _MAX_EXACT_FLOAT else number
+        raise wrong_input(f"{place}: bytes could mean a number, a text or a list; use int.from_bytes(), decode() or list()")
+    if isinstance(value, Iterable) and not isinstance(value, (set, frozenset)) and getattr(value, "ndim", 1) != 0:
+        return [_plain(element, f"{place}/{index}", depth + 1) for index, element in enumerate(value)]
+    if not isinstance(value, float):
+        raise wrong_input(f"{place}: want an integer, a text or a list, got the type {type(value).__name__}")
+    if not value.is_integer() or abs(value) >= _MAX_EXACT_FLOAT:
+        raise wrong_input(f"{place}: a float must be a whole number below 2^53, or it may have lost digits")
+    return int(value)

@@ -110,6 +110,31 @@ unsafe extern "C" {
         signals: *const u8,
         signals_size: usize,
     ) -> *mut Failure;
+    pub fn zkp_verify_strict(
+        verifier: *const Verifier,
+        proof: *const u8,
+        proof_size: usize,
+        signals: *const u8,
+        signals_size: usize,
+    ) -> *mut Failure;
+
+    pub fn zkp_export_calldata(
+        proof: *const u8,
+        proof_size: usize,
+        signals: *const u8,
+        signals_size: usize,
+        json: Out<Buffer>,
+    ) -> *mut Failure;
+    pub fn zkp_export_for(
+        target: *const c_char,
+        key: *const u8,
+        key_size: usize,
+        proof: *const u8,
+        proof_size: usize,
+        signals: *const u8,
+        signals_size: usize,
+        json: Out<Buffer>,
+    ) -> *mut Failure;
 }
 
 /// Owns an object. Invariant: the pointer is null, or the library has made it and not freed it.

@@ -1,7 +1,7 @@
 use std::any::Any;
 use std::ffi::{CStr, c_char, c_int, c_void};
+use std::mem;
 use std::panic::{self, AssertUnwindSafe};
-use std::ptr;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::ffi::{self, Owned};
@@ -18,6 +18,8 @@ type Progress<'a> = Box<dyn FnMut(Stage, f64) + Send + 'a>;
 struct State<'a> {
     handle: Owned<ffi::Job>,
     progress: Mutex<Option<Progress<'a>>>,
+    // They are logged after the call, because a logger may panic.
+    warnings: Mutex<Vec<String>>,
     // A panic must not unwind through the library, so it is resumed after the call.
     panic: Mutex<Option<Box<dyn Any + Send>>>,
 }
@@ -29,11 +31,17 @@ impl<'a> Job<'a> {
         // SAFETY: The output is a valid place.
         unsafe { ffi::check(ffi::zkp_job_new(&mut handle.0)) }
             .expect("only its allocation can fail");
-        // SAFETY: No call uses the job, and the callback needs no context.
-        unsafe { ffi::zkp_job_set_warning(handle.0, warn, ptr::null_mut()) };
-        Self {
-            state: Arc::new(State { handle, progress: Mutex::default(), panic: Mutex::default() }),
-        }
+        let state = Arc::new(State {
+            handle,
+            progress: Mutex::default(),
+            warnings: Mutex::default(),
+            panic: Mutex::default(),
+        });
+        // SAFETY: No call uses the job. The state owns the handle, so it outlives each callback.
+        unsafe {
+            ffi::zkp_job_set_warning(state.handle.0, warn, Arc::as_ptr(&state).cast_mut().cast())
+        };
+        Self { state }
     }
 
     /// Limits the threads of each call, including the caller's.
@@ -60,6 +68,10 @@ impl<'a> Job<'a> {
 
     pub(super) fn run(&self, call: impl FnOnce(*const ffi::Job) -> Result<()>) -> Result<()> {
         let result = call(self.state.handle.0);
+        let warnings = mem::take(&mut *lock(&self.state.warnings));
+        for warning in warnings {
+            log::warn!("{warning}");
+        }
         let panic = lock(&self.state.panic).take();
         panic.map_or(result, |payload| panic::resume_unwind(payload))
     }
@@ -82,9 +94,11 @@ fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-unsafe extern "C" fn warn(_context: *mut c_void, line: *const c_char, _size: usize) {
-    // SAFETY: The line ends with a zero, and is valid during this call.
-    log::warn!("{}", unsafe { CStr::from_ptr(line) }.to_string_lossy());
+unsafe extern "C" fn warn(context: *mut c_void, line: *const c_char, _size: usize) {
+    // SAFETY: new() has passed this pointer, and the running call borrows the job. The line ends with
+    // a zero, and is valid during this call.
+    let (state, line) = unsafe { (&*context.cast::<State>(), CStr::from_ptr(line)) };
+    lock(&state.warnings).push(line.to_string_lossy().into());
 }
 
 unsafe extern "C" fn report(context: *mut c_void, stage: c_int, fraction: f64) {

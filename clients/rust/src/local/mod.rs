@@ -1,10 +1,17 @@
 //! Proofs and verification in this process. All unsafe code of the crate is here.
 
 mod circuit;
+mod contracts;
 mod ffi;
 mod job;
 mod verifier;
 
 pub use circuit::Circuit;
+pub use contracts::{Calldata, Exported, ExportedKey, ExportedProof, ExportedSignals, export_for};
 pub use job::Job;
 pub use verifier::Verifier;
+
+/// Returns the contents of `proof.json` and `public.json`.
+fn texts_of(proved: &crate::Proved) -> (String, String) {
+    (proved.proof.to_string(), serde_json::Value::from(&proved.public_signals[..]).to_string())
+}

@@ -1,5 +1,3 @@
-use serde_json::Value;
-
 use super::ffi::{self, Owned, check};
 use crate::{Code, Proved, Result};
 
@@ -28,18 +26,25 @@ impl Verifier {
 
     /// Succeeds only if the proof is valid for its public signals. [`Code::InvalidProof`] and
     /// [`Code::InvalidArgument`] reject the proof. Any other error means that it is unchecked.
+    ///
+    /// Like snarkjs, it takes `33`, `033` and `0x21` for the same signal. For proofs from others, call
+    /// [`Verifier::verify_strict`].
     pub fn verify(&self, proved: &Proved) -> Result<()> {
-        let (proof, signals) =
-            (proved.proof.to_string(), Value::from(&proved.public_signals[..]).to_string());
+        self.verify_with(proved, false)
+    }
+
+    /// Works like [`Verifier::verify`], but each signal must be decimal digits without leading zeros.
+    /// A nullifier then has only one text, which you can store and compare.
+    pub fn verify_strict(&self, proved: &Proved) -> Result<()> {
+        self.verify_with(proved, true)
+    }
+
+    fn verify_with(&self, proved: &Proved, is_strict: bool) -> Result<()> {
+        let (proof, signals) = super::texts_of(proved);
+        let verify = if is_strict { ffi::zkp_verify_strict } else { ffi::zkp_verify };
         // SAFETY: The verifier is alive, and the library reads only the two texts.
         unsafe {
-            check(ffi::zkp_verify(
-                self.0.0,
-                proof.as_ptr(),
-                proof.len(),
-                signals.as_ptr(),
-                signals.len(),
-            ))
+            check(verify(self.0.0, proof.as_ptr(), proof.len(), signals.as_ptr(), signals.len()))
         }
     }
 }

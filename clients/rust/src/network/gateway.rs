@@ -13,6 +13,7 @@ use serde::de::DeserializeOwned;
 use crate::{Code, Error, Reason, Result};
 
 const PAUSES_MS: [u64; 6] = [100, 300, 1000, 2000, 4000, 8000];
+const IDEMPOTENCY_KEY: &str = "Idempotency-Key";
 const MAX_PAUSE: Duration = Duration::from_secs(60);
 const PASSING_STATUSES: [u16; 5] = [408, 429, 502, 503, 504];
 
@@ -60,6 +61,30 @@ impl fmt::Display for Detail {
     }
 }
 
+/// What an answer must repeat of its request, so that one which a proxy has mixed up is noticed.
+pub struct Identity<'a> {
+    /// A gateway after release 4 repeats this idempotency key.
+    pub key: String,
+    pub task_id: Option<&'a str>,
+}
+
+impl<'a> Identity<'a> {
+    pub fn random(task_id: Option<&'a str>) -> Self {
+        Self { key: uuid::Uuid::new_v4().to_string(), task_id }
+    }
+
+    fn is_for_another(&self, headers: &HeaderMap, body: &[u8]) -> bool {
+        #[derive(Deserialize)]
+        struct About {
+            task_id: String,
+        }
+        let is_about_another =
+            |own| serde_json::from_slice(body).is_ok_and(|about: About| about.task_id != own);
+        headers.get(IDEMPOTENCY_KEY).is_some_and(|key| *key != self.key)
+            || self.task_id.is_some_and(is_about_another)
+    }
+}
+
 pub struct Gateway {
     base: String,
     retries: usize,
@@ -86,6 +111,13 @@ impl Gateway {
                 "others could read the inputs on their way to {host}: use https://"
             )));
         }
+        // reqwest would panic here. Installing a provider for the process is up to the application.
+        if !cfg!(feature = "network") && rustls::crypto::CryptoProvider::get_default().is_none() {
+            return Err(wrong_argument(
+                "the feature network-no-provider needs a provider of rustls: first call, for example, \
+                 rustls::crypto::ring::default_provider().install_default()",
+            ));
+        }
         let mut headers = HeaderMap::new();
         if let Some(key) = config.api_key.as_deref().map(str::trim).filter(|key| !key.is_empty()) {
             let mut value = HeaderValue::try_from(format!("Bearer {key}"))
@@ -110,39 +142,50 @@ impl Gateway {
         format!("{}/api/v1{path}", self.base)
     }
 
-    /// Each request may be repeated, because those that submit a task have an idempotency key.
+    /// Each request may be repeated, because it has an idempotency key.
     pub async fn call<T: DeserializeOwned>(
         &self,
         request: impl Fn(&reqwest::Client) -> RequestBuilder,
     ) -> Result<T> {
-        self.call_while(|| true, request).await
+        self.call_while(&Identity::random(None), || true, request).await
     }
 
     /// Begins no further attempt once `is_wanted` returns false.
     pub async fn call_while<T: DeserializeOwned>(
         &self,
+        identity: &Identity<'_>,
         is_wanted: impl Fn() -> bool,
         request: impl Fn(&reqwest::Client) -> RequestBuilder,
     ) -> Result<T> {
         let mut attempt = 0;
         while is_wanted() {
             let mut pause = Duration::from_millis(PAUSES_MS[attempt.min(PAUSES_MS.len() - 1)]);
-            let (error, is_passing) = match exchange(request(&self.http)).await {
-                Err(cause) => {
-                    let message = format!("{} does not answer: {}", self.base, with_causes(&cause));
-                    (Error::new(Code::Unreachable, message), !is_untrusted(&cause))
-                }
-                Ok((status, retry_after, body)) => {
-                    if let (..300, Ok(answer)) = (status, serde_json::from_slice(&body)) {
-                        return Ok(answer);
+            let (error, is_passing) =
+                match exchange(request(&self.http).header(IDEMPOTENCY_KEY, &identity.key)).await {
+                    Err(cause) => {
+                        let message =
+                            format!("{} does not answer: {}", self.base, with_causes(&cause));
+                        (Error::new(Code::Unreachable, message), !is_untrusted(&cause))
                     }
-                    pause = retry_after.clamp(pause, MAX_PAUSE);
-                    (
-                        Error { status: Some(status), ..self.error_of(status, &body) },
-                        PASSING_STATUSES.contains(&status),
-                    )
-                }
-            };
+                    Ok((_, headers, body)) if identity.is_for_another(&headers, &body) => {
+                        let message =
+                            format!("{} has sent the answer to another request", self.base);
+                        (Error::new(Code::Unreachable, message), true)
+                    }
+                    Ok((status, headers, body)) => {
+                        if let (..300, Ok(answer)) = (status, serde_json::from_slice(&body)) {
+                            return Ok(answer);
+                        }
+                        let seconds = headers
+                            .get(RETRY_AFTER)
+                            .and_then(|value| value.to_str().ok()?.parse().ok());
+                        pause = Duration::from_secs(seconds.unwrap_or(0)).clamp(pause, MAX_PAUSE);
+                        (
+                            Error { status: Some(status), ..self.error_of(status, &body) },
+                            PASSING_STATUSES.contains(&status),
+                        )
+                    }
+                };
             if attempt == self.retries || !is_passing {
                 return Err(error);
             }
@@ -185,15 +228,9 @@ impl Gateway {
     }
 }
 
-async fn exchange(request: RequestBuilder) -> reqwest::Result<(u16, Duration, Vec<u8>)> {
+async fn exchange(request: RequestBuilder) -> reqwest::Result<(u16, HeaderMap, Vec<u8>)> {
     let response = request.send().await?;
-    let seconds =
-        response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse().ok());
-    Ok((
-        response.status().as_u16(),
-        Duration::from_secs(seconds.unwrap_or(0)),
-        response.bytes().await?.into(),
-    ))
+    Ok((response.status().as_u16(), response.headers().clone(), response.bytes().await?.into()))
 }
 
 /// A refused certificate arrives inside I/O errors, whose `source` would skip it.
@@ -241,7 +278,8 @@ impl Cleanup {
     }
 
     fn request(&mut self) -> Option<RequestBuilder> {
-        Some(self.gateway.http.delete(self.url.take()?).timeout(Duration::from_secs(5)))
+        let request = self.gateway.http.delete(self.url.take()?).timeout(Duration::from_secs(5));
+        Some(request.header(IDEMPOTENCY_KEY, Identity::random(None).key))
     }
 }
 

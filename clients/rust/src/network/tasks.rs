@@ -7,7 +7,7 @@ use reqwest::header::CONTENT_TYPE;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
-use super::gateway::{Cleanup, Detail, wrong_argument};
+use super::gateway::{Cleanup, Detail, Identity, wrong_argument};
 use super::uploads::{self, File, Upload};
 use super::{Client, Progress};
 use crate::{Code, Error, Inputs, Proved, Reason, Result, Stage};
@@ -85,7 +85,7 @@ impl Client {
         options: Options<'_>,
     ) -> Result<Completed> {
         let key = idempotency_key(options)?;
-        let json = json_of(&inputs.0)?;
+        let json = json_of(inputs.content()?)?;
         let (task, cleanup) = self.submit(circuit, Secret::Inputs(&json), &key, options).await?;
         self.wait(task, cleanup, options.progress).await
     }
@@ -136,16 +136,15 @@ impl Client {
         // A request goes on if the future is dropped, because only its answer names the task to cancel.
         let caller = Arc::new(());
         let waiting = Arc::downgrade(&caller);
-        let (gateway, key) = (self.gateway.clone(), key.to_owned());
+        let (gateway, identity) =
+            (self.gateway.clone(), Identity { key: key.to_owned(), task_id: None });
         let submitting = tokio::spawn(async move {
             let url = gateway.url("/proof");
             let request = |http: &reqwest::Client| {
-                http.post(&url)
-                    .header(CONTENT_TYPE, "application/json")
-                    .header("Idempotency-Key", &key)
-                    .body(body.clone())
+                http.post(&url).header(CONTENT_TYPE, "application/json").body(body.clone())
             };
-            let task: Task = gateway.call_while(|| waiting.strong_count() > 0, request).await?;
+            let task: Task =
+                gateway.call_while(&identity, || waiting.strong_count() > 0, request).await?;
             let cleanup = Cleanup::new(&gateway, &format!("/proof/{}", task.task_id));
             Ok((task, cleanup))
         });
@@ -174,7 +173,8 @@ impl Client {
         let progress = progress.unwrap_or(&|_, _| {});
         while matches!(task.status.as_str(), "pending" | "assigned" | "running") {
             progress(Stage::Proof, task.progress);
-            task = self.gateway.call(|http| http.get(&url)).await?;
+            let identity = Identity::random(Some(&task.task_id));
+            task = self.gateway.call_while(&identity, || true, |http| http.get(&url)).await?;
         }
         let Some(Outcome { proved, receipt }) = task.result else {
             return Err(task.error.unwrap_or_else(|| {
@@ -209,8 +209,7 @@ fn json_of(content: &[u8]) -> Result<Box<RawValue>> {
 }
 
 fn idempotency_key(options: Options) -> Result<String> {
-    let key =
-        options.idempotency_key.map_or_else(|| uuid::Uuid::new_v4().to_string(), str::to_owned);
+    let key = options.idempotency_key.map_or_else(|| Identity::random(None).key, str::to_owned);
     if (1..=255).contains(&key.len()) && key.bytes().all(|byte| byte.is_ascii_graphic()) {
         return Ok(key);
     }

@@ -1,0 +1,54 @@
+//go:build !cgo || !linux || android || !(amd64 || arm64) || nolibzkp
+
+package prover
+
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/zkp-network/zkp-network/clients/go/zkp"
+)
+
+// In a build that cannot link libzkp, the package has the same declarations, and each call says so.
+// The other files document them.
+
+var errNoLibrary = &zkp.Error{
+	Code:    zkp.CodeUnsupported,
+	Message: "this program was built without libzkp, which needs cgo and Linux on amd64 or arm64, and no build tag nolibzkp",
+}
+
+type (
+	Circuit  struct{}
+	Verifier struct{}
+	Option   func(*job)
+	job      struct{}
+)
+
+func Open(_, _ string) (*Circuit, error)                           { return nil, errNoLibrary }
+func Load(_, _ []byte) (*Circuit, error)                           { return nil, errNoLibrary }
+func NewVerifier([]byte) (*Verifier, error)                        { return nil, errNoLibrary }
+func NewUnsafeVerifier([]byte) (*Verifier, error)                  { return nil, errNoLibrary }
+func ExportCalldata(*zkp.Result) (*zkp.Calldata, error)            { return nil, errNoLibrary }
+func ExportFor(string, *zkp.Result, []byte) (*zkp.Exported, error) { return nil, errNoLibrary }
+func WithThreads(int) Option                                       { return nil }
+func WithProgress(zkp.Progress) Option                             { return nil }
+
+func (*Circuit) FullProve(context.Context, any, ...Option) (*zkp.Result, error) {
+	return nil, errNoLibrary
+}
+
+func (*Circuit) Prove(context.Context, []byte, ...Option) (*zkp.Result, error) {
+	return nil, errNoLibrary
+}
+
+func (*Circuit) CalculateWitness(context.Context, any, ...Option) ([]byte, error) {
+	return nil, errNoLibrary
+}
+
+func (*Circuit) VerificationKey() (json.RawMessage, error) { return nil, errNoLibrary }
+func (*Circuit) CheckSafety() error                        { return errNoLibrary }
+func (*Circuit) Close()                                    {}
+
+func (*Verifier) Verify(json.RawMessage, []string) error       { return errNoLibrary }
+func (*Verifier) VerifyStrict(json.RawMessage, []string) error { return errNoLibrary }
+func (*Verifier) Close()                                       {}

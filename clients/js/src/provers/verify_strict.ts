@@ -1,0 +1,63 @@
+// Verification of proofs from strangers. The rule for signals is that of src/statement/canonical_signals.h.
+import { BN254, curveNamed } from "../base/curves.js";
+import { blamed, unknownCurve, ZkpError } from "../base/errors.js";
+import type { Logger, Untyped } from "../base/types.js";
+import { flawsOfVerificationKey, warnOfUnjudgedKey } from "./flaws.js";
+import { isValid, pointsOf, withDecimals } from "./verify.js";
+
+export interface StrictOptions {
+  /** Also takes a key with which anyone can forge proofs. It is only for tests. */
+  allowUnsafeKey?: boolean;
+  /** Its `error` learns why a proof is refused. */
+  logger?: Logger | null;
+}
+
+const MAX_PROOF_LENGTH = 16 << 10;
+
+const isCanonical = (signal: unknown): boolean => typeof signal === "string" && /^(0|[1-9]\d{0,76})$/.test(signal);
+
+/** Returns a copy, or nothing for what is too large or too deep to be a proof. */
+function copyOfProof(proof: unknown): object | undefined {
+  try {
+    const text = JSON.stringify(proof, (_, value) => (typeof value === "bigint" ? String(value) : value));
+    return text.startsWith("{") && text.length <= MAX_PROOF_LENGTH ? JSON.parse(text) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function readKey(key: Untyped): Untyped {
+  const isPlonkish = ["plonk", "fflonk"].includes(key?.protocol);
+  if (!isPlonkish && !Array.isArray(key?.IC)) {
+    throw blamed(new TypeError("want the parsed content of a verification key"), { reason: "wrong_file", subject: "verification_key" });
+  }
+  if (!curveNamed(key.curve ?? BN254.name)) throw unknownCurve(`"${key.curve}"`, "verification_key");
+  return isPlonkish
+    ? { ...withDecimals(key), nPublic: Number(key.nPublic), power: Number(key.power) }
+    : { ...pointsOf(key), nPublic: key.IC.length - 1, protocol: "groth16" };
+}
+
+/**
+ * Verifies a Groth16, PLONK or FFLONK proof. Each signal must be a string of decimal digits without leading zeros, so a
+ * nullifier has only one text. Whatever a stranger sends as signals or proof, the result is true or false. A malformed or
+ * unsafe key is an error.
+ */
+export async function verifyStrict(
+  verificationKey: object,
+  publicSignals: unknown,
+  proof: unknown,
+  { allowUnsafeKey, logger }: StrictOptions = {},
+): Promise<boolean> {
+  const [key, points] = [readKey(verificationKey), copyOfProof(proof)];
+  const signals = Array.isArray(publicSignals) && publicSignals.length === key.nPublic ? Array.from(publicSignals) : undefined;
+  const flaws = allowUnsafeKey ? [] : await flawsOfVerificationKey(key);
+  if (flaws?.length) throw new ZkpError("native", flaws.join("\n"), { reason: "unsafe_key", subject: "verification_key" });
+  if (!signals?.every(isCanonical)) {
+    logger?.error?.(`Invalid public signals: want a list of ${key.nPublic} strings of decimal digits without leading zeros`);
+    return false;
+  }
+  const valid = points !== undefined && (await isValid(key.protocol, key, signals, points));
+  if (valid && !flaws) warnOfUnjudgedKey(logger);
+  if (!valid) logger?.error?.("Invalid proof");
+  return valid;
+}

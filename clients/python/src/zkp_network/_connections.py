@@ -1,0 +1,60 @@
+"""The connections to a gateway. requests is imported at the first request, because it imports ssl, which gevent must patch before."""
+
+from __future__ import annotations
+
+import os
+from typing import TYPE_CHECKING, Any
+
+from ._forks import PerProcess
+
+if TYPE_CHECKING:
+    import requests
+
+_FIRST_PROCESS = os.getpid()
+_OWNER = "_zkp_network_process"  # This attribute of a user's session names the process that has opened its connections.
+
+
+def _new_session() -> requests.Session:
+    import requests
+
+    return requests.Session()
+
+
+def is_untrusted(error: BaseException | None) -> bool:
+    import ssl
+
+    return error is not None and (isinstance(error, ssl.SSLCertVerificationError) or is_untrusted(error.__context__))
+
+
+class Connections:
+    """Sends requests through the user's session, or through its own. Two processes never share a connection."""
+
+    def __init__(self, session: requests.Session | None, api_key: str, is_local: bool) -> None:
+        self._given, self._own, self._api_key, self._is_local = session, PerProcess(_new_session), api_key, is_local
+
+    def send(self, method: str, url: str, request: dict[str, Any]) -> requests.Response:
+        from requests.utils import select_proxy
+
+        session = self._session()
+        # requests prefers the environment to a session's CA and proxy, but not to those of a request.
+        proxy = "" if self._is_local else select_proxy(url, session.proxies)
+        proxies = None if proxy is None else dict.fromkeys(("http", "https", "all"), proxy)
+        # A redirect could lead the inputs elsewhere.
+        return session.request(method, url, auth=self._authorize, allow_redirects=False, proxies=proxies, verify=session.verify, **request)
+
+    def close(self) -> None:
+        """Later requests open new connections."""
+        self._session().close()
+
+    def _session(self) -> requests.Session:
+        if self._given is None:
+            return self._own.get()
+        if getattr(self._given, _OWNER, _FIRST_PROCESS) != os.getpid():
+            self._given.close()  # This sends nothing, so the parent's copies of the sockets go on working.
+            setattr(self._given, _OWNER, os.getpid())
+        return self._given
+
+    def _authorize(self, request: requests.PreparedRequest) -> requests.PreparedRequest:
+        if self._api_key:
+            request.headers["Authorization"] = f"Bearer {self._api_key}"
+        return request

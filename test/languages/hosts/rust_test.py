@@ -1,0 +1,39 @@
+"""The crate in an application that has chosen its own provider for rustls."""
+
+import shutil
+from pathlib import Path
+
+from drivers import Driver
+from harness import TOP, run
+
+MANIFEST = f"""
+package = {{ name = "with-ring", edition = "2024" }}
+bin = [{{ name = "with-ring", path = "main.rs" }}]
+
+[dependencies]
+zkp-network = {{ path = "{TOP}/clients/rust", default-features = false, features = ["network-no-provider", "arkworks-05"] }}
+rustls = {{ version = "0.23", default-features = false, features = ["ring", "std"] }}
+tokio = {{ version = "1", features = ["macros"] }}
+ark-bn254 = "0.5"
+crypto-bigint = {{ version = "0.5", features = ["serde", "alloc"] }}
+num-bigint = {{ version = "0.4", features = ["serde"] }}
+num-bigint-dig = {{ version = "0.8", features = ["serde"] }}
+ruint = {{ version = "1", features = ["serde"] }}
+serde = "1"
+serde_json = "1"
+"""
+
+
+def test_an_application_with_ring_proves_over_https(over_https, tmp_path):
+    Driver("rust")
+    (tmp_path / "Cargo.toml").write_text(MANIFEST)
+    shutil.copy(Path(__file__).with_name("rust") / "main.rs", tmp_path)
+    run("cargo", "clippy", "--", "-D", "warnings", cwd=tmp_path)
+    assert "aws-lc" not in run("cargo", "tree", cwd=tmp_path)
+    run("cargo", "run", "--offline", cwd=tmp_path, settings={**over_https, "SSL_CERT_FILE": over_https["CA_FILE"]})
+
+
+def test_the_documentation_needs_no_library():
+    Driver("rust")
+    settings = {"DOCS_RS": "1", "PKG_CONFIG": "false", "RUSTDOCFLAGS": "-D warnings"}
+    run("cargo", "doc", "--no-deps", "--all-features", cwd=TOP / "clients/rust", settings=settings)
