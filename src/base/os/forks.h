@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <memory>
+#include <mutex>
 
 // The child of a fork() inherits the memory of its parent, but only one of its threads. These tools
 // let code that has threads of its own begin again in the child.
@@ -9,6 +10,10 @@ namespace zkp::base {
 
 // Returns how many calls of fork() lie between this process and the one that loaded this code.
 unsigned fork_depth();
+
+// Makes fork() wait while the result lives. A thread that the application does not know of takes this
+// before it briefly locks a mutex that a child needs.
+[[nodiscard]] std::unique_lock<std::mutex> delay_forks();
 
 // Holds one T for each process, which it makes at the first use. A child neither uses nor destroys
 // the T of its parent, whose mutexes may be locked forever. This class is thread-safe.

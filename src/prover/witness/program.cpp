@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "base/heap_sort.h"
+#include "base/os/forks.h"
 #include "prover/field/field.h"
 #include "prover/witness/circom/name_hash.h"
 #include "prover/witness/machine/machine.h"
@@ -175,6 +176,7 @@ std::uint64_t Program::memory_bytes() const {
 base::Status Program::unroll(std::span<const Signal> inputs, const UnrollLimits& limits) const {
   ZKP_TRY(const witness::Unrolled unrolled, witness::unroll(image(), inputs, limits));
   ZKP_TRY(Steps steps, to_steps(unrolled, inputs));
+  const auto no_fork = base::delay_forks();
   const std::lock_guard lock(state_->mutex);
   state_->unrolled = {std::make_shared<const Steps>(std::move(steps)), Trust::untested};
   return {};

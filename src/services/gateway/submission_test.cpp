@@ -226,6 +226,19 @@ TEST_F(SubmissionTest, ReturnsTheSameTaskForTheSameKeyAndBody) {
   EXPECT_EQ(store_->tasks().counts()->pending, 2U);
 }
 
+// Python's hashlib and hmac have made the expected values.
+TEST_F(SubmissionTest, TheStoredFingerprintsNeverChange) {
+  client().post(kPath,
+                R"({"circuit_type":"addition","private_inputs":[3,4],"options":{"deadline_s":60}})",
+                {{"Idempotency-Key", "k"}});
+  const auto stored =
+      store_->tasks().admission_state(statement::kDefaultProject, {"k"}).value().earlier.at("k");
+  EXPECT_EQ(stored.request_digest,
+            "aa6403c37154dbb298a1feed6c49f89b4f23fe2b3caec8c7356c7e3d113bb2e4");
+  EXPECT_EQ(stored.values_digest,
+            "08769f14d04e19ea90dc03448fcac7bf2553e8fd2a6dda39099085e137cc8ee1");
+}
+
 TEST_F(SubmissionTest, RejectsInvalidIdempotencyKeys) {
   auto client = this->client();
   for (const std::string& key :

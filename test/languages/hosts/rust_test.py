@@ -16,7 +16,7 @@ rustls = {{ version = "0.23", default-features = false, features = ["ring", "std
 tokio = {{ version = "1", features = ["macros"] }}
 ark-bn254 = "0.5"
 crypto-bigint = {{ version = "0.5", features = ["serde", "alloc"] }}
-num-bigint = {{ version = "0.4", features = ["serde"] }}
+num-bigint = {{ version = "0.5", features = ["serde"] }}
 num-bigint-dig = {{ version = "0.8", features = ["serde"] }}
 ruint = {{ version = "1", features = ["serde"] }}
 serde = "1"

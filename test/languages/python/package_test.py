@@ -284,6 +284,23 @@ def test_coroutines_get_their_own_proofs_and_report_in_their_tasks():
     assert asyncio.run(main()) == [x * x + 3 for x in range(20)]
 
 
+def test_waiting_coroutines_keep_their_inputs_and_time_outs_and_take_no_threads():
+    async def main():
+        endless, circuit, inputs, waiting = zkp_network.Circuit(*COUNT), zkp_network.Circuit(*PRODUCT), {"y": 1}, []
+        running = asyncio.gather(*(endless.full_prove_async(ENDLESS) for _ in range(4 + os.cpu_count())))
+        for inputs["x"] in range(60):
+            waiting.append(asyncio.create_task(circuit.full_prove_async(inputs)))
+            await asyncio.sleep(0)
+        with pytest.raises(TimeoutError):
+            await circuit.full_prove_async(inputs, timeout=0.01)
+        assert len(os.listdir("/proc/self/task")) < 50 + 3 * os.cpu_count()
+        running.cancel()
+        await asyncio.gather(running, return_exceptions=True)
+        return [int((await task).public_signals[0]) for task in waiting]
+
+    assert asyncio.run(main()) == [x * x + 3 for x in range(60)]
+
+
 def test_a_cancelled_coroutine_has_stopped_its_proof():
     async def main():
         started = asyncio.Event()
@@ -299,10 +316,10 @@ def test_a_cancelled_coroutine_has_stopped_its_proof():
     asyncio.run(main())
 
 
-def test_proves_where_no_thread_can_start():
+def test_proves_during_an_exit_that_starts_no_threads():
     script = """if True:
-        import _thread, sys, zkp_network
+        import _thread, atexit, sys, zkp_network
         def refuse(*_): raise RuntimeError("can't create new thread at interpreter shutdown")
         _thread.start_new_thread = refuse
-        print(*zkp_network.full_prove({"x": 5, "y": 7}, *sys.argv[1:]).public_signals, "ssl" in sys.modules)"""
+        atexit.register(lambda: print(*zkp_network.full_prove({"x": 5, "y": 7}, *sys.argv[1:]).public_signals, "ssl" in sys.modules))"""
     assert run(sys.executable, "-c", script, *PRODUCT) == "178 False\n"

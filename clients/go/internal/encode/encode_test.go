@@ -27,6 +27,12 @@ func TestEncodesGoValues(t *testing.T) {
 type doubled [1]uint64
 
 func (d *doubled) BigInt(to *big.Int) *big.Int { return to.SetUint64(d[0] / 2) }
+func (*doubled) Mul()                          {}
+
+// limbs is the list in which a circuit takes a large number.
+type limbs [2]uint64
+
+func (limbs) ToBig() *big.Int { return new(big.Int) }
 
 type unknownField [4]uint64
 
@@ -38,7 +44,7 @@ func TestCorrectsNumbersWhereverTheyAre(t *testing.T) {
 		embedded
 		List   [][]doubled `json:"b,omitempty"`
 		Others map[string]any
-		Limbs  [2]uint64
+		Limbs  limbs
 	}
 	values := inputs{embedded{doubled{2}}, [][]doubled{{{4}, {6}}}, map[string]any{"c": &doubled{8}, "d": *big.NewInt(-5)}, [2]uint64{6, 1 << 63}}
 	for _, each := range []any{values, &values} {

@@ -85,21 +85,19 @@ func (found *corrections) search(value reflect.Value, path []string) error {
 	}
 	pointer := reflect.PointerTo(value.Type())
 	if number := numberIn(value); number != nil && len(path) > 0 {
-		if value.CanAddr() {
-			value = value.Addr()
-		}
-		written, _ := json.Marshal(value.Interface()) // It has been encoded before.
-		if string(bytes.Trim(written, `"`)) != number.String() {
+		if written := jsonOf(value); string(bytes.Trim(written, `"`)) != number.String() {
 			*found = append(*found, correction{slices.Clone(path), written, number})
 		}
 		return nil
 	}
 	switch {
+	case encodesItself(pointer) && onlyWraps(value):
+		return found.search(value.Field(0), path)
 	case encodesItself(value.Type()) || (encodesItself(pointer) && value.CanAddr()):
 		return nil
 	case encodesItself(pointer):
 		return refusal(path, fmt.Sprintf("encoding/json needs a pointer to a %s", value.Type()))
-	case hasLimbs(value.Type()) && multiplies(pointer):
+	case isNumber(value.Type()):
 		return refusal(path, fmt.Sprintf("encoding/json writes the limbs of a %s; use a *big.Int", value.Type()))
 	}
 	return found.searchParts(value, path)
@@ -120,7 +118,11 @@ func (found *corrections) searchParts(value reflect.Value, path []string) (err e
 		}
 	case reflect.Map:
 		for entry := value.MapRange(); err == nil && entry.Next(); {
-			err = found.search(entry.Value(), append(path, fmt.Sprint(entry.Key())))
+			name := entry.Key().String()
+			if entry.Key().Kind() != reflect.String {
+				name = fmt.Sprint(entry.Key())
+			}
+			err = found.search(entry.Value(), append(path, name))
 		}
 	case reflect.Struct:
 		for i := 0; i < value.NumField() && err == nil; i++ {
@@ -137,9 +139,24 @@ func (found *corrections) searchParts(value reflect.Value, path []string) (err e
 	return err
 }
 
+// jsonOf returns what encoding/json has written for a part of the inputs.
+func jsonOf(value reflect.Value) []byte {
+	if value.CanAddr() {
+		value = value.Addr()
+	}
+	written, _ := json.Marshal(value.Interface())
+	return written
+}
+
+// onlyWraps reports whether a struct is written as the value that it embeds.
+func onlyWraps(value reflect.Value) bool {
+	return value.Kind() == reflect.Struct && value.NumField() > 0 && value.Type().Field(0).Anonymous &&
+		value.CanInterface() && value.Field(0).CanInterface() && bytes.Equal(jsonOf(value), jsonOf(value.Field(0)))
+}
+
 // numberIn returns the value of a big integer or of a field element, and nil for anything else.
 func numberIn(value reflect.Value) *big.Int {
-	if !value.CanInterface() || !hasLimbs(value.Type()) {
+	if !value.CanInterface() || !isNumber(value.Type()) {
 		return nil
 	}
 	pointer := reflect.New(value.Type())
@@ -157,18 +174,15 @@ func numberIn(value reflect.Value) *big.Int {
 	return nil
 }
 
-// hasLimbs reports whether a type could be one number: an array of words, or a struct that shows no field.
-func hasLimbs(t reflect.Type) bool {
-	if t.Kind() == reflect.Array {
-		return t.Elem().Kind() == reflect.Uint64 || t.Elem().Kind() == reflect.Uint32
+// isNumber reports whether a type can multiply, and is an array of words or a struct that shows no field.
+func isNumber(t reflect.Type) bool {
+	isWords := t.Kind() == reflect.Array && (t.Elem().Kind() == reflect.Uint64 || t.Elem().Kind() == reflect.Uint32)
+	if !isWords && (t.Kind() != reflect.Struct || slices.ContainsFunc(reflect.VisibleFields(t), reflect.StructField.IsExported)) {
+		return false
 	}
-	return t.Kind() == reflect.Struct && !slices.ContainsFunc(reflect.VisibleFields(t), reflect.StructField.IsExported)
-}
-
-// The names are constants, because the linker would otherwise keep each method of the whole program.
-func multiplies(t reflect.Type) bool {
-	_, hasShortName := t.MethodByName("Mul")
-	_, hasLongName := t.MethodByName("Multiply")
+	// The names are constants, because the linker would otherwise keep each method of the whole program.
+	_, hasShortName := reflect.PointerTo(t).MethodByName("Mul")
+	_, hasLongName := reflect.PointerTo(t).MethodByName("Multiply")
 	return hasShortName || hasLongName
 }
 

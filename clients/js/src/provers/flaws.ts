@@ -69,5 +69,6 @@ export async function flawsOfVerificationKey(given: Untyped): Promise<string[] |
   ofVerificationKeys.delete(key);
   ofVerificationKeys.set(key, flaws);
   if (ofVerificationKeys.size > MAX_REMEMBERED_KEYS) ofVerificationKeys.delete(ofVerificationKeys.keys().next().value!);
+  if (!(await flaws)) ofVerificationKeys.delete(key); // The cause may pass.
   return (await flaws)?.map(({ text }) => text);
 }

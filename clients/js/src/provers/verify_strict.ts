@@ -2,7 +2,7 @@
 import { BN254, curveNamed } from "../base/curves.js";
 import { blamed, unknownCurve, ZkpError } from "../base/errors.js";
 import type { Logger, Untyped } from "../base/types.js";
-import { flawsOfVerificationKey, warnOfUnjudgedKey } from "./flaws.js";
+import { flawsOfVerificationKey } from "./flaws.js";
 import { isValid, pointsOf, withDecimals } from "./verify.js";
 
 export interface StrictOptions {
@@ -57,7 +57,7 @@ export async function verifyStrict(
     return false;
   }
   const valid = points !== undefined && (await isValid(key.protocol, key, signals, points));
-  if (valid && !flaws) warnOfUnjudgedKey(logger);
+  if (valid && !flaws) throw new ZkpError("no_prover", "neither the addon nor WebAssembly could check whether the key is safe");
   if (!valid) logger?.error?.("Invalid proof");
   return valid;
 }

@@ -10,7 +10,6 @@ from ._forks import PerProcess
 if TYPE_CHECKING:
     import requests
 
-_FIRST_PROCESS = os.getpid()
 _OWNER = "_zkp_network_process"  # This attribute of a user's session names the process that has opened its connections.
 
 
@@ -18,6 +17,12 @@ def _new_session() -> requests.Session:
     import requests
 
     return requests.Session()
+
+
+def _close_connections(session: requests.Session) -> None:
+    """Session.close() of a subclass may end more, such as a cache."""
+    for adapter in list(session.adapters.values()):
+        adapter.close()
 
 
 def is_untrusted(error: BaseException | None) -> bool:
@@ -44,13 +49,13 @@ class Connections:
 
     def close(self) -> None:
         """Later requests open new connections."""
-        self._session().close()
+        _close_connections(self._session())
 
     def _session(self) -> requests.Session:
         if self._given is None:
             return self._own.get()
-        if getattr(self._given, _OWNER, _FIRST_PROCESS) != os.getpid():
-            self._given.close()  # This sends nothing, so the parent's copies of the sockets go on working.
+        if getattr(self._given, _OWNER, None) != os.getpid():
+            _close_connections(self._given)  # This sends nothing, so the parent's copies of the sockets go on working.
             setattr(self._given, _OWNER, os.getpid())
         return self._given
 

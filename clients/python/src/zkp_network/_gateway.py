@@ -11,9 +11,10 @@ from concurrent.futures import Future, wait
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
+from . import _exit
 from ._connections import Connections, is_untrusted
 from ._errors import ZkpError, make_error
-from ._stop import POLL_SECONDS, Stop
+from ._stop import Stop
 
 if TYPE_CHECKING:
     import requests
@@ -23,6 +24,7 @@ _MAX_PAUSE_SECONDS = 60
 _PASSING_STATUSES = (408, 429, 502, 503, 504)
 _ANSWER_SECONDS = 90
 _CLEANUP_SECONDS = 2  # A cancelled call waits this long to learn the id of its task, and as long to cancel the task.
+_POLL_SECONDS = 0.05
 _PROBLEM_PREFIX = "urn:zkp:problem:"
 
 
@@ -125,9 +127,11 @@ class Gateway:
         try:
             try:
                 threading.Thread(target=send, name="zkp-network", daemon=True).start()
-            except RuntimeError:  # Python starts no thread during its exit.
+            except RuntimeError:
+                if not _exit.is_under_way():
+                    raise
                 send()
-            while not wait([outcome], POLL_SECONDS).done:
+            while not wait([outcome], _POLL_SECONDS).done:
                 stop.check()
         except BaseException:
             if (method, path) == ("POST", "/proof") and wait([outcome], _CLEANUP_SECONDS).done and not outcome.exception():

@@ -7,21 +7,16 @@ import json
 import os
 import threading
 import warnings
-from typing import Any, Callable, TypeVar
+from typing import Any
 
-from ._coroutines import in_thread
+from ._coroutines import PROVERS, in_thread
 from ._errors import ZkpError, ZkpWarning, make_error
-from ._forks import PerProcess
 from ._jobs import run_job
 from ._library import Handle, bytes_of, call
-from ._stop import POLL_SECONDS, Stop
+from ._stop import Stop
 from ._values import File, Inputs, Progress, Result, encode_inputs, path_of, read
 
-T = TypeVar("T")
-
 _KEPT_CIRCUITS = 4
-# Nothing else limits how many coroutines a server starts, and each running proof needs memory.
-_turns = PerProcess(lambda: threading.Semaphore(max(4, len(os.sched_getaffinity(0)))))
 
 
 def _load(kind: str, file: File, subject: str, job: Handle) -> Handle:
@@ -32,16 +27,6 @@ def _load(kind: str, file: File, subject: str, job: Handle) -> Handle:
     if b"\0" in path:
         raise ValueError("embedded null byte")
     return call(f"{kind}_open", path, job, outputs=(kind,))[0]
-
-
-def _in_turn(work: Callable[..., T], *arguments: object, on_progress: Progress | None, cancel: threading.Event, timeout: float | None) -> T:
-    stop = Stop(cancel, timeout)
-    while not _turns.get().acquire(timeout=POLL_SECONDS):
-        stop.check()
-    try:
-        return work(*arguments, on_progress=on_progress, cancel=cancel, timeout=stop.seconds_left())
-    finally:
-        _turns.get().release()
 
 
 def _result_of(name: str, *arguments: object) -> Result:
@@ -101,41 +86,43 @@ class Circuit:
 
     async def full_prove_async(self, inputs: Inputs, *, on_progress: Progress | None = None, timeout: float | None = None) -> Result:
         """Is full_prove() as a coroutine."""
-        return await in_thread(_in_turn, self.full_prove, inputs, on_progress=on_progress, timeout=timeout)
+        return await in_thread(PROVERS, self.full_prove, inputs, on_progress=on_progress, timeout=timeout)
 
     async def prove_async(self, witness: File, *, on_progress: Progress | None = None, timeout: float | None = None) -> Result:
         """Is prove() as a coroutine."""
-        return await in_thread(_in_turn, self.prove, witness, on_progress=on_progress, timeout=timeout)
+        return await in_thread(PROVERS, self.prove, witness, on_progress=on_progress, timeout=timeout)
 
     async def calculate_witness_async(self, inputs: Inputs, *, on_progress: Progress | None = None, timeout: float | None = None) -> bytes:
         """Is calculate_witness() as a coroutine."""
-        return await in_thread(_in_turn, self.calculate_witness, inputs, on_progress=on_progress, timeout=timeout)
+        return await in_thread(PROVERS, self.calculate_witness, inputs, on_progress=on_progress, timeout=timeout)
 
     def verification_key(self) -> dict[str, Any]:
         """Returns the content of snarkjs' verification_key.json."""
         key: dict[str, Any] = json.loads(bytes_of(call("key_export_verification_key", self._key, outputs=("buffer",))[0]))
         return key
 
-    def __reduce__(self) -> tuple[object, ...]:
+    def __getstate__(self) -> dict[str, Any]:
         """Another process loads the files again, once for all of its tasks."""
         if None in self._paths:
             raise TypeError("only a Circuit that was loaded from paths can be pickled; load this one in each process, or before a fork")
-        return _reopen, (self._program and self._paths[0], self._paths[-1], self._threads, self.verification_key())
+        return {**vars(self), "_program": self._program and self._paths[0], "_key": self.verification_key()}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        zkey = state["_paths"][-1]
+        loaded = _circuit_of(state["_program"], zkey, state["_threads"])
+        if loaded.verification_key() != state["_key"]:
+            raise make_error("invalid_argument", f"{zkey}: the file has changed since the pickled Circuit loaded it", "mismatch", "zkey")
+        vars(self).update(state, _program=loaded._program, _key=loaded._key)
 
     def __copy__(self) -> Circuit:
-        return self
+        copy = object.__new__(type(self))
+        vars(copy).update(vars(self))
+        return copy
 
     def _require_program(self) -> Handle:
         if self._program is None:
             raise make_error("invalid_argument", "the circuit was loaded without its .wasm", "missing_file", "wasm")
         return self._program
-
-
-def _reopen(wasm: str | None, zkey: str, threads: int, verification_key: dict[str, Any]) -> Circuit:
-    circuit = _circuit_of(wasm, zkey, threads)
-    if circuit.verification_key() != verification_key:
-        raise make_error("invalid_argument", f"{zkey}: the file has changed since the pickled Circuit loaded it", "mismatch", "zkey")
-    return circuit
 
 
 def _circuit_of(wasm: File | None, zkey: File, threads: int = 0) -> Circuit:
@@ -188,9 +175,9 @@ async def full_prove_async(
     inputs: Inputs, wasm: File, zkey: File, *, on_progress: Progress | None = None, timeout: float | None = None
 ) -> Result:
     """Is full_prove() as a coroutine."""
-    return await in_thread(_in_turn, full_prove, inputs, wasm, zkey, on_progress=on_progress, timeout=timeout)
+    return await in_thread(PROVERS, full_prove, inputs, wasm, zkey, on_progress=on_progress, timeout=timeout)
 
 
 async def prove_async(zkey: File, witness: File, *, on_progress: Progress | None = None, timeout: float | None = None) -> Result:
     """Is prove() as a coroutine."""
-    return await in_thread(_in_turn, prove, zkey, witness, on_progress=on_progress, timeout=timeout)
+    return await in_thread(PROVERS, prove, zkey, witness, on_progress=on_progress, timeout=timeout)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import json
 import os
 import re
@@ -11,7 +12,7 @@ import warnings
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ._coroutines import in_thread
+from ._coroutines import CALLERS, in_thread
 from ._errors import ZkpError, ZkpWarning, make_error
 from ._gateway import Gateway
 from ._stop import Stop
@@ -94,7 +95,7 @@ class Client:
         timeout: float | None = None,
     ) -> str:
         """Registers a circuit, and returns its version, such as "vote@1". The same files get the same version again."""
-        path, stop = _circuit_path(name), self._stop(cancel, timeout)
+        path, stop = _circuit_path(name), Stop(cancel, self._seconds(timeout))
 
         def put(ids: dict[str, str]) -> dict[str, Any]:
             form = {f"{kind}_upload": (None, upload) for kind, upload in ids.items()}
@@ -118,7 +119,7 @@ class Client:
         timeout: float | None = None,
     ) -> NetworkResult:
         """Proves a circuit, such as "vote" or "vote@2", from its inputs."""
-        stop = self._stop(cancel, timeout)
+        stop = Stop(cancel, self._seconds(timeout))
         head = json.dumps({"circuit_type": circuit, **_options(priority, deadline_s)})
         body = f'{head[:-1]}, "inputs": {_json_text(inputs)}}}'.encode()
         task = self._gateway.call("POST", "/proof", "task_id", stop, data=body, headers=_headers(idempotency_key))
@@ -137,7 +138,7 @@ class Client:
         timeout: float | None = None,
     ) -> NetworkResult:
         """Proves a circuit from an uncompressed .wtns, which is sent in parts."""
-        stop, headers = self._stop(cancel, timeout), _headers(idempotency_key)
+        stop, headers = Stop(cancel, self._seconds(timeout)), _headers(idempotency_key)
 
         def submit(ids: dict[str, str]) -> dict[str, Any]:
             request = {"circuit_type": circuit, "upload_id": ids["witness"], **_options(priority, deadline_s)}
@@ -148,13 +149,15 @@ class Client:
 
     def verification_key(self, circuit: str, *, cancel: threading.Event | None = None, timeout: float | None = None) -> dict[str, Any]:
         """Returns the verification key of a circuit, such as the one that a result names."""
-        return self._gateway.call("GET", f"{_circuit_path(circuit)}/verification_key.json", "protocol", self._stop(cancel, timeout))
+        return self._gateway.call(
+            "GET", f"{_circuit_path(circuit)}/verification_key.json", "protocol", Stop(cancel, self._seconds(timeout))
+        )
 
     async def register_async(
         self, name: str, wasm: File, zkey: File, *, on_progress: Progress | None = None, timeout: float | None = None
     ) -> str:
         """Is register() as a coroutine."""
-        return await in_thread(self.register, name, wasm, zkey, on_progress=on_progress, timeout=timeout)
+        return await in_thread(CALLERS, self.register, name, wasm, zkey, on_progress=on_progress, timeout=self._seconds(timeout))
 
     async def full_prove_async(
         self,
@@ -168,8 +171,8 @@ class Client:
         timeout: float | None = None,
     ) -> NetworkResult:
         """Is full_prove() as a coroutine. Cancelling it cancels the task."""
-        options = {"idempotency_key": idempotency_key, "priority": priority, "deadline_s": deadline_s, "timeout": timeout}
-        return await in_thread(self.full_prove, circuit, inputs, on_progress=on_progress, **options)
+        call = functools.partial(self.full_prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s)
+        return await in_thread(CALLERS, call, circuit, inputs, on_progress=on_progress, timeout=self._seconds(timeout))
 
     async def prove_async(
         self,
@@ -183,15 +186,19 @@ class Client:
         timeout: float | None = None,
     ) -> NetworkResult:
         """Is prove() as a coroutine. Cancelling it cancels the task."""
-        options = {"idempotency_key": idempotency_key, "priority": priority, "deadline_s": deadline_s, "timeout": timeout}
-        return await in_thread(self.prove, circuit, witness, on_progress=on_progress, **options)
+        call = functools.partial(self.prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s)
+        return await in_thread(CALLERS, call, circuit, witness, on_progress=on_progress, timeout=self._seconds(timeout))
 
     async def verification_key_async(self, circuit: str, *, timeout: float | None = None) -> dict[str, Any]:
         """Is verification_key() as a coroutine."""
-        return await in_thread(lambda cancel, **_: self.verification_key(circuit, cancel=cancel, timeout=timeout), on_progress=None)
 
-    def _stop(self, cancel: threading.Event | None, timeout: float | None) -> Stop:
-        return Stop(cancel, self._timeout if timeout is None else timeout)
+        def call(cancel: threading.Event, timeout: float, **_: object) -> dict[str, Any]:
+            return self.verification_key(circuit, cancel=cancel, timeout=timeout)
+
+        return await in_thread(CALLERS, call, on_progress=None, timeout=self._seconds(timeout))
+
+    def _seconds(self, timeout: float | None) -> float | None:
+        return self._timeout if timeout is None else timeout
 
     def _wait(self, task: dict[str, Any], on_progress: Progress | None, stop: Stop) -> NetworkResult:
         path, wait = f"/proof/{task['task_id']}", "500ms" if on_progress else "30s"

@@ -7,9 +7,13 @@ import threading
 import time
 
 from . import _threads
-from ._errors import make_error
+from ._errors import ZkpError, make_error
 
 POLL_SECONDS = 0.02
+
+
+def timed_out() -> ZkpError:
+    return make_error("timeout", "the call has reached its time-out")
 
 
 class Stop:
@@ -31,7 +35,7 @@ class Stop:
         if self._is_cancelled():
             raise make_error("cancelled", "the call was cancelled")
         if self.seconds_left() <= 0:
-            raise make_error("timeout", "the call has reached its time-out")
+            raise timed_out()
 
     def sleep(self, seconds: float) -> None:
         end = time.monotonic() + seconds

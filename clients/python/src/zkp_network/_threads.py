@@ -8,8 +8,10 @@ import time
 from _queue import SimpleQueue  # gevent replaces the class of this name in the module `queue`.
 from typing import Any, Callable
 
+from . import _exit
 from ._forks import PerProcess
 
+_MAX_IDLE_THREADS = 16
 # Each idle thread waits at one of these queues. Threads are used again, because a short proof takes a tenth longer in a new one.
 _idle: PerProcess[list[SimpleQueue[Callable[[], None]]]] = PerProcess(list)
 
@@ -37,12 +39,16 @@ def sleep(seconds: float) -> None:
     (scheduler_of_greenlets() or time).sleep(seconds)
 
 
+def new_lock() -> Any:
+    return _unpatched("allocate_lock")()
+
+
 class Signal:
     """An event that one real thread sets once. Other greenlets run while one waits for it."""
 
     def __init__(self) -> None:
         self.is_set = False
-        self._made_at, self._lock = time.monotonic(), _unpatched("allocate_lock")()
+        self._made_at, self._lock = time.monotonic(), new_lock()
         self._lock.acquire()
 
     def set(self) -> None:
@@ -62,7 +68,7 @@ class Signal:
 
 
 def start(task: Callable[[], None]) -> None:
-    """Runs a task, which must not raise, at once in a daemon thread. If Python starts none, as during its exit, the caller runs it."""
+    """Runs a task, which must not raise, at once in a daemon thread. If Python starts none during its exit, the caller runs it."""
     try:
         tasks = _idle.get().pop()
     except IndexError:
@@ -70,6 +76,8 @@ def start(task: Callable[[], None]) -> None:
         try:
             _unpatched("start_new_thread")(_serve, (tasks,))
         except RuntimeError:
+            if not _exit.is_under_way():
+                raise
             task()
             return
     tasks.put(task)
@@ -78,4 +86,6 @@ def start(task: Callable[[], None]) -> None:
 def _serve(tasks: SimpleQueue[Callable[[], None]]) -> None:
     while True:
         tasks.get()()
+        if len(_idle.get()) >= _MAX_IDLE_THREADS:
+            return
         _idle.get().append(tasks)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import itertools
 import json
 import numbers
 import operator
@@ -24,7 +25,7 @@ Progress = Callable[[str, float], object]
 
 _MAX_EXACT_FLOAT = 2**53
 _MAX_DEPTH = 64  # The library reads fewer levels.
-_MAX_DOCUMENT_BYTES = 256 << 20  # A verification key of this size has over a million public signals.
+_MAX_DOCUMENT_MIB = 256  # A verification key of this size has over a million public signals.
 
 
 @dataclass(frozen=True)
@@ -48,12 +49,14 @@ def path_of(file: str | os.PathLike[str], subject: str) -> str:
     return path
 
 
-def read(file: File, subject: str, max_bytes: int = -1) -> bytes:
+def read(file: File, subject: str, max_mib: int | None = None) -> bytes:
     if not isinstance(file, (str, os.PathLike)):
         return file if isinstance(file, bytes) else memoryview(file).tobytes()
     try:
         with open(path_of(file, subject), "rb") as opened:
-            return opened.read(max_bytes)
+            if max_mib is None:
+                return opened.read()
+            return b"".join(itertools.islice(iter(lambda: opened.read(1 << 20), b""), max_mib))
     except OSError as error:
         raise unreadable(error, subject) from error
 
@@ -73,9 +76,9 @@ def encode_document(value: object, subject: str, *, opens_files: bool = True) ->
     if isinstance(value, str) and (not opens_files or (_looks_like_json(value, "{[") and not os.path.exists(value))):
         return value.encode(errors="replace")
     if isinstance(value, (bytes, bytearray, memoryview)) or (opens_files and isinstance(value, (str, os.PathLike))):
-        content = read(value, subject, _MAX_DOCUMENT_BYTES + 1)
-        if len(content) > _MAX_DOCUMENT_BYTES:
-            raise malformed(subject, f"want at most {_MAX_DOCUMENT_BYTES >> 20} MiB")
+        content = read(value, subject, _MAX_DOCUMENT_MIB + 1)
+        if len(content) > _MAX_DOCUMENT_MIB << 20:
+            raise malformed(subject, f"want at most {_MAX_DOCUMENT_MIB} MiB")
         return content
     try:
         return json.dumps(value, default=lambda other: dict(other) if isinstance(other, Mapping) else _plain(other, subject)).encode()
@@ -110,6 +113,12 @@ def _integer_of(value: Any) -> int | None:
 
 def _plain(value: Any, place: str, depth: int = 0) -> Any:
     """Converts a value to what JSON holds without losing digits. Anything like an integer or a list counts."""
+    if hasattr(value, "columns") and hasattr(value, "to_numpy"):  # A table of pandas would iterate over the names of its columns.
+        if any(isinstance(name, str) for name in value.columns):
+            raise wrong_input(f"{place}: a {type(value).__name__} could mean buses or numbers; use to_dict('records') or to_numpy()")
+        value = value.to_numpy()
+    if hasattr(value, "dtype") and getattr(value.dtype, "kind", "f") != "f":  # NumPy's own floats may be short.
+        value = value.tolist()
     if isinstance(value, (str, bool)):
         return value
     # Integers come before lists, because one can iterate over the bits of some, such as an IntFlag or gmpy2's xmpz.
@@ -117,10 +126,6 @@ def _plain(value: Any, place: str, depth: int = 0) -> Any:
         return str(number) if number >= _MAX_EXACT_FLOAT else number
     if depth > _MAX_DEPTH:
         raise wrong_input(f"{place}: the lists are nested too deeply, or contain themselves")
-    if hasattr(value, "to_numpy"):  # A table of pandas would iterate over the names of its columns.
-        value = value.to_numpy()
-    if hasattr(value, "dtype") and getattr(value.dtype, "kind", "f") != "f":  # NumPy's own floats may be short.
-        return _plain(value.tolist(), place, depth + 1)
     if isinstance(value, Mapping):
         return {str(name): _plain(member, f"{place}/{name}", depth + 1) for name, member in value.items()}
     if isinstance(value, (bytes, bytearray, memoryview)):

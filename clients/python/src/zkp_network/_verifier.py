@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import functools
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -21,8 +20,8 @@ class Verifier:
     """
 
     def __init__(self, key: Mapping[str, Any] | File, *, strict: bool = False, allow_unsafe_key: bool = False) -> None:
-        self._key, self._strict, self._allow_unsafe_key = encode_document(key, "verification_key"), strict, allow_unsafe_key
-        (self._verifier,) = call("verifier_from_memory", self._key, len(self._key), outputs=("verifier",))
+        self._key, self._strict = encode_document(key, "verification_key"), strict
+        self._load()
         try:
             call("verifier_check_safety", self._verifier)
         except ZkpError as flaw:
@@ -43,8 +42,15 @@ class Verifier:
             return False
         return True
 
-    def __reduce__(self) -> tuple[object, ...]:
-        return functools.partial(Verifier, strict=self._strict, allow_unsafe_key=self._allow_unsafe_key), (self._key,)
+    def __getstate__(self) -> dict[str, Any]:
+        return {**vars(self), "_verifier": None}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        vars(self).update(state)
+        self._load()
+
+    def _load(self) -> None:
+        (self._verifier,) = call("verifier_from_memory", self._key, len(self._key), outputs=("verifier",))
 
 
 def _strings_of(signals: object) -> list[str]:

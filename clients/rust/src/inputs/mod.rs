@@ -15,7 +15,7 @@ use crate::{Error, Reason, Result};
 
 /// The inputs of a circuit. `Debug` does not show them.
 #[derive(Clone)]
-pub struct Inputs(Vec<u8>);
+pub struct Inputs(pub(crate) Vec<u8>);
 
 impl Inputs {
     /// Takes a struct or a map with a member for each signal. A large number is a string, an integer
@@ -53,13 +53,11 @@ impl Inputs {
 
     /// Takes the content of an `input.json`. It is read when it is used.
     pub fn from_json(content: impl Into<Vec<u8>>) -> Self {
-        Self(content.into())
-    }
-
-    #[cfg_attr(not(any(feature = "local", feature = "network-no-provider")), allow(dead_code))]
-    pub(crate) fn content(&self) -> Result<&[u8]> {
-        numbers::check_no_limbs(&self.0).map_err(wrong_input)?;
-        Ok(&self.0)
+        let content = content.into();
+        if let Err(doubt) = numbers::check_no_limbs(&content) {
+            log::warn!("inputs: {doubt}");
+        }
+        Self(content)
     }
 }
 

@@ -32,9 +32,18 @@ fn path_of(mut name: &str) -> &str {
         name = name.trim_start_matches('&').trim_start_matches("mut ").trim_start_matches("'_, ");
         match name.split_once('<') {
             Some((outer, inner))
-                if ["::Box", "::Arc", "::Rc", "::Cow", "::Zeroizing"]
-                    .iter()
-                    .any(|end| outer.ends_with(end)) =>
+                if [
+                    "::Box",
+                    "::Arc",
+                    "::Rc",
+                    "::Cow",
+                    "::RefCell",
+                    "::Mutex",
+                    "::RwLock",
+                    "::Zeroizing",
+                ]
+                .iter()
+                .any(|end| outer.ends_with(end)) =>
             {
                 name = inner;
             }
@@ -61,6 +70,10 @@ pub fn convert<T: Serialize + ?Sized>(value: &T) -> Result<Option<Text>, String>
         name if REFUSED_CRATES.contains(&name) => Err(refusal()),
         _ => Ok(None),
     }
+}
+
+pub fn is_string<T: ?Sized>() -> bool {
+    [std::any::type_name::<String>(), "str"].contains(&path_of(std::any::type_name::<T>()))
 }
 
 pub fn check_display(type_name: &str) -> Result<(), String> {
@@ -100,7 +113,7 @@ impl Serialize for Text {
 }
 
 // After `json!`, or inside a transparent wrapper, the type of a number is unknown. The two checks below
-// refuse what would then pass for other values. Everything else gives a circuit the wrong number of
+// refuse what would then pass for other values. Other such numbers give a circuit the wrong number of
 // values, or letters, and so an error.
 
 /// Refuses a small number of 32 bytes in little-endian hexadecimal digits, none of which is a letter.

@@ -29,6 +29,7 @@ impl<T: Serialize + ?Sized> Serialize for Exact<'_, &T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match numbers::convert(self.inner).map_err(|problem| self.refuse(problem))? {
             Some(number) => number.serialize(serializer),
+            None if numbers::is_string::<T>() => self.inner.serialize(serializer),
             None => self.inner.serialize(self.wrap(serializer)),
         }
     }

@@ -49,9 +49,9 @@ fn numbers_that_have_lost_their_types_are_refused() {
     let v = [0, (1u64 << 32) + 5].map(BigUint::from);
     for limbs in [json!({"v": v}), json!({"bus": [{"v": [[&v[0]], [&v[1]]]}]})] {
         assert!(text_of(&limbs).contains(r#""v" look like the limbs of num-bigint"#));
-        assert!(Inputs::from_json(format!("{limbs:#}")).content().is_err());
     }
-    assert!(text_of([format!("{:0<64}", "05")]).contains("crypto-bigint"));
+    assert!(text_of(json!(format!("{:0<64}", "05"))).contains("crypto-bigint"));
+    assert!(text_of([format!("{:0<64}", 1)]).starts_with("[\"1000"));
     for plain in [
         json!({"a": [], "b": [1, 2]}),
         json!({"a": [["1", "2"], []]}),

@@ -85,7 +85,7 @@ impl Client {
         options: Options<'_>,
     ) -> Result<Completed> {
         let key = idempotency_key(options)?;
-        let json = json_of(inputs.content()?)?;
+        let json = json_of(&inputs.0)?;
         let (task, cleanup) = self.submit(circuit, Secret::Inputs(&json), &key, options).await?;
         self.wait(task, cleanup, options.progress).await
     }

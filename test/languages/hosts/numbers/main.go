@@ -22,7 +22,7 @@ func main() {
 	}
 	const n uint64 = 1<<64 - 1<<32 // In the field of Goldilocks, this is -1.
 	a, b, c, d, e := new(big.Int).SetUint64(n), fr.NewElement(n), goldilocks.NewElement(n), uint256.NewInt(n), ff.NewElementFromUint64(n)
-	for _, number := range []any{a, *a, b, &b, fr.Vector{b}, c, &c, d, *d, e, &e} {
+	for _, number := range []any{a, *a, b, &b, fr.Vector{b}, c, &c, &struct{ goldilocks.Element }{c}, d, *d, e, &e} {
 		result, err := circuit.FullProve(context.Background(), map[string]any{"x": 1, "y": number})
 		if err != nil || result.PublicSignals[0] != fmt.Sprint(n+3) {
 			fmt.Printf("%T: %v %v\n", number, result, err)

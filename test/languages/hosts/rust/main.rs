@@ -16,6 +16,7 @@ async fn main() -> Result<()> {
             .is_err_and(|error| error.message.contains("install_default"))
     );
     // This installs ring, and panics if any crate has enabled a second provider.
+    #[allow(deprecated)]
     let _ = rustls::ClientConfig::builder();
     let client = Client::new(Config::default())?;
 
