@@ -39,6 +39,7 @@ type unknownField [4]uint64
 func (unknownField) Mul() {}
 
 func TestCorrectsNumbersWhereverTheyAre(t *testing.T) {
+	type amount big.Int
 	type embedded struct{ A doubled }
 	type inputs struct {
 		embedded
@@ -46,10 +47,10 @@ func TestCorrectsNumbersWhereverTheyAre(t *testing.T) {
 		Others map[string]any
 		Limbs  limbs
 	}
-	values := inputs{embedded{doubled{2}}, [][]doubled{{{4}, {6}}}, map[string]any{"c": &doubled{8}, "d": *big.NewInt(-5)}, [2]uint64{6, 1 << 63}}
+	values := inputs{embedded{doubled{2}}, [][]doubled{{{4}, {6}}}, map[string]any{"c": &doubled{8}, "d": *big.NewInt(-5), "e": (*amount)(big.NewInt(9))}, [2]uint64{6, 1 << 63}}
 	for _, each := range []any{values, &values} {
 		text, err := Inputs(each)
-		if want := `{"A":1,"Limbs":[6,"9223372036854775808"],"Others":{"c":4,"d":-5},"b":[[2,3]]}`; err != nil || string(text) != want {
+		if want := `{"A":1,"Limbs":[6,"9223372036854775808"],"Others":{"c":4,"d":-5,"e":9},"b":[[2,3]]}`; err != nil || string(text) != want {
 			t.Errorf("got %s and %v", text, err)
 		}
 	}

@@ -156,6 +156,10 @@ func onlyWraps(value reflect.Value) bool {
 
 // numberIn returns the value of a big integer or of a field element, and nil for anything else.
 func numberIn(value reflect.Value) *big.Int {
+	bigInt := reflect.TypeFor[big.Int]()
+	if value.CanInterface() && value.Type().ConvertibleTo(bigInt) && !encodesItself(reflect.PointerTo(value.Type())) {
+		value = value.Convert(bigInt)
+	}
 	if !value.CanInterface() || !isNumber(value.Type()) {
 		return nil
 	}

@@ -5,7 +5,8 @@ use serde::{Serialize, Serializer};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
-const ADVICE: &str = "give it as a decimal string";
+const ADVICE: &str = "give it as a string with 0x before its hexadecimal digits, the highest first; \
+                      to_string() may leave out the 0x";
 
 /// The numbers of these crates serialize as limbs, as bytes, or as hexadecimal digits without `0x`.
 const REFUSED_CRATES: [&str; 15] = [
@@ -73,7 +74,8 @@ pub fn convert<T: Serialize + ?Sized>(value: &T) -> Result<Option<Text>, String>
 }
 
 pub fn is_string<T: ?Sized>() -> bool {
-    [std::any::type_name::<String>(), "str"].contains(&path_of(std::any::type_name::<T>()))
+    [std::any::type_name::<String>(), std::any::type_name::<Text>(), "str"]
+        .contains(&path_of(std::any::type_name::<T>()))
 }
 
 pub fn check_display(type_name: &str) -> Result<(), String> {
@@ -107,7 +109,7 @@ impl Serialize for Text {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self.0.starts_with('-').then(|| serde_json::from_str::<&RawValue>(&self.0)) {
             Some(Ok(number)) => number.serialize(serializer),
-            _ => serializer.collect_str(&self.0),
+            _ => serializer.serialize_str(&self.0),
         }
     }
 }
@@ -116,20 +118,22 @@ impl Serialize for Text {
 // refuse what would then pass for other values. Other such numbers give a circuit the wrong number of
 // values, or letters, and so an error.
 
-/// Refuses a small number of 32 bytes in little-endian hexadecimal digits, none of which is a letter.
+/// Refuses whole words in hexadecimal digits, none of which is a letter, unless they are a plausible
+/// decimal number.
 pub fn check_no_bytes(text: &str) -> Result<(), String> {
-    let significant = text.trim_end_matches('0');
-    if text.len() == 64
-        && (1..=48).contains(&significant.len())
-        && text.bytes().all(|byte| byte.is_ascii_digit())
-    {
-        return Err("a string of 64 digits that ends with many zeros looks like the bytes of a number of crypto-bigint \
-                    or halo2curves; give the number after 0x, with its highest digit first".into());
+    const ZERO_WORD: &str = "0000000000000000";
+    let is_words = text.len().is_multiple_of(ZERO_WORD.len())
+        && text.bytes().all(|byte| byte.is_ascii_digit());
+    let is_padded = text.starts_with('0') || (text.len() >= 64 && text.ends_with(ZERO_WORD));
+    if is_words && is_padded && text.bytes().any(|byte| byte != b'0') {
+        return Err(format!(
+            "a string looks like the bytes of a number of crypto-bigint or halo2curves; {ADVICE}"
+        ));
     }
     Ok(())
 }
 
-/// Refuses lists of limbs in which a zero, which has no limb, makes up for a number that has several.
+/// Refuses lists of limbs with a zero, which has no limb, so that the other values would move up.
 pub fn check_no_limbs(json: &[u8]) -> Result<(), String> {
     fn count_limbs(value: &Value, counts: &mut Vec<usize>) {
         let is_limb = |part: &Value| part.as_u64().is_some_and(|limb| limb <= u32::MAX.into());
@@ -147,7 +151,7 @@ pub fn check_no_limbs(json: &[u8]) -> Result<(), String> {
         let mut counts = Vec::new();
         count_limbs(value, &mut counts);
         match value {
-            _ if counts.contains(&0) && counts.iter().any(|&count| count > 1) => Err(format!(
+            _ if counts.contains(&0) && counts.iter().any(|&count| count > 0) => Err(format!(
                 "the lists in {name:?} look like the limbs of num-bigint; give its integers to Inputs::new without json!, \
                  or else leave out the empty lists"
             )),

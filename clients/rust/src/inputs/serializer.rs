@@ -1,7 +1,6 @@
 //! Stands between a value and serde_json, where it sees the type of each part of the value.
 
 use std::cell::Cell;
-use std::fmt::Display;
 
 use serde::ser::{self, Serialize, Serializer};
 
@@ -117,10 +116,6 @@ impl<'a, S: Serializer> Serializer for Exact<'a, S> {
     fn serialize_str(self, text: &str) -> Result<S::Ok, S::Error> {
         numbers::check_no_bytes(text).map_err(|problem| self.refuse(problem))?;
         self.inner.serialize_str(text)
-    }
-
-    fn collect_str<T: Display + ?Sized>(self, value: &T) -> Result<S::Ok, S::Error> {
-        self.inner.collect_str(value)
     }
 }
 

@@ -51,6 +51,8 @@ fn numbers_that_have_lost_their_types_are_refused() {
         assert!(text_of(&limbs).contains(r#""v" look like the limbs of num-bigint"#));
     }
     assert!(text_of(json!(format!("{:0<64}", "05"))).contains("crypto-bigint"));
+    assert!(text_of(format_args!("{:0<96}", 1)).contains("crypto-bigint"));
+    assert!(text_of(json!(format!("{:032x}", 16))).contains("crypto-bigint"));
     assert!(text_of([format!("{:0<64}", 1)]).starts_with("[\"1000"));
     for plain in [
         json!({"a": [], "b": [1, 2]}),
