@@ -280,10 +280,10 @@ test("equal calls at the same time have tasks of their own", async () => {
   let end;
   const bothSubmitted = new Promise((resolve) => (end = resolve));
   let submitted = 0;
-  const client = await start(async ({ method }) => {
+  const client = await start(async ({ method, url }) => {
     if (method === "POST") return { status: 202, body: task("pending", { task_id: `t${++submitted}` }) };
     await bothSubmitted;
-    return { body: completed };
+    return { body: { ...completed, task_id: /t\d+/.exec(url)[0] } };
   });
   const first = client.prove("vote", { a: 1 });
   await requests(2);
