@@ -9,7 +9,7 @@ info:
 
     Every response has an X-Request-Id. It is the one of the request if that consists of 1 to 64 characters
     [A-Za-z0-9._-], otherwise a new one. Every error is an RFC 9457 problem document. Each GET also supports HEAD.
-    Any request may have an Idempotency-Key. Its response repeats that header, so that a client can recognize its own answer.
+    Any request may have an Idempotency-Key. Its response repeats that header, so that a client knows its own answer.
 
     Calls need an API key, unless the server runs without them (`zkp dev` on one machine, or --no-api-keys). Tasks,
     circuits and idempotency keys belong to the project of the key. Those of other projects do not exist for it.
@@ -233,8 +233,8 @@ paths:
         - name: Idempotency-Key
           in: header
           description: >-
-            A repeated request with the same key and values returns the same task, whatever the order of the members and the
-            spelling of the numbers. The same key with other values is an error (409).
+            A repeated request with the same key and values returns the same task, whatever the order of the members
+            and the spelling of the numbers. The same key with other values is an error (409).
             Each visitor with a token has keys of his own.
           schema: {type: string, minLength: 1, maxLength: 255, pattern: "^[!-~]+$"}
           example: order-4711
@@ -1698,7 +1698,8 @@ components:
           default: false
           description: >-
             Set it for proofs from strangers. Each public signal must then be a string of decimal digits without leading
-            zeros (otherwise 422), so that a nullifier has only one text. Without it, "33", "033" and "0x21" are the same signal.
+            zeros (otherwise 422), so that a nullifier has only one text.
+            Without it, "33", "033" and "0x21" are the same signal.
         circuit_type:
           description: >-
             The name of a registered circuit, or the field `circuit` of a task. For a built-in circuit, the sizes are
