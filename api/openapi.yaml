@@ -580,7 +580,8 @@ paths:
       summary: Verify a proof with a key of the network
       description: >-
         Uses the key of the circuit in the response. The name of a registered circuit refers to its current version. To
-        verify a proof of another version, use its full name (vote@1).
+        verify a proof of another version, use its full name (vote@1). That also works after the version is deleted. A
+        revoked version gets 409.
       requestBody:
         required: true
         content:
@@ -667,8 +668,8 @@ paths:
         - name: unsafe_powers
           in: query
           description: >-
-            The key's powers of tau have no contribution with a secret, which the key does not show. A new version is
-            then labelled development at best
+            The key's powers of tau have no contribution with a secret, which the key does not show. All versions of
+            the project with this key are then labelled development at best
           schema: {type: boolean, default: false}
       requestBody:
         required: true
@@ -732,8 +733,9 @@ paths:
       summary: Delete a version (vote@2), or all versions of a registered circuit (vote)
       description: >-
         Frees the project's quota at once, and deletes the files that no other circuit has. Finished tasks keep their
-        proofs, and /api/v1/keys/{digest} their verification keys and verifiers. POST /api/v1/verify no longer accepts
-        proofs of a deleted version. Its number is never used again: the same files get a new one.
+        proofs, and /api/v1/keys/{digest} their verification keys and verifiers. POST /api/v1/verify still accepts
+        proofs of a deleted version, by its number or its key's digest, until it is revoked. Its number is never used
+        again: the same files get a new one.
 
         409, and nothing is deleted: unfinished tasks need a version (`detail` has their number); or the version is the
         current one, and others would remain; or the circuit is built in. 400: the request has a query.
@@ -749,6 +751,33 @@ paths:
                 properties:
                   deleted: {type: array, minItems: 1, items: {type: string}, examples: [[vote@1, vote@2]]}
                   freed_bytes: {type: integer, minimum: 0, description: Of the project's quota}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+  /api/v1/circuits/{type}/revocation:
+    parameters:
+      - $ref: "#/components/parameters/Type"
+    put:
+      operationId: revokeCircuit
+      security: [{apiKey: [register]}]
+      summary: Revoke the key of a version (vote@2), also of a deleted one
+      description: >-
+        Applies to all versions of the project that have the same verification key, and cancels their unfinished tasks.
+        Later requests for tasks, verifications, registrations of the key, its verification key or its verifier get 409
+        with the reason unsafe_key. Contracts and other verifiers that already have the key still accept its proofs.
+
+        409: the name has no version, or the circuit is built in. 400: the request has a query or a body.
+      responses:
+        "200": {$ref: "#/components/responses/Revocation"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: undoRevocation
+      security: [{apiKey: [admin]}]
+      summary: Undo a revocation. Cancelled tasks stay cancelled
+      responses:
+        "200": {$ref: "#/components/responses/Revocation"}
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "409": {$ref: "#/components/responses/Problem"}
@@ -864,6 +893,7 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/VerificationKey"}
         "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
   /api/v1/keys/{digest}/verifier.sol:
     parameters:
       - $ref: "#/components/parameters/Digest"
@@ -874,6 +904,7 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Verifier"}
         "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
   /api/v1/statistics:
     get:
       operationId: getStatistics
@@ -1380,6 +1411,19 @@ components:
       description: SHA-256 of the .zkey.
       schema: {$ref: "#/components/schemas/Digest"}
   responses:
+    Revocation:
+      description: The state of the key
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [revoked, key_digest, circuits, cancelled_tasks]
+            additionalProperties: false
+            properties:
+              revoked: {type: boolean}
+              key_digest: {$ref: "#/components/schemas/Digest"}
+              circuits: {type: array, items: {type: string}, description: The versions that have this key}
+              cancelled_tasks: {type: integer, minimum: 0}
     Problem:
       description: The error
       content:
@@ -1778,10 +1822,11 @@ components:
           type: boolean
           description: Only for registered circuits. Whether the name without a version refers to this one
         status:
-          enum: [trial, available, rejected]
+          enum: [trial, available, rejected, revoked]
           description: >-
             Only for registered circuits. trial: no proof with its key has been verified yet. available: a proof has
-            been verified. rejected: no proof has been verified, and a task failed after three or more attempts
+            been verified. rejected: no proof has been verified, and a task failed after three or more attempts.
+            revoked: the network neither proves nor verifies with its key
         versions:
           description: Only for registered circuits. At most the latest 100, oldest first.
           type: array
@@ -1831,7 +1876,7 @@ components:
             verified against powers of tau that the operator trusts.
             contributed: the same, but only the file itself shows that there were contributors.
             For plonk and fflonk, the ceremony is that of the powers of tau.
-            development: whoever made the key. If its only contribution is a beacon, that is whoever has the key.
+            development: whoever made the key. With only a beacon, or unsafe powers of tau, everybody.
             insecure: everybody.
             ceremony: verified or contributed, only from a gateway with `--compatibility 1`
         key_warnings:

@@ -41,7 +41,7 @@ const keyFacts = (circuit) =>
     ],
     ["Not checked", circuit.not_checked],
     ["Problem", circuit.failure],
-    ["Files", circuit.verification_key && keyLinks(circuit)],
+    ["Files", circuit.verification_key && circuit.status !== "revoked" && keyLinks(circuit)],
   ]);
 
 function useButton(circuit, refresh) {
@@ -93,7 +93,7 @@ function versionView(version, shown, context) {
       version.circuit === shown
         ? h("strong", {}, version.circuit)
         : h("a", { href: link("circuits", version.circuit) }, version.circuit),
-      version.current ? badge("active", "current") : badge(version.status),
+      version.current && version.status !== "revoked" ? badge("active", "current") : badge(version.status),
       mayChange && version.status === "available" && useButton(version, context.refresh),
       mayChange && deleteButton(version.circuit, "Delete", link("circuits", version.circuit_type), context),
     ]),

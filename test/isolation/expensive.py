@@ -67,6 +67,7 @@ def circuits(digest):
         *(Request(f"GET /api/v1/circuits/{{type}}/{{sizes}}/{file}", "1,024 values", f"circuits/test/1024/{file}") for file in exports),
         *(Request(f"GET /api/v1/keys/{{digest}}/{file}", "1,024 values", f"keys/{digest}/{file}") for file in exports),
         Request("PUT /api/v1/circuits/{type}/current", "", "circuits/vote/current", plain({"version": 1})),
+        *(Request(f"{method} /api/v1/circuits/{{type}}/revocation", "", "circuits/vote@1/revocation") for method in ("PUT", "DELETE")),
         Request("DELETE /api/v1/circuits/{type}", "one after another", "circuits/copy-{n}"),
     ]
 

@@ -64,6 +64,7 @@ CREATE INDEX circuits_by_files ON circuits (project, circuit_type, key_digest, p
 CREATE INDEX circuits_by_key ON circuits (key_digest) WHERE ready;
 CREATE INDEX circuits_by_name ON circuits (project, circuit_type COLLATE "C", version);
 CREATE INDEX circuits_by_type ON circuits (project, circuit_type, id);
+CREATE INDEX circuits_by_verifier ON circuits ("right"(verification_key_json, 100), project);
 CREATE INDEX circuits_wanted ON circuits (id) WHERE NOT ready AND failure = '';
 CREATE UNIQUE INDEX circuits_by_version ON circuits (project, circuit_type, version);
 CREATE TRIGGER count_changed_files AFTER UPDATE OF references_digest ON circuits FOR EACH ROW WHEN (new.version IS NOT NULL)
@@ -84,6 +85,7 @@ CREATE TABLE deleted_circuits (id text NOT NULL, project text NOT NULL, circuit_
   deleted_at timestamptz NOT NULL, setup_kind text NOT NULL DEFAULT 'contributed', PRIMARY KEY (id), UNIQUE (project,
   circuit_type, version));
 CREATE INDEX deleted_by_key ON deleted_circuits (key_digest);
+CREATE INDEX deleted_by_verifier ON deleted_circuits ("right"(verification_key_json, 100), project);
 
 CREATE TABLE leadership (only_row boolean NOT NULL DEFAULT true, term bigint NOT NULL, PRIMARY KEY (only_row),
   CHECK (only_row));
@@ -108,6 +110,9 @@ CREATE INDEX queued_in_order ON queued_tasks (project, proof_system, memory_byte
   id);
 
 CREATE TABLE release_2_terms (term bigint NOT NULL, PRIMARY KEY (term));
+
+CREATE TABLE revoked_keys (project text NOT NULL, key_digest text NOT NULL, verification_key_json text NOT NULL,
+  revoked_at timestamptz NOT NULL, PRIMARY KEY (project, key_digest));
 
 CREATE TABLE schema_version (only_row boolean NOT NULL DEFAULT true, version bigint NOT NULL, digest text NOT NULL DEFAULT '',
   PRIMARY KEY (only_row), CHECK (only_row));
@@ -269,6 +274,16 @@ CREATE FUNCTION bucket_owner() RETURNS text LANGUAGE sql AS $$
                                     extract(epoch FROM note_restore())))
   FROM database_identity
 $$;
+
+CREATE FUNCTION cancel_some(ids uuid[], now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET enable_seqscan=off AS $$
+DECLARE
+  one uuid;
+BEGIN
+  PERFORM FROM tasks t WHERE t.id = ids[1] FOR UPDATE;
+  FOREACH one IN ARRAY ARRAY(SELECT t.id FROM tasks t WHERE t.id = ANY (ids) FOR UPDATE SKIP LOCKED) LOOP
+    RETURN QUERY SELECT one FROM cancel_task(one, now) c WHERE c.applied;
+  END LOOP;
+END $$;
 
 CREATE FUNCTION cancel_task(cancelled_id uuid, now timestamptz) RETURNS TABLE(applied boolean,
   task tasks) LANGUAGE plpgsql AS $$
@@ -681,6 +696,13 @@ CREATE FUNCTION is_same_request(request_digest text, values_digest text,
   SELECT request_digest = split_part(digests, ' ', 1) OR (values_digest <> '' AND values_digest = split_part(digests, ' ', 2))
 $$;
 
+CREATE FUNCTION is_withdrawn(circuit text) RETURNS boolean LANGUAGE plpgsql STABLE SET enable_seqscan=off AS $$
+BEGIN
+  RETURN EXISTS (SELECT FROM deleted_circuits d WHERE d.id = circuit)
+      OR EXISTS (SELECT FROM circuits c WHERE c.id = circuit AND EXISTS (
+           SELECT FROM revocations_of(c.project, c.key_digest, c.verification_key_json)));
+END $$;
+
 CREATE FUNCTION keep_upload_of_task() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM FROM tasks t WHERE t.id = OLD.id AND t.finished_at IS NULL;
@@ -711,6 +733,18 @@ BEGIN
   END IF;
   UPDATE tasks SET losses = losses + 1 WHERE id = lost_id;
   RETURN true;
+END $$;
+
+CREATE FUNCTION lower_label(of_project text, digest text, verifier text, label text, now timestamptz, author text,
+  change text) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+  ids text[];
+BEGIN
+  PERFORM pg_advisory_xact_lock(7201, 4);
+  ids := ARRAY(SELECT v.id FROM versions_with_key(of_project, digest, verifier) v WHERE v.setup_kind NOT IN ('insecure', label));
+  UPDATE circuits c SET setup_kind = label WHERE c.id = ANY (ids);
+  UPDATE deleted_circuits d SET setup_kind = label WHERE d.id = ANY (ids);
+  INSERT INTO audit_log (at, author, project, change) SELECT now, author, of_project, change WHERE cardinality(ids) > 0;
 END $$;
 
 CREATE FUNCTION note_end() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -950,7 +984,8 @@ BEGIN
   END IF;
   SELECT min(c.version) INTO chosen FROM circuits c
   WHERE c.project = of_project AND c.circuit_type = name AND c.failure = '' AND c.setup_kind <> 'insecure'
-    AND (failed.id IS NULL OR c.setup_kind <> 'development' OR failed.setup_kind = 'development');
+    AND (failed.id IS NULL OR c.setup_kind <> 'development' OR failed.setup_kind = 'development')
+    AND NOT EXISTS (SELECT FROM revocations_of(c.project, c.key_digest, c.verification_key_json));
   IF chosen IS NULL THEN
     RETURN;
   END IF;
@@ -961,6 +996,11 @@ BEGIN
          format('changed the current version of %1$s from %1$s@%2$s to %1$s@%3$s', name, failed.version, chosen)
   WHERE failed.id IS NOT NULL;
 END $$;
+
+CREATE FUNCTION revocations_of(of_project text, digest text, verifier text) RETURNS SETOF text LANGUAGE sql STABLE AS $$
+  SELECT r.key_digest FROM revoked_keys r
+  WHERE r.project = of_project AND (r.key_digest = digest OR r.verification_key_json = verifier) OFFSET 0
+$$;
 
 CREATE FUNCTION runnable_heads(most bigint, now timestamptz, systems text[], memories bigint[]) RETURNS TABLE(task tasks,
   has_key boolean, key_digest text, memory_bytes bigint, weight bigint, most_slots bigint, proof_system text,
@@ -1074,6 +1114,21 @@ BEGIN
   INSERT INTO audit_log (at, author, project, change) VALUES (now, author, of_project, change);
 END $$;
 
+CREATE FUNCTION set_revoked(of_project text, digest text, verifier text, is_revoked boolean, now timestamptz, author text,
+  change text) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM pg_advisory_xact_lock(7205, hashtext(of_project));
+  IF is_revoked THEN
+    INSERT INTO revoked_keys VALUES (of_project, digest, verifier, now) ON CONFLICT DO NOTHING;
+  ELSE
+    DELETE FROM revoked_keys r WHERE r.project = of_project AND r.key_digest IN (SELECT revocations_of(of_project, digest, verifier));
+  END IF;
+  IF FOUND THEN
+    INSERT INTO audit_log (at, author, project, change) VALUES (now, author, of_project, change);
+    PERFORM pg_advisory_xact_lock(7201, 3) WHERE is_revoked;
+  END IF;
+END $$;
+
 CREATE FUNCTION start_all(acting_term bigint, ids uuid[], of_attempts bigint[],
   now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
   plan_cache_mode=force_generic_plan AS $$
@@ -1119,7 +1174,7 @@ BEGIN
   PERFORM pg_advisory_xact_lock(7205, hashtext(of_project));
   pending := total_count('pending');
   of_own := pending_of(of_project);
-  deleted := ARRAY(SELECT d.id FROM deleted_circuits d WHERE d.id IN (SELECT DISTINCT b.circuit_id FROM unnest(batch) b));
+  deleted := ARRAY(SELECT d.id FROM (SELECT DISTINCT b.circuit_id FROM unnest(batch) b OFFSET 0) d (id) WHERE is_withdrawn(d.id));
   room := greatest(0, least(greatest(most_pending - pending, ceil(most_pending / 10.0)::bigint - of_own),
                             nullif(most_of_project, 0) - of_own, most_new));
   IF more_bytes > 0 THEN
@@ -1178,9 +1233,10 @@ BEGIN
     PERFORM FROM uploads u WHERE u.id = new_id FOR KEY SHARE;
     outcome := CASE WHEN NOT FOUND THEN 'upload_lost' END;
   END IF;
-  is_ready := EXISTS (SELECT FROM circuits c WHERE c.id = new_circuit AND c.ready);
-  IF NOT is_ready THEN
-    outcome := coalesce((SELECT 'deleted' FROM deleted_circuits d WHERE d.id = new_circuit), outcome);
+  is_ready := EXISTS (SELECT FROM circuits c WHERE c.id = new_circuit AND c.ready AND NOT EXISTS (
+    SELECT FROM revocations_of(c.project, c.key_digest, c.verification_key_json)));
+  IF NOT is_ready AND is_withdrawn(new_circuit) THEN
+    outcome := 'deleted';
   END IF;
   outcome := CASE WHEN outcome IS NOT NULL THEN outcome
                   WHEN pending >= most_pending AND 10 * pending_of(new_project) >= most_pending THEN 'full'
@@ -1278,10 +1334,30 @@ BEGIN
   SELECT (SELECT t FROM tasks t WHERE t.id = i.task_id), i.expected_signals FROM task_inputs i WHERE i.task_id = ANY (ids);
 END $$;
 
+CREATE FUNCTION unfinished_with_key(of_project text, digest text, verifier text,
+  most bigint) RETURNS SETOF uuid LANGUAGE plpgsql STABLE SET enable_seqscan=off AS $$
+DECLARE
+  ids text[] := ARRAY(SELECT v.id FROM versions_with_key(of_project, digest, verifier) v);
+BEGIN
+  RETURN QUERY SELECT t.id FROM tasks t WHERE t.status IN ('assigned', 'running') AND t.circuit_id = ANY (ids)
+  UNION ALL SELECT t.id FROM tasks t WHERE t.status = 'pending' AND t.circuit_id = ANY (ids) LIMIT most;
+END $$;
+
 CREATE FUNCTION unwritten_count(wanted text) RETURNS bigint LANGUAGE plpgsql AS $$
 BEGIN
   RETURN coalesce(nullif(current_setting('zkp.count_' || wanted, true), ''), '0')::bigint;
 END $$;
+
+CREATE FUNCTION versions_with_key(of_project text, digest text, verifier text) RETURNS TABLE(id text, circuit_type text,
+  version bigint, setup_kind text) LANGUAGE sql STABLE AS $$
+  SELECT c.id, c.circuit_type, c.version, c.setup_kind FROM circuits c
+  WHERE c.ready AND c.project = of_project
+    AND (c.key_digest = digest OR right(c.verification_key_json, 100) = right(verifier, 100) AND c.verification_key_json = verifier)
+  UNION ALL
+  SELECT d.id, d.circuit_type, d.version, d.setup_kind FROM deleted_circuits d
+  WHERE d.project = of_project
+    AND (d.key_digest = digest OR right(d.verification_key_json, 100) = right(verifier, 100) AND d.verification_key_json = verifier)
+$$;
 
 CREATE FUNCTION want_circuit(wanted text, wanted_type text, now timestamptz) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN

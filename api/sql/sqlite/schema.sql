@@ -34,6 +34,7 @@ CREATE TABLE circuits (id TEXT PRIMARY KEY NOT NULL, project TEXT NOT NULL, circ
 CREATE INDEX circuits_by_files ON circuits (project, circuit_type, key_digest, program_digest);
 CREATE INDEX circuits_by_key ON circuits (key_digest) WHERE ready = 1;
 CREATE INDEX circuits_by_type ON circuits (project, circuit_type, id);
+CREATE INDEX circuits_by_verifier ON circuits (substr(verification_key_json, -100));
 CREATE UNIQUE INDEX circuits_by_version ON circuits (project, circuit_type, version);
 CREATE INDEX live_versions ON circuits (project) WHERE version IS NOT NULL AND deleted_at IS NULL;
 
@@ -44,6 +45,9 @@ CREATE TABLE project_files (project TEXT NOT NULL, digest TEXT NOT NULL, uses IN
 CREATE INDEX project_files_by_digest ON project_files (digest);
 
 CREATE TABLE queued_counts (project TEXT PRIMARY KEY NOT NULL, tasks INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+
+CREATE TABLE revoked_keys (project TEXT NOT NULL, key_digest TEXT NOT NULL, verification_key_json TEXT NOT NULL,
+  revoked_at INTEGER NOT NULL, PRIMARY KEY (project, key_digest)) STRICT;
 
 CREATE TABLE task_counts (status TEXT PRIMARY KEY NOT NULL, tasks INTEGER NOT NULL) STRICT, WITHOUT ROWID;
 
@@ -104,5 +108,6 @@ CREATE VIEW live_circuits AS SELECT * FROM circuits WHERE deleted_at IS NULL;
 CREATE VIEW next_versions AS SELECT c.project, c.circuit_type, min(c.version) AS version FROM live_circuits c LEFT JOIN
   circuit_names n USING (project, circuit_type) LEFT JOIN circuits failed ON failed.project = n.project AND failed.circuit_type
   = n.circuit_type AND failed.version = n.version WHERE c.version IS NOT NULL AND c.failure = '' AND c.setup_kind <> 'insecure'
-  AND (n.version IS NULL OR failed.failure <> '' AND (c.setup_kind <> 'development' OR failed.setup_kind = 'development')) GROUP
-  BY c.project, c.circuit_type;
+  AND (n.version IS NULL OR failed.failure <> '' AND (c.setup_kind <> 'development' OR failed.setup_kind = 'development')) AND
+  NOT EXISTS (SELECT 1 FROM revoked_keys r WHERE r.project = c.project AND (r.key_digest = c.key_digest OR
+  r.verification_key_json = c.verification_key_json)) GROUP BY c.project, c.circuit_type;

@@ -57,6 +57,19 @@ std::string describe_deletion(const Json& deletion, std::size_t width) {
   return table.text(width);
 }
 
+std::string describe_revocation(const Json& revocation, std::size_t width) {
+  Table table;
+  const bool is_revoked = flag_at(revocation, "revoked");
+  table.add_value(is_revoked ? "Revoked" : "Not revoked", joined(list_at(revocation, "circuits")));
+  table.add_value("Key's SHA-256", text_at(revocation, "key_digest"));
+  if (is_revoked) {
+    table.add_value("Cancelled tasks", member_at(revocation, "cancelled_tasks").dump());
+    table.add_value("Notice",
+                    "Contracts and other verifiers with this key still accept its proofs.");
+  }
+  return table.text(width);
+}
+
 std::string describe_batch(const Json& batch, std::size_t width) {
   Table table({"INDEX", "TASK", "STATE", "CIRCUIT", "PROBLEM"});
   std::size_t index = 0;

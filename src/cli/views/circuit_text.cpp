@@ -73,7 +73,7 @@ std::string describe_circuit(const Json& circuit, std::size_t width) {
   if (!type.empty()) {
     const bool current = flag_at(circuit, "current");
     table.add_value("Name",
-                    fmt::format("`{}` refers to {}", type, current ? "it" : "another version"));
+                    fmt::format("`{}` {} to it", type, current ? "refers" : "does not refer"));
   }
   table.add_value("Versions", joined(list_at(circuit, "versions")));
   table.add_value("Proof system", text_at(circuit, "proof_system"));

@@ -14,6 +14,7 @@ std::string describe_batch(const Json& batch, std::size_t width);
 
 std::string describe_circuit(const Json& circuit, std::size_t width);
 std::string describe_circuits(const Json& list, std::size_t width);
+std::string describe_revocation(const Json& revocation, std::size_t width);
 std::string describe_deletion(const Json& deletion, std::size_t width);
 std::string describe_usage(const Json& page, std::size_t width);
 

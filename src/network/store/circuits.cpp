@@ -73,7 +73,8 @@ base::Error no_deleted_circuit(const std::string& id_or_digest) {
 }
 
 base::Error circuit_was_deleted(const CircuitId& id) {
-  return {base::ErrorCode::conflict, fmt::format("circuit {} was deleted", id.id_in_project())};
+  return {base::ErrorCode::conflict,
+          fmt::format("circuit {} was deleted or revoked", id.id_in_project())};
 }
 
 }  // namespace zkp::network::store

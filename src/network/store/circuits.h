@@ -8,6 +8,7 @@
 #include "network/store/aliases.h"
 #include "network/store/audit_log.h"
 #include "network/store/inventory.h"
+#include "network/store/key_standing.h"
 #include "statement/input_signal.h"
 #include "statement/proof_systems.h"
 
@@ -46,6 +47,7 @@ struct Circuit {
   // The digest of a registered circuit's file of references (statement/references.h), or empty.
   // Unlike the other files, it can change, and is no part of the version's identity.
   std::string references_digest = {};
+  bool is_revoked = false;  // The project has revoked this version's key.
 };
 
 // Returns the digests of the circuit's files.
@@ -115,7 +117,7 @@ class CircuitStore {
   // set_current() changes the current version.
   virtual base::Result<Circuit> current_circuit(const CircuitName& name) = 0;
   // Finds a deleted version of the project by CircuitId::to_string() or by the digest of its key.
-  // The result has only the id, that digest, the verification key and the kind of setup.
+  // The result has only the id, that digest, the verification key, its label and is_revoked.
   virtual base::Result<Circuit> deleted_circuit(const ProjectId& project,
                                                 const std::string& id_or_digest) = 0;
 
@@ -163,6 +165,15 @@ class CircuitStore {
   // remain, and their open uploads end. Fails with not_found if a version does not exist, and with
   // `conflict` if unfinished tasks need one, or if the current version would go while others stay.
   virtual base::Status delete_circuits(const Deletion& deletion) = 0;
+
+  virtual base::Result<KeyStanding> standing_of(const ProjectKey& key) = 0;
+  // Gives the label to each version with this key that has a better one.
+  virtual base::Status lower_label(const LabelChange& change) = 0;
+  // Revokes a key, so that submissions for it fail, or undoes that. Returns the versions that have
+  // the key, sorted by name and number.
+  virtual base::Result<std::vector<CircuitId>> set_revoked(const Revocation& revocation) = 0;
+  // Cancels the unfinished tasks of all versions with this key, and returns their number.
+  virtual base::Result<std::size_t> cancel_tasks_with(const ProjectKey& key, base::Time now) = 0;
 
   // Counts the expected size of a built-in circuit's key against the project's storage limit,
   // unless the circuit exists or was counted before. Fails if BuiltInCharge::check() does.

@@ -63,6 +63,7 @@ base::Result<Circuit> parse_circuit(const Row& row) {
   circuit.proof_system = row.text(14);
   circuit.wire_count = row.unsigned_number(15);
   circuit.references_digest = row.text(16);
+  circuit.is_revoked = row.flag(17);
   return circuit;
 }
 
@@ -130,7 +131,23 @@ base::Result<Circuit> read_deleted_circuit(const Row& row) {
   Circuit circuit{.id = {}, .key_digest = row.text(1), .verification_key_json = row.text(2)};
   ZKP_TRY(circuit.id, CircuitId::parse(row.text(0)));
   ZKP_TRY(circuit.setup_kind, statement::parse_setup_kind(row.text(3)));
+  circuit.is_revoked = row.flag(4);
   return circuit;
+}
+
+base::Result<CircuitId> read_circuit_id(const Row& row) { return CircuitId::parse(row.text(0)); }
+
+base::Result<KeyStanding> standing_from(const std::vector<std::string>& labels) {
+  KeyStanding standing;
+  for (const std::string& label : labels) {
+    if (label == "revoked") {
+      standing.is_revoked = true;
+      continue;
+    }
+    ZKP_TRY(const SetupKind kind, statement::parse_setup_kind(label));
+    standing.worst_label = std::min(standing.worst_label, kind);
+  }
+  return standing;
 }
 
 Holding read_holding(const Row& row) {

@@ -190,6 +190,37 @@ TEST_F(CircuitNameTest, OnlyProvenVersionsBecomeCurrent) {
   }
 }
 
+TEST_F(CircuitNameTest, ARevokedKeyNeitherProvesNorVerifiesUnderAnyName) {
+  const auto revocation = [&](const char* method, const std::string& name) {
+    return client().request(method, "/api/v1/circuits/" + name + "/revocation", "", {});
+  };
+  add(proved_addition(), SetupKind::contributed);
+  add(proved_square(), SetupKind::contributed);
+  EXPECT_EQ(prove("vote@1"), "vote@1");
+  EXPECT_EQ(prove("vote@2"), "vote@2");
+  submit(R"({"circuit_type": "vote", "inputs": {"a": "1"}})");
+  for (const char* name : {"vote", "addition"}) EXPECT_EQ(revocation("PUT", name).status, 409U);
+  EXPECT_EQ(revocation("PUT", "vote@3").status, 404U);
+  EXPECT_EQ(revocation("PUT", "vote@1").json()["cancelled_tasks"], 1);
+  const json revoked = show("vote");
+  EXPECT_EQ(revoked["status"], "revoked");
+  for (const std::string& name :
+       std::vector<std::string>{"vote", "vote@1", revoked["key_digest"]}) {
+    EXPECT_EQ(verify(name, proved_addition().proof)["reason"], "unsafe_key") << name;
+    const json task{{"circuit_type", name}, {"inputs", {{"a", "1"}}}};
+    EXPECT_EQ(client().post("/api/v1/proof", task.dump()).status, 409U);
+    EXPECT_EQ(client().get("/api/v1/circuits/" + name + "/verifier.sol").status, 409U);
+  }
+  for (const char* link : {"verifier", "verification_key"})
+    EXPECT_EQ(client().get(revoked[link]).status, 409U);
+  EXPECT_EQ(use({{"version", 2}}).status, 200U);
+  EXPECT_EQ(use({{"version", 1}, {"force", true}}).status, 409U);
+  EXPECT_EQ(client().request("DELETE", "/api/v1/circuits/vote@1", "", {}).status, 200U);
+  EXPECT_EQ(verify("vote@1", proved_addition().proof)["status"], 409);
+  EXPECT_EQ(revocation("DELETE", "vote@1").json()["revoked"], false);
+  EXPECT_EQ(verify("vote@1", proved_addition().proof)["verified"], true);
+}
+
 TEST_F(CircuitNameTest, AMistypedNameGetsASuggestion) {
   add(proved_addition(), SetupKind::contributed);
   const auto complaint = [&](const std::string& name) {

@@ -15,6 +15,7 @@
 #include "services/gateway/circuits/current_version.h"
 #include "services/gateway/circuits/deletion_handler.h"
 #include "services/gateway/circuits/registration_handler.h"
+#include "services/gateway/circuits/revocation.h"
 #include "services/gateway/circuits/usage_handler.h"
 #include "services/gateway/cluster/cluster_handler.h"
 #include "services/gateway/cluster/statistics.h"
@@ -244,6 +245,12 @@ class HttpGateway final : public Gateway {
                  });
     add_blocking(router, Lane::heavy, "DELETE", "/api/v1/circuits/{type}",
                  [this](const Request& request) { return deletions_.remove(request); });
+    for (const char* method : {"PUT", "DELETE"}) {
+      add_blocking(router, Lane::heavy, method, "/api/v1/circuits/{type}/revocation",
+                   [this](const Request& request) {
+                     return change_revocation(request, directory_, deps_.store);
+                   });
+    }
     add_blocking(router, Lane::heavy, "GET", "/api/v1/usage",
                  [this](const Request& request) { return usage_.get(request); });
     add_blocking(router, Lane::heavy, "GET", "/api/v1/circuits", circuits(&CircuitHandler::list));

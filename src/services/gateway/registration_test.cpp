@@ -86,6 +86,45 @@ TEST_F(RegistrationTest, AProjectHasAStorageQuota) {
   EXPECT_NE(refused.body.find("may have"), std::string::npos) << refused.body;
 }
 
+TEST_F(RegistrationTest, NewEvidenceLowersTheLabelOfEachVersionWithTheKey) {
+  EXPECT_EQ(put("/api/v1/circuits/copy", files()).json()["setup"], "contributed");
+  EXPECT_EQ(put("/api/v1/circuits/product", files()).json()["setup"], "contributed");
+  json lowered = put("/api/v1/circuits/product?unsafe_powers=true", files()).json();
+  EXPECT_EQ(lowered["circuit"], "product@1");
+  EXPECT_EQ(lowered["setup"], "development");
+  EXPECT_EQ(lowered["key_warnings"].size(), 1U);
+  EXPECT_THAT(client().get("/api/v1/circuits/copy/verifier.sol").body,
+              testing::HasSubstr("// WARNING"));
+  for (const std::string name : {"product", "later"}) {
+    EXPECT_EQ(put("/api/v1/circuits/" + name, files()).json()["setup"], "development");
+  }
+}
+
+TEST_F(RegistrationTest, AKnownKeyIsJudgedAgainByTodaysRules) {
+  const std::string weak = test_file("testdata/product_0000.zkey");
+  const auto digest = [](const std::string& file) {
+    return base::digest_name(base::sha256(base::as_bytes(file)));
+  };
+  const network::store::Circuit known{.circuit_digest = digest(r1cs_),
+                                      .key_digest = digest(weak),
+                                      .program_digest = digest(wasm_),
+                                      .setup_kind = statement::SetupKind::contributed,
+                                      .wire_count = 5};
+  const auto id =
+      store_->circuits().register_circuit({statement::kDefaultProject, "product"}, known, {})->id;
+  EXPECT_EQ(put("/api/v1/circuits/product", files("zkey", weak)).status, 422U);
+  EXPECT_EQ(store_->circuits().find_circuit(id)->setup_kind, statement::SetupKind::insecure);
+}
+
+TEST_F(RegistrationTest, ARevokedKeyCannotBeRegisteredAgain) {
+  EXPECT_EQ(put("/api/v1/circuits/product", files()).status, 201U);
+  EXPECT_EQ(client().request("PUT", "/api/v1/circuits/product@1/revocation", "", {}).status, 200U);
+  EXPECT_EQ(client().request("DELETE", "/api/v1/circuits/product", "", {}).status, 200U);
+  EXPECT_EQ(put("/api/v1/circuits/other", files()).json()["reason"], "unsafe_key");
+  EXPECT_EQ(put("/api/v1/circuits/other", files("zkey", zkey_ + "\n")).json()["reason"],
+            "unsafe_key");
+}
+
 TEST_F(RegistrationTest, CompressedFilesAreTheSameCircuit) {
   std::vector<Part> parts = files();
   EXPECT_EQ(put("/api/v1/circuits/product", parts).status, 201U);
@@ -110,7 +149,9 @@ TEST_F(RegistrationTest, TheLimitsApplyToUnpackedContent) {
         client().request("POST", path, padded("{}"), {{"Content-Type", "application/json"}}).status,
         413U);
   }
-  EXPECT_EQ(post_parts({{"task", "{}"}, {"witness", padded("wtns")}}).status, 413U);
+  EXPECT_EQ(
+      post_parts({{"task", "{}"}, {"witness", padded(std::string("wtns\2\0\0\0", 8))}}).status,
+      413U);
 }
 
 TEST_F(RegistrationTest, SaysWhatAWrongFileIs) {

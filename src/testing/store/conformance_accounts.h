@@ -249,7 +249,7 @@ TEST_P(StoreConformance, UnfinishedTasksKeepTheirCircuitAndADeletedOneGetsNone) 
   EXPECT_THAT(late.error().message, HasSubstr("circuit vote@1 was deleted"));
   EXPECT_THAT(words_of(ok(store_->tasks().submit_all({{submission("default:vote@1"), submission()}},
                                                      kNoLimit))),
-              ElementsAre("circuit vote@1 was deleted", "new"));
+              ElementsAre("circuit vote@1 was deleted or revoked", "new"));
   EXPECT_EQ(ok(store_->tasks().counts()).pending, 2U);
 }
 

@@ -28,8 +28,10 @@ class RepeatedStore final : private StoreOwner, public FaultyStore {
   // These calls are not repeated, because the second result differs: `conflict`, `superseded`, or
   // only the remaining tasks. The test RandomCallsMatchTheTransitions repeats those for one task.
   inline static const std::set<std::string, std::less<>> kOnce = {
-      "submit", "cancel",       "claim",        "start",           "complete",   "release",
-      "fail",   "fail_overdue", "fail_circuit", "remove_finished", "submit_all", "delete_circuits"};
+      "submit",           "cancel",          "claim",      "start",
+      "complete",         "release",         "fail",       "fail_overdue",
+      "fail_circuit",     "remove_finished", "submit_all", "delete_circuits",
+      "cancel_tasks_with"};
 };
 
 inline Driver repeated(const Driver& driver) {

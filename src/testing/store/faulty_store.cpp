@@ -181,6 +181,18 @@ class FaultyStore::Circuits final : public CircuitStore {
   base::Status delete_circuits(const Deletion& deletion) override {
     return FORWARD(delete_circuits(deletion));
   }
+  base::Result<KeyStanding> standing_of(const ProjectKey& key) override {
+    return FORWARD(standing_of(key));
+  }
+  base::Status lower_label(const LabelChange& change) override {
+    return FORWARD(lower_label(change));
+  }
+  base::Result<std::vector<CircuitId>> set_revoked(const Revocation& revocation) override {
+    return FORWARD(set_revoked(revocation));
+  }
+  base::Result<std::size_t> cancel_tasks_with(const ProjectKey& key, base::Time now) override {
+    return FORWARD(cancel_tasks_with(key, now));
+  }
   base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
                                const BuiltInCharge& charge) override {
     return FORWARD(charge_built_in(project, shape, charge));

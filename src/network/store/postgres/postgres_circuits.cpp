@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "network/store/postgres/postgres_key_standing.h"
+
 namespace zkp::network::store::postgres {
 namespace {
 
@@ -18,7 +20,7 @@ constexpr Query kCurrentCircuit{"current_circuit",
                                 "WHERE m.project = $1 AND m.circuit_type = $2"};
 constexpr Query kDeletedCircuit{"deleted_circuit",
                                 "SELECT " ZKP_DELETED_CIRCUIT_COLUMNS
-                                " FROM deleted_circuits "
+                                " FROM deleted_circuits c "
                                 "WHERE (id = $1 OR key_digest = $1) AND (project = $2) IS TRUE "
                                 "ORDER BY circuit_type COLLATE \"C\", version LIMIT 1"};
 
@@ -246,6 +248,19 @@ class PostgresCircuits final : public CircuitStore {
     return deletion.check({.all_exist = outcome != "missing",
                            .leaves_no_current = outcome == "current",
                            .unfinished_tasks = rows.unsigned_number(0, 1)});
+  }
+
+  base::Result<KeyStanding> standing_of(const ProjectKey& key) override {
+    return read_standing(database_, key);
+  }
+  base::Status lower_label(const LabelChange& change) override {
+    return write_lower_label(database_, change);
+  }
+  base::Result<std::vector<CircuitId>> set_revoked(const Revocation& revocation) override {
+    return write_revocation(database_, revocation);
+  }
+  base::Result<std::size_t> cancel_tasks_with(const ProjectKey& key, base::Time now) override {
+    return cancel_unfinished(database_, key, now);
   }
 
   base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "network/store/sqlite/sqlite_accounts.h"
+#include "network/store/sqlite/sqlite_key_standing.h"
 #include "network/store/sqlite/transitions.h"
 
 namespace zkp::network::store::sqlite {
@@ -229,7 +230,7 @@ class SqliteCircuits final : public CircuitStore {
                                         const std::string& id_or_digest) override {
     constexpr const char* kSql =
         "SELECT " ZKP_DELETED_CIRCUIT_COLUMNS
-        " FROM circuits WHERE (id = ?1 OR key_digest = ?1 AND ready = 1) AND +project = ?2 "
+        " FROM circuits c WHERE (id = ?1 OR key_digest = ?1 AND ready = 1) AND +project = ?2 "
         "AND deleted_at IS NOT NULL ORDER BY circuit_type, version LIMIT 1";
     ZKP_TRY(auto found, database_.all<Circuit>(read_deleted_circuit, kSql, id_or_digest, project));
     if (found.empty()) return no_deleted_circuit(id_or_digest);
@@ -330,6 +331,19 @@ class SqliteCircuits final : public CircuitStore {
     });
   }
 
+  base::Result<KeyStanding> standing_of(const ProjectKey& key) override {
+    return read_standing(database_, key);
+  }
+  base::Status lower_label(const LabelChange& change) override {
+    return write_lower_label(database_, change);
+  }
+  base::Result<std::vector<CircuitId>> set_revoked(const Revocation& revocation) override {
+    return write_revocation(database_, revocation);
+  }
+  base::Result<std::size_t> cancel_tasks_with(const ProjectKey& key, base::Time now) override {
+    return cancel_unfinished(database_, key, now);
+  }
+
   base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
                                const BuiltInCharge& charge) override {
     return database_.write([&](Connection& c, Notifications&) -> base::Status {
@@ -399,8 +413,10 @@ std::unique_ptr<CircuitStore> make_circuits(Database& database) {
 
 base::Status check_not_deleted(Connection& connection, const CircuitId& id) {
   ZKP_TRY(const auto deleted,
-          connection.number("SELECT 1 FROM circuits WHERE id = ? AND deleted_at IS NOT NULL",
-                            id.to_string()));
+          connection.number(
+              "SELECT 1 FROM circuits c WHERE id = ? AND (deleted_at IS NOT NULL OR " ZKP_IS_REVOKED
+              ")",
+              id.to_string()));
   return deleted > 0 ? circuit_was_deleted(id) : base::Status();
 }
 

@@ -10,7 +10,7 @@ namespace zkp::network::store::sqlite {
 // REQUIRES: the database outlives the result.
 std::unique_ptr<CircuitStore> make_circuits(Database& database);
 
-// Fails with `conflict` if the circuit was deleted.
+// Fails with `conflict` if the circuit was deleted or revoked.
 base::Status check_not_deleted(Connection& connection, const CircuitId& id);
 // Marks a circuit as proven or as failed, if the task that has just ended shows either.
 base::Status rate_circuit(Connection& connection, const task::Task& task);

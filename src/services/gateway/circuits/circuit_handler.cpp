@@ -94,7 +94,9 @@ base::Result<Circuit> CircuitHandler::find_ready(const Request& request) {
     std::erase_if(circuits, [](const Circuit& circuit) { return !circuit.ready; });
     if (circuits.size() == 1) name = circuits.front().id.id_in_project();
   }
-  return directory_.find_ready(project_of(request), name);
+  ZKP_TRY(Circuit circuit, directory_.find_ready(project_of(request), name));
+  ZKP_CHECK(check_not_revoked(circuit));
+  return circuit;
 }
 
 CircuitHandler::Reply CircuitHandler::list(const Request& request) {
@@ -171,11 +173,13 @@ base::Result<Circuit> CircuitHandler::find_by_digest(const Request& request) {
 
 CircuitHandler::Reply CircuitHandler::verification_key_of_digest(const Request& request) {
   ZKP_TRY(auto circuit, find_by_digest(request));
+  ZKP_CHECK(check_not_revoked(circuit));
   return http::Response{.body = std::move(circuit.verification_key_json)};
 }
 
 CircuitHandler::Reply CircuitHandler::solidity_verifier_of_digest(const Request& request) {
   ZKP_TRY(const auto circuit, find_by_digest(request));
+  ZKP_CHECK(check_not_revoked(circuit));
   return solidity_of(circuit.verification_key_json, circuit.setup_kind);
 }
 

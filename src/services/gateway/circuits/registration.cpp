@@ -183,15 +183,18 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   Circuit circuit{.circuit_digest = upload.r1cs ? upload.r1cs->digest() : "",
                   .key_digest = upload.zkey->digest(),
                   .program_digest = upload.wasm->digest()};
-  // If the latest version has the same files, the check is skipped, unless that version is
-  // `insecure` or lacks its wire count, or the request has a .sym or an example. The check takes
-  // minutes for a large key, so this request may be the retry of a client that has timed out.
+  const auto label_still_fits = [&](statement::SetupKind label) {
+    if (label <= statement::SetupKind::development) return label != statement::SetupKind::insecure;
+    const auto flaws = deps_.checker.key_warnings(files.zkey.bytes());
+    return flaws.ok() && flaws->empty();
+  };
+  // The check takes minutes for a large key, so this request may be the retry of a client that has
+  // timed out. It is skipped if the latest version has the same files, and nothing is to be learnt.
   if (!upload.sym && !upload.example) {
     ZKP_TRY(const auto versions,
             deps_.store.circuits().circuits_of({upload.caller.project, upload.name}, 1));
     if (!versions.empty() && has_files_of(upload, versions.back()) &&
-        versions.back().setup_kind != statement::SetupKind::insecure &&
-        versions.back().wire_count > 0) {
+        label_still_fits(versions.back().setup_kind) && versions.back().wire_count > 0) {
       auto known = deps_.store.circuits().find_circuit(versions.back().id);
       if (known.ok() && !upload.references.empty()) {
         ZKP_TRY(const auto signals, deps_.checker.inputs_of(files.wasm.bytes()));
@@ -203,29 +206,63 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   ZKP_TRY(auto key, deps_.checker.check_key(
                         files.to_check(upload),
                         {.stop = stop, .evict = &MappedFile::evict, .on_inputs = on_inputs}));
+  // Earlier versions with this key lose their labels even if this request is refused.
+  ZKP_TRY(circuit.setup_kind, share_label(upload, key.verification_key_json, key.setup_kind));
   ZKP_CHECK(check_key_policy(key, upload.allow_insecure_setup));
   circuit.proof_system = std::move(key.proof_system);
   circuit.verification_key_json = std::move(key.verification_key_json);
   circuit.inputs = std::move(key.inputs);
-  circuit.setup_kind = upload.has_unsafe_powers
-                           ? std::min(key.setup_kind, statement::SetupKind::development)
-                           : key.setup_kind;
   circuit.constraint_count = key.constraint_count;
   circuit.wire_count = key.wire_count;
   circuit.memory_bytes = key.proof_memory_bytes;
   return circuit;
 }
 
+base::Result<statement::SetupKind> Registry::share_label(const CircuitUpload& upload,
+                                                         const std::string& verification_key_json,
+                                                         statement::SetupKind label) const {
+  constexpr auto kDevelopment = statement::SetupKind::development;
+  const network::store::ProjectKey key{upload.caller.project, upload.zkey->digest(),
+                                       verification_key_json};
+  ZKP_TRY(const auto standing, deps_.store.circuits().standing_of(key));
+  if (upload.has_unsafe_powers || standing.worst_label <= kDevelopment) {
+    label = std::min(label, kDevelopment);
+  }
+  if (label > kDevelopment) return label;
+  ZKP_CHECK(
+      deps_.store.circuits().lower_label({key, label, upload.caller.author(), deps_.clock.now()}));
+  return label;
+}
+
+base::Status Registry::check_not_revoked(const CircuitUpload& upload,
+                                         const std::string& verification_key_json) const {
+  ZKP_TRY(const auto standing,
+          deps_.store.circuits().standing_of(
+              {upload.caller.project, upload.zkey->digest(), verification_key_json}));
+  if (!standing.is_revoked) return {};
+  return Error{ErrorCode::conflict, "the project has revoked this key: register another one",
+               base::Reason::unsafe_key, base::Subject::zkey};
+}
+
 base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
   ZKP_TRY(const auto limits, check_quota(upload));
   ZKP_CHECK(check_removal(upload));
+  ZKP_CHECK(check_not_revoked(upload, {}));  // The very file that was revoked needs no check.
   Registration registration;
   ZKP_TRY(Circuit circuit, check(upload, registration.warnings, stop));
+  ZKP_CHECK(check_not_revoked(upload, circuit.verification_key_json));
   circuit.created_at = deps_.clock.now();
 
   ZKP_TRY(const MappedFile zkey, upload.zkey->map());
   ZKP_TRY(registration.key_warnings, deps_.checker.key_warnings(zkey.bytes()));
   ZKP_TRY(registration.circuit, store(upload, circuit, limits, stop));
+  // The check may have been skipped, and another request may have brought evidence meanwhile.
+  statement::SetupKind& label = registration.circuit.setup_kind;
+  ZKP_TRY(label, share_label(upload, circuit.verification_key_json, label));
+  if (registration.key_warnings.empty()) {
+    ZKP_TRY(registration.key_warnings,
+            deps_.checker.key_warnings(circuit.verification_key_json, label));
+  }
   registration.is_new = registration.circuit.created_at == circuit.created_at;
   // A known version may now get the names of its inputs. It may also just have been deleted.
   if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {

@@ -91,6 +91,13 @@ class Registry {
   base::Result<network::store::Circuit> check(const CircuitUpload& upload,
                                               std::vector<base::ErrorDetail>& warnings,
                                               const std::stop_token& stop) const;
+  // Returns the label that the key deserves, given its own check, the request and the project's
+  // other versions with this key. If that is a bad label, those versions get it too.
+  base::Result<statement::SetupKind> share_label(const CircuitUpload& upload,
+                                                 const std::string& verification_key_json,
+                                                 statement::SetupKind label) const;
+  base::Status check_not_revoked(const CircuitUpload& upload,
+                                 const std::string& verification_key_json) const;
   base::Status check_removal(const CircuitUpload& upload) const;
   base::Result<std::vector<network::store::Circuit>> versions_of(const CircuitUpload& upload) const;
   // Returns the bytes that the project gets back if the request replaces the version's references.

@@ -149,7 +149,19 @@ base::Status CircuitDirectory::check_new_name(std::string_view name) const {
 
 Error unknown_circuit() { return {ErrorCode::not_found, "there is no circuit of this name"}; }
 
+base::Status check_not_revoked(const Circuit& circuit) {
+  if (!circuit.is_revoked) return {};
+  return Error{
+      ErrorCode::conflict,
+      fmt::format(
+          "the key of {} is revoked, so the network neither proves nor verifies "
+          "with it. Name a version with another key, or make one current with `zkp circuit use`",
+          circuit.id.id_in_project()),
+      base::Reason::unsafe_key};
+}
+
 base::Status check_takes_tasks(const Circuit& circuit) {
+  ZKP_CHECK(check_not_revoked(circuit));
   if (circuit.proven || circuit.failure.empty()) return {};
   return Error{ErrorCode::conflict,
                fmt::format("circuit {} does not work: {}. Register its right files, or delete it",
@@ -157,6 +169,7 @@ base::Status check_takes_tasks(const Circuit& circuit) {
 }
 
 const char* status_of(const Circuit& circuit) {
+  if (circuit.is_revoked) return "revoked";
   if (circuit.proven) return "available";
   return circuit.failure.empty() ? "trial" : "rejected";
 }

@@ -52,11 +52,14 @@ class CircuitDirectory {
 // Returns a not_found error. It does not quote the name, which could be a misplaced private input.
 base::Error unknown_circuit();
 
-// Fails with conflict and the reason if the circuit's status is "rejected" (see status_of()).
+// Fails with conflict and the reason `unsafe_key` if the circuit's key is revoked.
+base::Status check_not_revoked(const network::store::Circuit& circuit);
+
+// Fails with conflict and the cause if the circuit is "revoked" or "rejected" (see status_of()).
 base::Status check_takes_tasks(const network::store::Circuit& circuit);
 
-// Returns "available" if a proof with the circuit's key has been verified, "rejected" if a task has
-// failed after several attempts, and "trial" otherwise.
+// Returns "revoked" for a revoked key, "available" if a proof with the key has been verified,
+// "rejected" if a task has failed after several attempts, and "trial" otherwise.
 const char* status_of(const network::store::Circuit& circuit);
 
 }  // namespace zkp::services::gateway

@@ -27,6 +27,8 @@ constexpr Operation kOperations[] = {
     {"PUT", "/api/v1/circuits/{type}", Role::register_circuits},
     {"DELETE", "/api/v1/circuits/{type}", Role::register_circuits},
     {"PUT", "/api/v1/circuits/{type}/current", Role::register_circuits},
+    {"PUT", "/api/v1/circuits/{type}/revocation", Role::register_circuits},
+    {"DELETE", "/api/v1/circuits/{type}/revocation", Role::admin},
     {"GET", "/api/v1/circuits/{type}/verification_key.json", Role::read},
     {"GET", "/api/v1/circuits/{type}/verifier.sol", Role::read},
     {"GET", "/api/v1/circuits/{type}/{sizes}", Role::read},

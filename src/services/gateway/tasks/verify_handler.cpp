@@ -49,6 +49,7 @@ base::Result<http::Response> verify_proof(const http::Request& request, std::str
     const bool is_wrong_name = code == ErrorCode::invalid_argument || code == ErrorCode::not_found;
     return is_wrong_name ? in_member("/circuit_type", circuit.error()) : circuit.error();
   }
+  ZKP_CHECK(check_not_revoked(*circuit));
   ZKP_TRY(const auto verifier, checker.verifier(circuit->verification_key_json));
   const auto verified = verifier->verify(claim.proof);
   if (!verified.ok() && verified.error().code != ErrorCode::failed_precondition) {

@@ -1,0 +1,69 @@
+#include "network/store/sqlite/sqlite_key_standing.h"
+
+#include "network/store/sqlite/sqlite_accounts.h"
+#include "network/store/sqlite/transitions.h"
+
+#define ZKP_WITH_KEY                                                                       \
+  " WHERE +project = ?1 AND (key_digest = ?2 AND ready = 1 OR verification_key_json = ?3 " \
+  "AND substr(verification_key_json, -100) = substr(?3, -100)) "
+#define ZKP_REVOCATIONS \
+  " revoked_keys WHERE project = ?1 AND (key_digest = ?2 OR verification_key_json = ?3)"
+
+namespace zkp::network::store::sqlite {
+
+base::Result<KeyStanding> read_standing(Database& database, const ProjectKey& key) {
+  constexpr const char* kSql =
+      "SELECT setup_kind FROM circuits" ZKP_WITH_KEY "UNION SELECT 'revoked' FROM" ZKP_REVOCATIONS;
+  ZKP_TRY(const auto labels, database.all<std::string>(read_text, kSql, key.project, key.digest,
+                                                       key.verification_key_json));
+  return standing_from(labels);
+}
+
+base::Status write_lower_label(Database& database, const LabelChange& change) {
+  return database.write([&](Connection& c, Notifications&) -> base::Status {
+    ZKP_CHECK(c.run("UPDATE circuits SET setup_kind = ?4" ZKP_WITH_KEY
+                    "AND setup_kind NOT IN ('insecure', ?4)",
+                    change.key.project, change.key.digest, change.key.verification_key_json,
+                    name_of(change.label)));
+    return c.changed() ? log_change(c, change.audit_entry()) : base::Status();
+  });
+}
+
+base::Result<std::vector<CircuitId>> write_revocation(Database& database,
+                                                      const Revocation& revocation) {
+  return database.write([&](Connection& c, Notifications&) -> base::Result<std::vector<CircuitId>> {
+    const auto& [project, digest, json] = revocation.key;
+    ZKP_CHECK(revocation.is_revoked
+                  ? c.run("INSERT OR IGNORE INTO revoked_keys VALUES (?, ?, ?, ?)", project, digest,
+                          json, revocation.at)
+                  : c.run("DELETE FROM" ZKP_REVOCATIONS, project, digest, json));
+    if (c.changed()) ZKP_CHECK(log_change(c, revocation.audit_entry()));
+    return c.all<CircuitId>(read_circuit_id,
+                            "SELECT id FROM circuits" ZKP_WITH_KEY "ORDER BY circuit_type, version",
+                            project, digest, json);
+  });
+}
+
+base::Result<std::size_t> cancel_unfinished(Database& database, const ProjectKey& key,
+                                            base::Time now) {
+  constexpr const char* kSql =
+      "WITH versions AS (SELECT id FROM circuits" ZKP_WITH_KEY
+      ") "
+      "SELECT id FROM tasks WHERE status IN ('assigned', 'running') AND circuit_id IN versions "
+      "UNION ALL SELECT id FROM tasks WHERE status = 'pending' AND circuit_id IN versions LIMIT ?4";
+  const Transition cancel = [&](task::TaskRecord& record) { return task::cancel(record, now); };
+  const auto cancel_some = [&](Connection& c,
+                               Notifications& notifications) -> base::Result<std::size_t> {
+    ZKP_TRY(const auto ids, c.all<TaskId>(read_id, kSql, key.project, key.digest,
+                                          key.verification_key_json, kCancelledAtOnce));
+    for (const TaskId& id : ids) ZKP_CHECK(change_task(c, notifications, id, cancel));
+    return ids.size();
+  };
+  for (std::size_t total = 0;;) {
+    ZKP_TRY(const std::size_t count, database.write(cancel_some));
+    if (count == 0) return total;
+    total += count;
+  }
+}
+
+}  // namespace zkp::network::store::sqlite

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "network/store/key_standing.h"
+#include "network/store/sqlite/database.h"
+
+// SQLite's implementation of the functions of CircuitStore for labels and revocations.
+namespace zkp::network::store::sqlite {
+
+base::Result<KeyStanding> read_standing(Database& database, const ProjectKey& key);
+base::Status write_lower_label(Database& database, const LabelChange& change);
+base::Result<std::vector<CircuitId>> write_revocation(Database& database,
+                                                      const Revocation& revocation);
+base::Result<std::size_t> cancel_unfinished(Database& database, const ProjectKey& key,
+                                            base::Time now);
+
+}  // namespace zkp::network::store::sqlite

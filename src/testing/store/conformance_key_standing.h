@@ -1,0 +1,71 @@
+#pragma once
+
+#include "testing/store/conformance_circuits.h"
+
+// Tests for the labels and revocations of keys.
+namespace zkp::network::store {
+
+inline Circuit with_verifier(Circuit circuit, const char* verification_key_json) {
+  circuit.verification_key_json = verification_key_json;
+  return circuit;
+}
+
+TEST_P(StoreConformance, ARevokedKeyTakesNoTasksInItsProject) {
+  const ProjectKey key{kVote.project, "sha256:key", "first"};
+  CircuitStore& circuits = store_->circuits();
+  ok(add_version(kVote, with_verifier(circuit("test/1", "sha256:renamed"), "first")));
+  ok(add_version({kVote.project, "copy"}, with_verifier(circuit("test/1"), "another spelling")));
+  ok(add_version({{"shop"}, "vote"}, with_verifier(circuit("test/1"), "first")));
+  ok(add_version(kVote, with_verifier(circuit("test/1", "sha256:other"), "second")));
+  ok(circuits.delete_circuits({{kVote.project, "copy"}, {{1, 0}}}));
+  const TaskId claimed = submit(submission("default:vote@1"));
+  claim();
+  std::vector<Submission> batch;
+  while (batch.size() < kCancelledAtOnce) batch.push_back(submission("default:vote@1"));
+  ok(store_->tasks().submit_all({batch}, kNoLimit));
+  const TaskId unrelated = submit(submission("default:vote@2"));
+
+  EXPECT_THAT(ok(circuits.set_revoked({key, true, kAnn, now_})),
+              ElementsAre(CircuitId{"default:copy@1"}, CircuitId{"default:vote@1"}));
+  EXPECT_EQ(ok(circuits.cancel_tasks_with(key, now_)), kCancelledAtOnce + 1);
+  EXPECT_EQ(find(claimed).status, Status::cancelled);
+  EXPECT_EQ(find(unrelated).status, Status::pending);
+  EXPECT_EQ(code_of(store_->tasks().submit(submission("default:vote@1"), kNoLimit)),
+            ErrorCode::conflict);
+  ok(store_->tasks().submit_all({{submission("default:vote@1"), submission("default:vote@2")}},
+                                kNoLimit));
+  EXPECT_EQ(ok(store_->tasks().counts()).pending, 2U);
+  EXPECT_TRUE(ok(circuits.standing_of(key)).is_revoked);
+  EXPECT_TRUE(ok(circuits.current_circuit(kVote)).is_revoked);
+  EXPECT_TRUE(ok(circuits.deleted_circuit(key.project, "default:copy@1")).is_revoked);
+  EXPECT_FALSE(ok(circuits.find_circuit({"shop:vote@1"})).is_revoked);
+  ok(add_version({kVote.project, "late"},
+                 with_verifier(circuit("test/1", "sha256:late"), "first")));
+  EXPECT_EQ(code_of(circuits.current_circuit({kVote.project, "late"})), ErrorCode::not_found);
+
+  ok(circuits.set_revoked({key, false, kAnn, now_}));
+  submit(submission("default:vote@1"));
+  EXPECT_EQ(std::ranges::count(ok(store_->accounts().audit_log({})), "revoked the key sha256:key",
+                               &AuditEntry::change),
+            1);
+}
+
+TEST_P(StoreConformance, ALabelOnlyGetsWorse) {
+  const ProjectKey key{kVote.project, "sha256:key"};
+  CircuitStore& circuits = store_->circuits();
+  Circuit good = circuit("test/1");
+  good.setup_kind = SetupKind::contributed;
+  for (const CircuitName& name : {kVote, {kVote.project, "copy"}, {{"shop"}, "vote"}})
+    ok(add_version(name, good));
+  ok(circuits.delete_circuits({{kVote.project, "copy"}, {{1, 0}}}));
+  EXPECT_EQ(ok(circuits.standing_of(key)).worst_label, SetupKind::contributed);
+  ok(circuits.lower_label({key, SetupKind::development, kAnn, now_}));
+  EXPECT_EQ(ok(circuits.deleted_circuit(key.project, key.digest)).setup_kind,
+            SetupKind::development);
+  ok(circuits.lower_label({key, SetupKind::insecure, kAnn, now_}));
+  ok(circuits.lower_label({key, SetupKind::development, kAnn, now_}));
+  EXPECT_EQ(ok(circuits.current_circuit(kVote)).setup_kind, SetupKind::insecure);
+  EXPECT_EQ(ok(circuits.standing_of({{"shop"}, key.digest})).worst_label, SetupKind::contributed);
+}
+
+}  // namespace zkp::network::store
