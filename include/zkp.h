@@ -299,8 +299,9 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_export_for(const char* target, const char* ke
  * 48 on BLS12-381. A point of G1 is x and then y. In G2, each of the two is a real and then an
  * imaginary part. Infinity is all zeros. */
 
-/* Writes the point that is the sum of scalars[i] * points[i]. The points must be on the curve. That
- * is checked only for the sum, so check a key when you load it. */
+/* Writes the point that is the sum of scalars[i] * points[i]. The points must be in G1 or G2, the
+ * subgroups of prime order. With other points, even on the curve, the result can be wrong without an
+ * error: the only check is that the sum is on the curve. So check a key when you load it. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_msm_g1(const char* curve, const void* points,
                                           const void* scalars, size_t count, const zkp_job* job,
                                           void* sum);

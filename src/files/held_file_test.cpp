@@ -10,7 +10,7 @@ namespace {
 TEST(HeldFile, OutlivesTheTruncationOfItsFile) {
   const base::TemporaryFolder folder;
   const auto path = folder.path() / "key";
-  const std::string content = "zkey" + std::string(20'000, 'k');
+  const std::string content = std::string("zkey\1\0\0\0", 8) + std::string(20'000, 'k');
   ASSERT_TRUE(base::write_file(path, base::as_bytes(content)).ok());
   const HeldFile file = HeldFile::read(path, Kind::zkey).value();
   std::filesystem::resize_file(path, 0);

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "files/foreign_kind.h"
 #include "files/text_encoding.h"
 
 namespace zkp::files {
@@ -53,16 +54,36 @@ bool is_tar(std::string_view head) {
   return magic.starts_with("ustar\0"sv) || magic == "ustar  \0"sv;
 }
 
+// Text may have a stray control character, and may be padded with NULs, as rapidsnark writes it.
+bool is_text(std::string_view head) {
+  const std::string_view text = head.substr(0, head.find('\0'));
+  const auto is_control = [](unsigned char c) {
+    return c != 0 && (c < '\t' || (c > '\r' && c < ' '));
+  };
+  const auto is_ascii = [](unsigned char c) { return c <= '~'; };
+  if (std::ranges::count_if(head, is_control) > 1 + std::ssize(head) / 64) return false;
+  return text.size() == head.size() ||
+         (text.size() > 1 && std::ranges::all_of(text.substr(0, 32), is_ascii));
+}
+
+// A sentence can begin with the letters of a signature, as in "zkey not found".
+bool is_only_a_word(std::string_view head, Kind kind) {
+  const bool has_letters = kind == Kind::ptau || kind == Kind::zkey || kind == Kind::r1cs ||
+                           kind == Kind::wtns || kind == Kind::zkey_chunk;
+  return has_letters && head.size() >= 8 && head.find('\0') == std::string_view::npos &&
+         is_text(head);
+}
+
 Kind kind_of_text(std::string_view head) {
   head.remove_prefix(std::min(head.find_first_not_of(" \t\r\n"), head.size()));
   const auto has = [&](std::string_view word) { return head.find(word) != std::string_view::npos; };
   if (head.starts_with('{') || head.starts_with('[')) return Kind::json;
-  if (head.starts_with('<')) return Kind::web_page;
+  if (head.starts_with('<') && !head.starts_with("<<")) return Kind::web_page;
   if (has("pragma solidity")) return Kind::solidity;
   if (has("pragma circom") || has("component main") || (has("template ") && has("signal "))) {
     return Kind::circom_source;
   }
-  if (has("module.exports") || has("export default") || has("require(")) return Kind::javascript;
+  if (has("module.exports") || has("export default") || has("= require(")) return Kind::javascript;
   // A line of a .sym file looks like "1,1,0,main.out".
   const std::size_t name = head.find_first_not_of("0123456789,-");
   if (name != 0 && name != std::string_view::npos && head.substr(name).starts_with("main.")) {
@@ -79,6 +100,10 @@ struct Facts {
   Subject subject = Subject::none;
   std::string_view advice = "check the names and the order of the files";
 };
+
+constexpr std::string_view kUseJson = "keys and proofs are read in snarkjs' formats";
+constexpr std::string_view kUseGnark =
+    "gnark's Groth16 files work only with this project's module for Go";
 
 constexpr auto kFacts = std::to_array<Facts>({
     {Kind::unknown, "a file of an unknown kind"},
@@ -113,6 +138,26 @@ constexpr auto kFacts = std::to_array<Facts>({
     {Kind::base64, "a file encoded in base64", Subject::none, "decode it with `base64 -d`"},
     {Kind::witness_graph, "a witness graph of circom-witnesscalc", Subject::none,
      "use the .wasm that `circom --wasm` makes"},
+    {Kind::arkworks_verification_key,
+     "a binary verification key of arkworks, as `zkp export` writes it too", Subject::none,
+     kUseJson},
+    {Kind::arkworks_proving_key, "a proving key of arkworks, such as an .arkzkey", Subject::none,
+     "use the .zkey that it was made from"},
+    {Kind::gnark_verification_key, "a binary verification key of gnark or bellman", Subject::none,
+     kUseGnark},
+    {Kind::gnark_proving_key, "a proving key of gnark", Subject::none, kUseGnark},
+    {Kind::gnark_plonk_key, "a PLONK key of gnark", Subject::none, "only gnark reads it"},
+    {Kind::gnark_proof, "a binary proof of gnark", Subject::none, "verify it with gnark"},
+    {Kind::gnark_constraints, "a constraint system of gnark", Subject::none, kUseGnark},
+    {Kind::gnark_witness, "a witness of gnark", Subject::none, kUseGnark},
+    {Kind::bellman_parameters, "Bellman parameters (.mpcparams)", Subject::mpcparams,
+     "`zkp zkey import bellman` adds their contributions to a .zkey"},
+    {Kind::circom_data, "the data of circom's C++ witness program (.dat)", Subject::none,
+     "use the .wasm that `circom --wasm` makes, or the .wtns that this program writes"},
+    {Kind::curve_points,
+     "unknown binary data that looks like points, as in a proof of arkworks or a file of `zkp "
+     "export`",
+     Subject::none, kUseJson},
     {Kind::zkey_chunk, "one chunk of a key that was split (.zkeyb to .zkeyk)", Subject::none,
      "use the whole .zkey, as snarkjs itself writes it"},
 });
@@ -131,9 +176,11 @@ Kind kind_of(base::ByteView file) {
   if (head.empty()) return Kind::empty;
   if (is_tar(head)) return Kind::tar;
   for (const Signature& signature : kSignatures) {
-    if (head.starts_with(signature.bytes)) return signature.kind;
+    if (head.starts_with(signature.bytes) && !is_only_a_word(head, signature.kind))
+      return signature.kind;
   }
-  return is_encoded_text(file) ? Kind::encoded_text : kind_of_text(head);
+  if (is_encoded_text(file)) return Kind::encoded_text;
+  return is_text(head) ? kind_of_text(head) : foreign_kind_of(file);
 }
 
 std::string_view describe(Kind kind) { return facts_of(kind).description; }
@@ -150,8 +197,16 @@ base::Error wrong_kind(Kind found, Kind wanted) {
 base::Status expect_kind(base::ByteView file, Kind wanted) {
   const Kind found = kind_of(file);
   const bool has_no_symbols = found == Kind::empty && wanted == Kind::sym;
-  if (found == wanted || found == Kind::unknown || has_no_symbols) return {};
-  return wrong_kind(found, wanted);
+  if (found == wanted || has_no_symbols) return {};
+  if (found != Kind::unknown) return wrong_kind(found, wanted);
+  if (wanted == Kind::cache || wanted == Kind::bellman_parameters) return {};
+  const bool wants_text = wanted == Kind::json || wanted == Kind::sym || wanted == Kind::solidity ||
+                          wanted == Kind::pem;
+  if (!wants_text) return wrong_kind(found, wanted);
+  if (is_text(base::as_text(file).substr(0, kHeadBytes))) return {};
+  return base::Error{base::ErrorCode::invalid_argument,
+                     fmt::format("want {}, got binary data of an unknown kind", describe(wanted)),
+                     base::Reason::wrong_file, subject_of(wanted)};
 }
 
 }  // namespace zkp::files

@@ -6,7 +6,7 @@
 #include "base/bytes.h"
 #include "base/result.h"
 
-// Tells what a file is from its first bytes, whatever its name says.
+// Tells what a file is from its content, whatever its name says.
 namespace zkp::files {
 
 enum class Kind : std::uint8_t {
@@ -39,10 +39,22 @@ enum class Kind : std::uint8_t {
   pem,
   base64,
   witness_graph,
+  // These have no signature. foreign_kind.h recognises their layouts.
+  arkworks_verification_key,
+  arkworks_proving_key,
+  gnark_verification_key,
+  gnark_proving_key,
+  gnark_plonk_key,
+  gnark_proof,
+  gnark_constraints,
+  gnark_witness,
+  bellman_parameters,
+  circom_data,
+  curve_points,
   zkey_chunk,  // One of the files .zkeyb to .zkeyk, into which a key was split.
 };
 
-// kind_of() reads at most this many bytes.
+// Signatures and texts are recognised within this many bytes.
 inline constexpr std::size_t kHeadBytes = 4096;
 
 Kind kind_of(base::ByteView file);
@@ -56,8 +68,8 @@ base::Subject subject_of(Kind kind);
 // Returns invalid_argument, with a message that says what the file is and what to do.
 base::Error wrong_kind(Kind found, Kind wanted);
 
-// Fails with wrong_kind() if the file is known to be of another kind. All other checks are left to
-// the parser of the format.
+// Fails with wrong_kind() if the file cannot be of this kind. All other checks, such as those of
+// unknown text where JSON is wanted, are left to the parser of the format.
 base::Status expect_kind(base::ByteView file, Kind wanted);
 
 }  // namespace zkp::files

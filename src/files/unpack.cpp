@@ -22,8 +22,7 @@ base::Status unwrap(base::ByteView file, const Sink& sink) {
 base::Status check_first_piece(base::ByteView piece, Kind wanted) {
   const Kind found = kind_of(piece);
   if (is_wrapping(found)) return {};
-  const bool has_signature = wanted != Kind::json && wanted != Kind::sym;
-  if (has_signature && found != wanted) return wrong_kind(found, wanted);
+  if (wanted == Kind::cache && found != wanted) return wrong_kind(found, wanted);
   return expect_kind(piece, wanted);
 }
 

@@ -29,13 +29,27 @@ base::Error wrong_file(const std::string& path, const std::string& message) {
       path, base::Error{base::ErrorCode::invalid_argument, message}.with(base::Reason::wrong_file));
 }
 
-// Unknown text is read as a contract, because a long comment can hide a contract's pragma.
+// A long comment can hide a contract's pragma. JSON after a comment or a code fence goes to its
+// reader, which says what to remove.
+Kind kind_of_unknown_text(std::string_view text) {
+  const solidity::Tokens tokens(text.substr(0, solidity::kMaxContractBytes));
+  if (!tokens
+           .find_all_of({"pragma solidity", "contract @ {", "contract @ is @ {",
+                         "contract @ is @ ,", "library @ {"})
+           .empty())
+    return Kind::solidity;
+  const auto has = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
+  return has("\"IC\"") || has("\"X_2\"") ? Kind::json : Kind::unknown;
+}
+
 base::Result<Kind> kind_to_audit(const std::string& path) {
   if (std::error_code none; path == "-" || std::filesystem::is_other(path, none)) {
     return wrong_file(path, "want a regular file, got a pipe or a device");
   }
   ZKP_TRY(const Kind kind, files::kind_of_file(path));
-  return kind == Kind::unknown || kind == Kind::javascript ? Kind::solidity : kind;
+  if (kind != Kind::unknown) return kind;
+  const auto file = UserFile::open(path, Kind::json);  // This takes any unknown text.
+  return file.ok() ? kind_of_unknown_text(file->text()) : kind;
 }
 
 base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
@@ -54,8 +68,9 @@ base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
   if (kind != Kind::zkey && kind != Kind::json && kind != Kind::solidity) {
     return wrong_file(
         file.name,
-        fmt::format("want a key, a contract, an .r1cs, a .ptau, a .sym or a .wasm, got {}",
-                    files::describe(kind)));
+        fmt::format(
+            "want a .zkey, a key in JSON, Solidity, an .r1cs, a .ptau, a .sym or a .wasm, got {}",
+            files::describe(kind)));
   }
   (kind == Kind::zkey   ? files.zkeys
    : kind == Kind::json ? files.verification_keys
@@ -158,7 +173,7 @@ base::Status audit_files(const AuditArguments& arguments, const Environment& env
 void add_audit_command(CLI::App& app, Chosen& chosen) {
   add_command<AuditArguments>(
       app, chosen, "audit",
-      "Say whether a key or a verifier is safe to ship; exit status 1 if not, and 2 if a file "
+      "Look for known flaws in keys and verifiers; exit status 1 if there are any, and 2 if a file "
       "cannot be read",
       [](CLI::App& command, AuditArguments& arguments) {
         command

@@ -1,30 +1,58 @@
 #include "apps/zkp/calldata.h"
 
+#include "base/json/json_text.h"
 #include "prover/engine/systems.h"
+#include "prover/formats/generic/json_kind.h"
 
 namespace zkp::apps {
+namespace {
 
-bool is_task(const Json& answer) {
-  return answer.contains("task_id") || answer.contains("result") || answer.contains("proof");
+constexpr const char* kNamesOfSignals[] = {"public_signals", "publicSignals", "pub_signals",
+                                           "pubSignals",     "public_inputs", "publicInputs"};
+
+bool is_proof(const nlohmann::json& value) {
+  return prover::formats::json_facts_of(value).kind == prover::formats::JsonKind::proof;
 }
 
-base::Result<statement::Proof> proof_in_task(const Json& answer) {
-  const Json& inner = member_at(answer, "result");
-  const Json& result = inner.is_null() ? answer : inner;
-  // JavaScript's fullProve() calls the signals publicSignals.
-  const char* const name = result.contains("publicSignals") ? "publicSignals" : "public_signals";
-  const Json &proof = member_at(result, "proof"), &signals = member_at(result, name);
-  if (proof.is_null() || signals.is_null()) {
-    const std::string status = text_at(answer, "status");
+std::string with_all_digits(const nlohmann::json& value) {
+  return base::to_string(base::write_json(value).reveal());
+}
+
+}  // namespace
+
+base::Result<std::optional<statement::Proof>> find_proof(std::string_view text) {
+  const auto document = base::parse_json(text);
+  if (!document.ok()) return {std::nullopt};
+  const auto inner = [](const nlohmann::json& outer, const char* name) {
+    return outer.contains(name) && outer[name].is_object() ? &outer[name] : &outer;
+  };
+  const nlohmann::json* const result = inner(*document, "result");
+  const nlohmann::json* const proof = inner(*result, "proof");
+  if (!is_proof(*proof)) {
+    if (!document->contains("task_id")) return {std::nullopt};
+    const std::string status = text_at(Json::parse(text, nullptr, false), "status");
     return base::Error{base::ErrorCode::invalid_argument,
                        "there is no proof" + (status.empty() ? "" : ": the task is " + status)};
   }
-  return statement::Proof{proof.dump(), signals.dump()};
+  statement::Proof found{.proof_json = with_all_digits(*proof), .public_signals_json = ""};
+  for (const nlohmann::json* holder : {result, proof}) {
+    for (const char* name : kNamesOfSignals) {
+      if (!holder->contains(name) || !holder->at(name).is_array()) continue;
+      const std::string earlier =
+          std::exchange(found.public_signals_json, with_all_digits(holder->at(name)));
+      if (earlier.empty() || earlier == found.public_signals_json) continue;
+      return base::Error{base::ErrorCode::invalid_argument,
+                         "it has two different lists of public signals: remove one",
+                         base::Reason::malformed, base::Subject::public_signals};
+    }
+  }
+  return {std::move(found)};
 }
 
 base::Result<std::string> calldata_of(const Json& answer) {
-  ZKP_TRY(const statement::Proof texts, proof_in_task(answer));
-  return prover::engine::system_of_json(texts.proof_json).solidity_calldata(texts);
+  ZKP_TRY(const auto proof, find_proof(answer.dump()));
+  if (!proof) return base::Error{base::ErrorCode::invalid_argument, "there is no proof"};
+  return prover::engine::system_of_json(proof->proof_json).solidity_calldata(*proof);
 }
 
 }  // namespace zkp::apps

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "base/result.h"
@@ -8,14 +9,13 @@
 
 namespace zkp::apps {
 
-// Returns whether a file holds a network's answer, which is a task or its result.
-bool is_task(const Json& answer);
+// Finds a proof and its signals in one JSON text: a network's task or its result, the result of
+// fullProve() or of iden3's tools, or a proof with its signals beside its points. The signals are
+// empty if the text has none. Returns nothing for other JSON. Fails with invalid_argument if a task
+// has no proof, or if the text has two different lists of signals.
+base::Result<std::optional<statement::Proof>> find_proof(std::string_view text);
 
-// Returns the proof in such an answer, or in the result of JavaScript's fullProve(). Fails with
-// invalid_argument if that lacks the proof or the public signals.
-base::Result<statement::Proof> proof_in_task(const Json& answer);
-
-// Returns the arguments of the Solidity verifier for that proof, as snarkjs prints them.
+// Returns the arguments of the Solidity verifier for a task's proof, as snarkjs prints them.
 base::Result<std::string> calldata_of(const Json& answer);
 
 }  // namespace zkp::apps

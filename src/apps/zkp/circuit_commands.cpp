@@ -29,7 +29,7 @@ struct CircuitOptions {
   bool remove_references = false;
   bool allow_insecure_setup = false;
   int timeout_s = 600;
-  bool force = false;
+  bool force = false, undo = false;
   PageOptions page;
   AnswerFormat format;
 };
@@ -156,33 +156,38 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
 }
 
 // Verifies the ceremony before the upload. The network cannot do this, because it does not know
-// which powers of tau the user trusts. Returns whether the powers are unsafe.
+// which powers of tau the user trusts. Returns whether the key or the powers have a flaw.
 base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& uploads,
                                   const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
   ZKP_TRY(const auto ptau, UserFile::open(options.ptau, Kind::ptau));
-  const auto flaws = prover::engine::find_flaws({.zkey = zkey.bytes(), .ptau = ptau.bytes()});
-  if (flaws.ok()) warn_of(options.zkey, *flaws);
-  const bool has_unsafe_powers =
-      flaws.ok() && std::ranges::count(*flaws, std::optional(prover::safety::Phase::powers_of_tau),
-                                       &prover::safety::Flaw::repaired_in) > 0;
+  // The other files are read on the key's curve, which a damaged key does not tell.
+  ZKP_CHECK(
+      about_file(options.zkey,
+                 prover::engine::system_of_key(zkey.bytes()).verification_key_json(zkey.bytes())));
+  const auto flaws = prover::engine::find_flaws(
+      prover::safety::for_verdict({.zkey = zkey.bytes(), .ptau = ptau.bytes()}));
   const prover::KeySetup& setup = setup_of_key(zkey.bytes());
   ProgressLine progress("verify");
   const auto contributions = setup.verify_origin(r1cs.bytes(), ptau.bytes(), zkey.bytes(),
                                                  watched_job(environment, progress));
   progress.end();
-  if (!contributions.ok()) {
-    const bool is_about_r1cs = contributions.error().subject == base::Subject::r1cs;
-    return about_file(is_about_r1cs ? options.r1cs : options.zkey, contributions.error());
-  }
+  if (flaws.ok()) warn_of(options.zkey, *flaws);
+  const base::Status checked = !contributions.ok() ? contributions.error()
+                               : !flaws.ok()       ? flaws.error()
+                                                   : base::Status();
+  ZKP_CHECK(about_file(options.zkey, about_inputs({{base::Subject::r1cs, options.r1cs},
+                                                   {base::Subject::ptau, options.ptau}},
+                                                  checked)));
   if (setup.ceremony() == nullptr) {  // The network checks that the key fits its tau and circuit.
     fmt::print(stderr, "{}: made from these powers of tau\n", options.zkey);
   } else {
-    fmt::print(stderr, "{}: {} of this circuit and these powers of tau, {} contributions\n",
-               options.zkey, flaws.ok() && flaws->empty() ? "valid key" : "unsafe key",
-               *contributions);
+    fmt::print(stderr,
+               "{}: {} of this circuit and these powers of tau, {} contributions. The powers "
+               "themselves were not verified\n",
+               options.zkey, flaws->empty() ? "valid key" : "unsafe key", *contributions);
   }
-  return has_unsafe_powers;
+  return !flaws->empty();
 }
 
 // Uploads the files. With an example input, also waits for the trial proof.
@@ -247,6 +252,18 @@ base::Status delete_circuit(const CircuitOptions& options, const Environment& en
                                        .stop = environment.stop,
                                        .needs_answer = true}));
   print_answer(options.format, answer, describe_deletion);
+  return {};
+}
+
+base::Status revoke_circuit(const CircuitOptions& options, const Environment& environment) {
+  ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
+  ZKP_TRY(const Json answer,
+          api.call({.method = options.undo ? "DELETE" : "PUT",
+                    .target = "/api/v1/circuits/" + encode_path(options.name) + "/revocation",
+                    .timeout_s = options.timeout_s,
+                    .stop = environment.stop,
+                    .needs_answer = true}));
+  print_answer(options.format, answer, describe_revocation);
   return {};
 }
 
@@ -320,13 +337,22 @@ void add_circuit_commands(CLI::App& app, Chosen& chosen) {
       },
       use);
   add_command<CircuitOptions>(
-      *group, chosen, "delete", "Delete a version of a circuit, or all its versions",
+      *group, chosen, "delete", "Delete a version of a circuit, or all; their proofs still verify",
       [](CLI::App& command, CircuitOptions& options) {
         declare_name(command, options, "vote@2 for one version, vote for all versions");
         add_answer_format(command, options.format);
         declare_api(command, options.api);
       },
       delete_circuit);
+  add_command<CircuitOptions>(
+      *group, chosen, "revoke", "Stop proving and verifying with the key of a version",
+      [](CLI::App& command, CircuitOptions& options) {
+        declare_name(command, options, "Such as vote@2. All versions with its key are revoked");
+        command.add_flag("--undo", options.undo, "Undo a revocation; needs the role admin");
+        add_answer_format(command, options.format);
+        declare_api(command, options.api);
+      },
+      revoke_circuit);
 }
 
 }  // namespace zkp::apps

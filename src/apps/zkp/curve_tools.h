@@ -46,7 +46,7 @@ struct R1csFile {
 
   UserFile file;
   const prover::CurveTools& tools;
-  prover::formats::R1csHeader header;
+  prover::R1csInfo header;
 };
 
 }  // namespace zkp::apps

@@ -14,6 +14,7 @@ namespace chains = prover::chains;
 
 struct ChainExportArguments {
   std::string target, folder;
+  std::string options;  // Each has a comma before it, as target_named() reads them.
   std::vector<std::string> files = {"verification_key.json", "public.json", "proof.json"};
 };
 
@@ -36,7 +37,7 @@ base::Status save_bytes(const nlohmann::ordered_json& exported,
 
 base::Status export_for_chain(const ChainExportArguments& arguments,
                               const Environment& environment) {
-  ZKP_TRY(const chains::Target target, chains::target_named(arguments.target));
+  ZKP_TRY(const chains::Target target, chains::target_named(arguments.target + arguments.options));
   ZKP_TRY(const ExportFiles files, read_export_files(arguments.files));
   const prover::VerifierOptions options{
       .kernels = environment.kernels, .random = environment.random, .is_for_one_proof = true};
@@ -66,8 +67,8 @@ void add_export_command(CLI::App& app, Chosen& chosen) {
         command
             .add_option("files", arguments.files,
                         "A key (JSON or .zkey), a proof and its public signals, or all three, in "
-                        "any order. A task, as `zkp proof status ID --json` prints it, has a proof "
-                        "and its signals. - is standard input")
+                        "any order. One file may have both a proof and its signals, as a task "
+                        "or the result of fullProve has. - is standard input")
             ->type_name("FILE")
             ->check(refuse_empty)
             ->capture_default_str();
@@ -77,6 +78,14 @@ void add_export_command(CLI::App& app, Chosen& chosen) {
                         "this folder")
             ->type_name("FOLDER")
             ->check(refuse_empty);
+        for (const chains::TargetOption& option : chains::target_options()) {
+          command
+              .add_flag_callback(
+                  fmt::format("--{}", option.name),
+                  [&] { arguments.options.append(",").append(option.name); },
+                  std::string(option.description))
+              ->disable_flag_override();
+        }
       },
       export_for_chain);
 }

@@ -7,9 +7,12 @@
 #include "apps/zkp/key_warnings.h"
 #include "base/json/json_text.h"
 #include "prover/engine/systems.h"
+#include "prover/formats/generic/json_kind.h"
 
 namespace zkp::apps {
 namespace {
+
+using prover::formats::JsonKind;
 
 base::Error wrong_arguments(const std::string& message) {
   return base::Error{base::ErrorCode::invalid_argument, message}.with(
@@ -34,6 +37,8 @@ struct ExportPart {
 
 struct ExportParts {
   ExportPart key = {"a key"}, proof = {"a proof"}, signals = {"public signals"};
+  std::string signals_of_proof;  // The signals in the file of the proof, if it has any.
+  bool has_key_beside_proof = false;
 };
 
 bool is_zkey(const std::string& path) {
@@ -56,26 +61,44 @@ base::Status read_json(const std::string& path, ExportParts& parts) {
   ZKP_TRY(const auto file, UserFile::open(path, Kind::json));
   const auto document = base::parse_json(file.text());
   if (!document.ok()) return about_file(path, document.error().with(base::Reason::malformed));
-  const auto has_any = [&](std::initializer_list<const char*> names) {
-    return std::ranges::any_of(names, [&](const char* name) { return document->contains(name); });
-  };
-  if (document->is_array()) return parts.signals.set(path, file.text());
-  if (has_any({"pi_a", "Wxi", "polynomials"})) return parts.proof.set(path, file.text());
-  if (has_any({"IC", "X_2"})) {
+  const prover::formats::JsonFacts facts = prover::formats::json_facts_of(*document);
+  if (facts.kind == JsonKind::list) return parts.signals.set(path, file.text());
+  if (facts.kind == JsonKind::verification_key) {
     // An error in the key is reported when it is exported.
     const auto flaws = prover::engine::find_flaws({.verification_key_json = file.text()});
     if (flaws.ok()) warn_of(path, *flaws);
     return parts.key.set(path, file.text());
   }
-  if (const Json answer = Json::parse(file.text(), nullptr, false); is_task(answer)) {
-    ZKP_TRY_FILE(const statement::Proof proof, path, proof_in_task(answer));
-    ZKP_CHECK(parts.proof.set(path, proof.proof_json));
-    return parts.signals.set(path, proof.public_signals_json);
+  ZKP_TRY_FILE(const auto found, path, find_proof(file.text()));
+  if (!found) {
+    return about_file(
+        path,
+        {base::ErrorCode::invalid_argument,
+         fmt::format("want a verification key, a proof or public signals in snarkjs' JSON, got {}",
+                     facts.description),
+         base::Reason::wrong_file});
   }
-  return about_file(path, base::Error{base::ErrorCode::invalid_argument,
-                                      "want a verification key, a proof, a list of public "
-                                      "signals or a task, got other JSON"}
-                              .with(base::Reason::wrong_file));
+  for (const char* member : {"vk", "vkey", "verificationKey", "verification_key"}) {
+    const auto key = document->find(member);
+    if (key != document->end() && key->is_object()) parts.has_key_beside_proof = true;
+  }
+  parts.signals_of_proof = found->public_signals_json;
+  return parts.proof.set(path, found->proof_json);
+}
+
+// Converters write the signals both beside the proof and into a file of their own.
+base::Status add_signals_of_proof(ExportParts& parts) {
+  if (parts.signals_of_proof.empty() || !parts.proof.json) return {};
+  if (parts.signals.json) {
+    const prover::Curve& curve = prover::engine::curve_of_json(*parts.proof.json);
+    ZKP_TRY_FILE(const auto own, parts.signals.path,
+                 curve.normalize_public_signals(*parts.signals.json));
+    const auto beside = curve.normalize_public_signals(parts.signals_of_proof);
+    if (beside.ok() && *beside == own) return {};
+    return wrong_arguments(fmt::format("{} and {} have different public signals",
+                                       parts.signals.path, parts.proof.path));
+  }
+  return parts.signals.set(parts.proof.path, parts.signals_of_proof);
 }
 
 }  // namespace
@@ -85,7 +108,13 @@ base::Result<ExportFiles> read_export_files(const std::vector<std::string>& path
   for (const std::string& path : paths) {
     ZKP_CHECK(is_zkey(path) ? read_zkey(path, parts) : read_json(path, parts));
   }
-  auto& [key, proof, signals] = parts;
+  ZKP_CHECK(add_signals_of_proof(parts));
+  const ExportPart &key = parts.key, &proof = parts.proof, &signals = parts.signals;
+  // Whoever has made the proof may also have chosen that key.
+  if (parts.has_key_beside_proof && !key.json) {
+    warn({proof.path,
+          "its key is ignored, so the proof is not verified. Give the key in a file of its own"});
+  }
   ExportFiles files = {{key.json, {}}, key.path, proof.path, signals.path};
   if (proof.json && signals.json) {
     files.documents.proof = {.proof_json = *proof.json, .public_signals_json = *signals.json};

@@ -50,10 +50,10 @@ struct VerifyKeyArguments {
   bool allow_first_key = false, allow_insecure_setup = false;
 };
 
-// Refuses an unsafe key, unless the arguments allow it. Returns the last line of the report.
-base::Result<std::string> accept_if_safe(const prover::safety::Evidence& evidence,
-                                         const VerifyKeyArguments& arguments) {
-  ZKP_TRY(const prover::safety::Flaws flaws, prover::engine::find_flaws(evidence));
+// Refuses an unsafe key, unless the arguments allow it. Returns whether it has no flaw.
+base::Result<bool> accept_if_safe(const prover::safety::Evidence& evidence,
+                                  const VerifyKeyArguments& arguments) {
+  ZKP_TRY(const prover::safety::Flaws flaws, prover::engine::find_flaws(for_verdict(evidence)));
   for (const prover::safety::Flaw& flaw : flaws) {
     const bool is_first = flaw.kind == prover::safety::Flaw::Kind::no_phase_2;
     if (arguments.allow_insecure_setup || (is_first && arguments.allow_first_key)) continue;
@@ -64,12 +64,21 @@ base::Result<std::string> accept_if_safe(const prover::safety::Evidence& evidenc
                     base::ErrorCode::failed_precondition);
   }
   warn_of(arguments.zkey, flaws);
-  return std::string(
-      flaws.empty()
-          ? "OK: the key is valid for this circuit and these powers of tau. The powers themselves "
-            "were not verified: `zkp powersoftau verify` does that"
-          : "OK for tests only: the key fits this circuit and these powers of tau, but is not "
-            "safe");
+  return flaws.empty();
+}
+
+std::string verdict_on_key(KeyCeremony::Origin origin, bool is_safe) {
+  if (origin == KeyCeremony::Origin::first_key) {
+    return fmt::format(
+        "{}: the key follows from the first key{}. The first key was not checked against any "
+        "circuit, nor were the powers of tau verified: `zkp audit` does both",
+        is_safe ? "OK" : "OK for tests only", is_safe ? "" : ", but is not safe");
+  }
+  return is_safe ? "OK: the key is valid for this circuit and these powers of tau. The powers "
+                   "themselves "
+                   "were not verified: `zkp powersoftau verify` does that"
+                 : "OK for tests only: the key fits this circuit and these powers of tau, but is "
+                   "not safe";
 }
 
 void report_contributions(const prover::KeyHistory& history) {
@@ -100,14 +109,22 @@ base::Status verify_against(const KeyCeremony& phase_2, KeyCeremony::Origin orig
                             const Environment& environment) {
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
+  if (origin == KeyCeremony::Origin::first_key) {
+    ZKP_CHECK(about_inputs(
+        {{base::Subject::zkey, arguments.origin}, {base::Subject::ptau, arguments.ptau}},
+        announce_refusal(phase_2.check_first_key(origin_file, ptau.bytes()))));
+  }
   ProgressLine progress("verify");
   const auto verified = announce_refusal(
       phase_2.verify({origin, origin_file, ptau.bytes(), zkey.bytes(), /*accepts_first_key=*/true},
                      watched_job(environment, progress)));
   progress.end();
-  ZKP_TRY(const auto history, about_inputs({{base::Subject::r1cs, arguments.origin}}, verified));
-  ZKP_TRY(const std::string verdict, announce_refusal(accept_if_safe(
-                                         {.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));
+  ZKP_TRY(const auto history, about_inputs({{base::Subject::r1cs, arguments.origin},
+                                            {base::Subject::ptau, arguments.ptau},
+                                            {base::Subject::zkey, arguments.zkey}},
+                                           verified));
+  ZKP_TRY(const bool is_safe, announce_refusal(accept_if_safe(
+                                  {.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));
   if (history.is_before_snarkjs_0_7) {
     warn({arguments.zkey,
           "snarkjs 0.6 or older made this key. That does no harm, but `zkey verify` of later "
@@ -117,7 +134,7 @@ base::Status verify_against(const KeyCeremony& phase_2, KeyCeremony::Origin orig
     say_as_snarkjs(stdout, setup_entries(history.circuit_hash));
   }
   report_contributions(history);
-  say_as_zkp(stdout, {verdict});
+  say_as_zkp(stdout, {verdict_on_key(origin, is_safe)});
   say_as_snarkjs(stdout, {"ZKey Ok!"});
   return {};
 }

@@ -60,7 +60,8 @@ base::Result<BellmanFile> open_bellman_file(const prover::KeyCeremony& phase_2,
     ZKP_TRY(auto file, base::MappedFile::open(path));
     auto parameters = phase_2.read_bellman(file.bytes());
     if (parameters.ok()) return BellmanFile{std::move(file), *std::move(parameters)};
-    if (const Kind kind = files::kind_of_content(file.bytes()); kind != Kind::unknown) {
+    if (const Kind kind = files::kind_of_content(file.bytes());
+        kind != Kind::unknown && kind != Kind::bellman_parameters) {
       return about_file(
           path, base::Error{base::ErrorCode::invalid_argument,
                             fmt::format("want parameters from `zkey export bellman`, got {}",
@@ -68,7 +69,7 @@ base::Result<BellmanFile> open_bellman_file(const prover::KeyCeremony& phase_2,
                     .with(base::Reason::wrong_file));
     }
   }
-  ZKP_TRY(auto file, UserFile::open(path, Kind::unknown));
+  ZKP_TRY(auto file, UserFile::open(path, Kind::bellman_parameters));
   ZKP_TRY_FILE(auto parameters, path, phase_2.read_bellman(file.bytes()));
   return BellmanFile{std::move(file), std::move(parameters)};
 }

@@ -8,7 +8,7 @@ namespace zkp::apps {
 namespace safety = prover::safety;
 
 safety::Flaws flaws_of(const std::string& path, const safety::Evidence& evidence) {
-  auto flaws = prover::engine::find_flaws(evidence);
+  auto flaws = prover::engine::find_flaws(with_beacons(evidence));
   if (flaws.ok()) return *std::move(flaws);
   warn({path, "it is not known whether this is safe: " + flaws.error().message});
   return {};

@@ -3,7 +3,7 @@
 #include <span>
 #include <string>
 
-#include "prover/safety/flaws.h"
+#include "prover/tools/evidence.h"
 
 // Warnings about the flaws of a key. The commands still succeed, because tests need such keys.
 namespace zkp::apps {

@@ -90,7 +90,8 @@ base::Status verify_powers(const VerifyPowersArguments& arguments, const PowersR
   }
   ZKP_TRY_FILE(const auto report, arguments.ptau, powers.verify(ptau.bytes(), run.job, run.pieces));
   run.progress.end();
-  const prover::safety::Flaws flaws = flaws_of(arguments.ptau, {.ptau = ptau.bytes()});
+  ZKP_TRY_FILE(const auto flaws, arguments.ptau,
+               prover::engine::find_flaws(prover::safety::for_verdict({.ptau = ptau.bytes()})));
   warn_of(arguments.ptau, flaws);
   report_hash("next_challenge", report.next_challenge);
   report_contributions(report);

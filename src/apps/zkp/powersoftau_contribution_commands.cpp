@@ -48,7 +48,17 @@ struct RespondArguments {
 };
 
 // Challenges and responses begin with a hash that can look like any kind of file, so they are not
-// opened as a UserFile.
+// opened as a UserFile. This names the kind of a file that their reader has refused.
+template <class T>
+base::Result<T> with_kind_of(base::ByteView file, base::Subject subject, base::Result<T> result) {
+  if (result.ok() || result.error().subject != subject) return result;
+  const Kind kind = files::kind_of(file);
+  if (kind == Kind::unknown || kind == Kind::curve_points) return result;
+  return base::Error{base::ErrorCode::invalid_argument,
+                     fmt::format("want a {}, got {}", name_of(subject), files::describe(kind)),
+                     base::Reason::wrong_file, subject};
+}
+
 base::Status respond_to_challenge(const RespondArguments& arguments, const PowersRun& run) {
   ZKP_TRY(const auto* tools, tools_of_curve_named(arguments.curve));
   const std::string path = arguments.response.empty()
@@ -61,7 +71,9 @@ base::Status respond_to_challenge(const RespondArguments& arguments, const Power
   const auto write = [&](const base::Append& append) {
     return tools->powers_of_tau().respond(challenge.bytes(), seed, append, run.job, run.pieces);
   };
-  ZKP_TRY(const auto hashes, about_content(arguments.challenge, save_with(out, write)));
+  ZKP_TRY(const auto hashes, about_content(arguments.challenge,
+                                           with_kind_of(challenge.bytes(), base::Subject::challenge,
+                                                        save_with(out, write))));
   run.progress.end();
   report_hash("response", hashes.response);
   say(out.messages(), {hash_text("Claimed Previous Response Hash: ", hashes.last_response),
@@ -95,7 +107,8 @@ base::Status import_powers(const ImportResponseArguments& arguments, const Power
   run.progress.end();
   const bool is_about_response = !saved.ok() && saved.error().subject == base::Subject::response;
   ZKP_TRY(const auto record,
-          about_content(is_about_response ? arguments.response : arguments.in, saved));
+          about_content(is_about_response ? arguments.response : arguments.in,
+                        with_kind_of(import.response, base::Subject::response, saved)));
   say_response_hash(out.messages(), record);
   if (import.with_points) {
     say(out.messages(), {hash_text("Next Challenge Hash: ", record.next_challenge)});

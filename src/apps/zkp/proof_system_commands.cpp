@@ -86,15 +86,21 @@ base::Status prove(const ProveArguments& arguments, const Environment& environme
                                       environment.stop));
   ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
-  ZKP_TRY(const auto witness, read_witness_file(engine::curve_of_file(zkey.bytes()),
-                                                std::move(wtns), arguments.witness));
+  const auto witness =
+      read_witness_file(engine::curve_of_file(zkey.bytes()), wtns, arguments.witness);
+  if (!witness.ok()) {
+    // The curve of a key that cannot be read says nothing about the witness.
+    ZKP_CHECK(
+        about_file(arguments.zkey, engine::system_of_key(zkey.bytes()).public_count(zkey.bytes())));
+    return witness.error();
+  }
   engine::CacheBesideKey cache(arguments.zkey, arguments.threads);
   ZKP_TRY_FILE(const auto key, arguments.zkey, cache.load_key(zkey.bytes(), arguments.system));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
   warn_if_unused(cache, *key);
   ZKP_CHECK(save_proof(
       arguments, arguments.witness, out, environment,
-      [&](const engine::Options& options) { return engine::prove(*key, witness, options); }));
+      [&](const engine::Options& options) { return engine::prove(*key, *witness, options); }));
   warn_if_refuted(cache, *key);
   return {};
 }
@@ -122,8 +128,12 @@ base::Status full_prove(const FullProveArguments& arguments, const Environment& 
     return key.get()->get();
   };
   ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, environment,
-                       [&](const engine::Options& options) {
-                         return engine::full_prove(await_key, *read.program, read.inputs, options);
+                       [&](const engine::Options& options) -> base::Result<statement::Proof> {
+                         auto proof =
+                             engine::full_prove(await_key, *read.program, read.inputs, options);
+                         if (proof.ok() || proof.error().reason != base::Reason::wrong_input)
+                           return proof;
+                         return arguments.files.add_culprit(proof.error());
                        }));
   warn_if_refuted(cache, **key.get());
   return {};

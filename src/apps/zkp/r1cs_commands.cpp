@@ -42,20 +42,22 @@ base::Append with_snarkjs_prefixes(const base::Append& out) {
 
 base::Status info(const R1csArguments& arguments, const Environment& /*environment*/) {
   ZKP_TRY(const auto r1cs, open_checked_r1cs(arguments.r1cs));
-  const formats::R1csHeader& system = r1cs.header;
+  const prover::R1csInfo& system = r1cs.header;
   report("counts", {{"wires", system.wire_count},
                     {"constraints", system.constraint_count},
                     {"private_inputs", system.private_input_count},
                     {"public_inputs", system.public_input_count},
                     {"labels", system.label_count},
                     {"outputs", system.public_output_count}});
-  say(stdout, {fmt::format("Curve: {}", r1cs.tools.curve().hyphenated_name()),
-               fmt::format("# of Wires: {}", system.wire_count),
-               fmt::format("# of Constraints: {}", system.constraint_count),
-               fmt::format("# of Private Inputs: {}", system.private_input_count),
-               fmt::format("# of Public Inputs: {}", system.public_input_count),
-               fmt::format("# of Labels: {}", system.label_count),
-               fmt::format("# of Outputs: {}", system.public_output_count)});
+  say(stdout,
+      {system.other_prime.empty() ? fmt::format("Curve: {}", r1cs.tools.curve().hyphenated_name())
+                                  : "Unknown Curve. Prime: " + system.other_prime,
+       fmt::format("# of Wires: {}", system.wire_count),
+       fmt::format("# of Constraints: {}", system.constraint_count),
+       fmt::format("# of Private Inputs: {}", system.private_input_count),
+       fmt::format("# of Public Inputs: {}", system.public_input_count),
+       fmt::format("# of Labels: {}", system.label_count),
+       fmt::format("# of Outputs: {}", system.public_output_count)});
   return {};
 }
 

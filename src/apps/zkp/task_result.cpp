@@ -62,12 +62,16 @@ base::Status take_result(const ApiClient& api, const std::string& task_id,
   // A task of private proving has no proof, only an encrypted answer for its client.
   const Json& result = member_at(task, "result");
   if (!options.folder.empty() && !member_at(result, "proof").is_null()) {
-    ZKP_TRY(const Json key,
-            api.call({.target = text_at(task, "verification_key"), .stop = environment.stop}));
+    const auto key =
+        api.call({.target = text_at(task, "verification_key"), .stop = environment.stop});
+    if (!key.ok() && key.error().reason != base::Reason::unsafe_key) return key.error();
+    if (!key.ok())
+      warn({"verification_key.json", "it is not written: " + key.error().message},
+           base::Reason::unsafe_key);
     std::vector<ReceiptFile> receipts;
     const std::string receipt = text_at(result, "receipt");
     if (!receipt.empty()) receipts.push_back({"receipt.jws", receipt});
-    ZKP_CHECK(save_proof(result, key.dump(1) + "\n", receipts, options.folder));
+    ZKP_CHECK(save_proof(result, key.ok() ? key->dump(1) + "\n" : "", receipts, options.folder));
   }
   if (completed && options.calldata) {
     ZKP_TRY(const std::string calldata, calldata_of(task));
@@ -93,6 +97,10 @@ base::Status save_proof(const Json& result, std::string_view verification_key,
   std::vector<Output> outputs = proof_files_in(folder);
   std::vector contents = {base::as_bytes(proof), base::as_bytes(signals),
                           base::as_bytes(verification_key)};
+  if (verification_key.empty()) {  // The network does not serve a revoked key.
+    outputs.pop_back();
+    contents.pop_back();
+  }
   for (const ReceiptFile& receipt : receipts) {
     outputs.push_back({.path = std::filesystem::path(folder) / receipt.name, .mode = receipt.mode});
     contents.push_back(base::as_bytes(receipt.text));

@@ -36,7 +36,7 @@ base::Status refuse_missing_inputs(const prover::WitnessProgram& program,
   error.message += fmt::format(". Missing: {}", fmt::join(names, ", "));
   if (names.size() < all.size())
     error.message += fmt::format(" and {} more", all.size() - names.size());
-  return about_file(files.wasm, std::move(error));
+  return files.add_culprit(std::move(error));
 }
 
 base::Result<std::unique_ptr<const prover::WitnessProgram>> open_program(const std::string& path) {
@@ -46,7 +46,15 @@ base::Result<std::unique_ptr<const prover::WitnessProgram>> open_program(const s
 
 }  // namespace
 
-base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& curve, UserFile file,
+base::Error WitnessFiles::add_culprit(base::Error error) const {
+  const bool is_about_input = error.reason == base::Reason::wrong_input;
+  return about_file(!is_about_input ? wasm
+                    : input == "-"  ? "standard input"
+                                    : input,
+                    std::move(error));
+}
+
+base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& curve, UserFile& file,
                                                          const std::string& path) {
   bool was_reduced = false;
   ZKP_TRY_FILE(auto values, path, curve.read_witness(file.bytes(), &was_reduced));
@@ -89,8 +97,10 @@ prover::engine::Options engine_options(const Environment& environment) {
 base::Result<prover::circuit::Witness> calculate_witness(const ProgramAndInputs& read,
                                                          const WitnessFiles& files,
                                                          const Environment& environment) {
-  return about_file(files.wasm, prover::engine::calculate_witness(*read.program, read.inputs,
-                                                                  engine_options(environment)));
+  auto witness =
+      prover::engine::calculate_witness(*read.program, read.inputs, engine_options(environment));
+  if (witness.ok()) return witness;
+  return files.add_culprit(std::move(witness).error());
 }
 
 }  // namespace zkp::apps

@@ -9,10 +9,14 @@ namespace zkp::apps {
 struct WitnessFiles {
   std::string wasm = "circuit.wasm";
   std::string input = "input.json";
+
+  // Names the inputs in an error about a missing or unknown signal, and otherwise the program.
+  [[nodiscard]] base::Error add_culprit(base::Error error) const;
 };
 
 // Reads a .wtns, and warns if it has values that are not below the modulus of the scalar field.
-base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& curve, UserFile file,
+// If that succeeds, it closes the file.
+base::Result<prover::circuit::Witness> read_witness_file(const prover::Curve& curve, UserFile& file,
                                                          const std::string& path);
 
 // Reads circom's input.json, and prints its warnings. Errors name `path`.

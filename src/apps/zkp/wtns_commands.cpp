@@ -13,12 +13,15 @@ namespace {
 namespace formats = prover::formats;
 
 // Prints the explanation, or puts it into the report of --json. Under the name `snarkjs`, it goes
-// to standard error, because scripts read standard output.
+// to standard error, because scripts read standard output. It then has no values, because snarkjs
+// prints none, and such scripts keep logs.
 void show_explanation(const prover::ExplanationTexts& explanation, std::FILE* stream) {
   if (has_report()) return report("explanation", explanation.json);
-  if (snarkjs_voice() != nullptr) stream = stderr;
+  const bool is_snarkjs = snarkjs_voice() != nullptr;
+  if (is_snarkjs) stream = stderr;
   std::fflush(stdout);
-  std::fputs((explanation.text + "\n\n").c_str(), stream);
+  std::fputs(((is_snarkjs ? explanation.text_without_values : explanation.text) + "\n\n").c_str(),
+             stream);
   std::fflush(stream);
 }
 
@@ -158,9 +161,13 @@ base::Status export_witness(const ExportWitnessArguments& arguments,
                                       {arguments.witness}, environment.stop));
   ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
   const prover::CurveTools& tools = tools_of_file(wtns.bytes());
-  ZKP_TRY(const auto witness, read_witness_file(tools.curve(), std::move(wtns), arguments.witness));
+  auto witness = read_witness_file(tools.curve(), wtns, arguments.witness);
+  if (!witness.ok() && witness.error().reason == base::Reason::unsupported_curve) {
+    witness = about_file(arguments.witness, tools.witnesses().read_of_any_prime(wtns.bytes()));
+  }
+  if (!witness.ok()) return witness.error();
   return save_with(out, [&](const base::Append& append) {
-    return tools.witnesses().export_json(witness, append);
+    return tools.witnesses().export_json(*witness, append);
   });
 }
 
@@ -199,7 +206,7 @@ base::Status check(const CheckArguments& arguments, const Environment& /*environ
   }
   const prover::Curve& curve = r1cs.tools.curve();
   ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
-  ZKP_TRY(const auto witness, read_witness_file(curve, std::move(wtns), arguments.witness));
+  ZKP_TRY(const auto witness, read_witness_file(curve, wtns, arguments.witness));
   const auto found = constraints->find_unsatisfied(witness);
   say_circuit_as_snarkjs(system, curve);
   if (!found.ok()) {
@@ -209,6 +216,8 @@ base::Status check(const CheckArguments& arguments, const Environment& /*environ
     if (witness.size() > system.wire_count && system.label_count == system.wire_count) {
       error.message += ". With ZoKrates, remove the private inputs that the program does not use";
     }
+    if (error.reason == base::Reason::mismatch)
+      error.message += fmt::format(". {}", formats::kOtherCompilation);
     return about_file(arguments.witness, std::move(error));
   }
   const auto& broken = *found;

@@ -54,22 +54,43 @@ struct CalldataArguments {
   std::string first = "public.json", proof = "proof.json";
 };
 
-// The first file is either snarkjs' public signals, or a network's answer that has the proof too.
+// Like snarkjs, this also writes a proof with wrong points, because tests of contracts need that.
+base::Result<std::string> calldata_with_warnings(const statement::Proof& proof,
+                                                 const CalldataArguments& paths) {
+  const prover::ProofSystem& system = engine::system_of_json(proof.proof_json);
+  ZKP_TRY(std::string calldata, about_inputs({{base::Subject::public_signals, paths.first},
+                                              {base::Subject::proof, paths.proof}},
+                                             system.solidity_calldata(proof)));
+  if (const base::Status points = system.check_proof_points(proof.proof_json); !points.ok()) {
+    warn({paths.proof, std::string(text_after_subject(points.error()))},
+         base::Reason::invalid_proof);
+  }
+  if (Json::parse(proof.proof_json, nullptr, false).contains("eval_r")) {
+    warn({paths.proof, prover::kProofBeforeSnarkjs07});
+  }
+  return calldata;
+}
+
+// The first file has the public signals, and may have the proof too.
 base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
   ZKP_TRY(const auto first, UserFile::open_json(arguments.first, base::Subject::public_signals));
-  const Json answer = Json::parse(first.text(), nullptr, false);
-  if (is_task(answer)) return calldata_of(answer);
+  ZKP_TRY_FILE(const auto both, arguments.first, find_proof(first.text()));
+  if (both && !both->public_signals_json.empty()) {
+    if (arguments.proof != CalldataArguments{}.proof && arguments.proof != arguments.first) {
+      warn({arguments.proof, "it is ignored, because the first file has a proof too"});
+    }
+    return calldata_with_warnings(*both, {arguments.first, arguments.first});
+  }
   const auto second = UserFile::open_json(arguments.proof, base::Subject::proof);
   const prover::Curve& curve = engine::curve_of_json(second.ok() ? second->text() : "");
-  ZKP_CHECK(about_file(arguments.first, curve.normalize_public_signals(first.text())));
+  // Without a proof, any curve could be meant, so only the kind of the first file is known.
+  const auto signals = curve.normalize_public_signals(first.text());
+  if (!signals.ok() && signals.error().details.empty())
+    return about_file(arguments.first, signals.error());
   if (!second.ok()) return second.error();
   const statement::Proof proof{.proof_json = std::string(second->text()),
                                .public_signals_json = std::string(first.text())};
-  auto calldata = engine::system_of_json(proof.proof_json).solidity_calldata(proof);
-  if (calldata.ok() && Json::parse(proof.proof_json, nullptr, false).contains("eval_r")) {
-    warn({arguments.proof, prover::kProofBeforeSnarkjs07});
-  }
-  return about_file(arguments.proof, std::move(calldata));
+  return calldata_with_warnings(proof, arguments);
 }
 
 base::Status export_solidity_calldata(const CalldataArguments& arguments, const Environment&) {

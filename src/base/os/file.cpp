@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "base/os/file_calls.h"
+#include "base/os/inline_json.h"
 #include "base/size.h"
 
 namespace zkp::base {
@@ -38,6 +39,11 @@ Result<File> File::open(const std::filesystem::path& path) {
   Descriptor descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
   if (descriptor.get() < 0) {
     const bool is_missing = errno == ENOENT || errno == ENOTDIR;
+    if (looks_like_json(path.native())) {
+      Error error{ErrorCode::not_found, kInlineJson, Reason::missing_file};
+      error.names_file = true;
+      return error;
+    }
     Error error = file_error(path, "open", errno);
     if (!is_missing) return error;
     error.code = ErrorCode::not_found;

@@ -85,7 +85,7 @@ zkp_error* zkp_js_export(const void* target_name, size_t name_size, const void* 
   const auto or_null = [](const void* text, size_t size) {
     return size == 0 ? nullptr : static_cast<const char*>(text);
   };
-  std::array<char, 32> target{};  // A longer name is unknown, also when it is cut.
+  std::array<char, 256> target{};  // A longer name is unknown, also when it is cut.
   text_view(target_name, name_size).copy(target.data(), target.size() - 1);
   return zkp_export_for(target.data(), or_null(key_json, key_size), key_size,
                         or_null(proof_json, proof_size), proof_size,

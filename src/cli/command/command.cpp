@@ -77,13 +77,17 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   std::vector<char*> words = {argv[0]};
   for (std::string& word : translation.words) words.push_back(word.data());
   const int count = static_cast<int>(words.size());
-  try {
-    parse_with_released_spellings(app, count, words.data());
-  } catch (const CLI::ParseError& error) {
+  const auto end_with = [&](const CLI::ParseError& error) {
     // Scripts take the version from the first line of snarkjs' help.
     if (is_snarkjs && !translation.is_snarkjs_command) fmt::print("snarkjs@{}\n", kSnarkjsVersion);
     const int status = end_parsing(app, count, words.data(), error);
     return is_snarkjs && status != 0 ? kWrongSnarkjsCommandLine : status;
+  };
+  if (const auto error = find_inline_json(app, translation.words)) return end_with(*error);
+  try {
+    parse_with_released_spellings(app, count, words.data());
+  } catch (const CLI::ParseError& error) {
+    return end_with(error);
   }
 
   for (const std::string& option : translation.ignored) {

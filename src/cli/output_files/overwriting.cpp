@@ -14,10 +14,21 @@ namespace {
 using files::Kind;
 
 bool is_precious(Kind kind) {
-  constexpr std::array kPrecious = {
-      Kind::ptau, Kind::zkey,      Kind::zkey_chunk,    Kind::r1cs, Kind::wasm,
-      Kind::wtns, Kind::sym,       Kind::circom_source, Kind::pem,  Kind::zip,
-      Kind::tar,  Kind::seven_zip, Kind::executable};
+  constexpr std::array kPrecious = {Kind::ptau,
+                                    Kind::zkey,
+                                    Kind::zkey_chunk,
+                                    Kind::r1cs,
+                                    Kind::wasm,
+                                    Kind::wtns,
+                                    Kind::sym,
+                                    Kind::circom_source,
+                                    Kind::pem,
+                                    Kind::zip,
+                                    Kind::tar,
+                                    Kind::seven_zip,
+                                    Kind::executable,
+                                    Kind::arkworks_proving_key,
+                                    Kind::gnark_proving_key};
   return std::ranges::count(kPrecious, kind) > 0;
 }
 

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cctype>
+#include <filesystem>
 #include <sstream>
 
 #include <fmt/format.h>
 
+#include "base/os/inline_json.h"
 #include "base/similar_name.h"
 #include "cli/output/answer.h"
 #include "cli/output/report.h"
@@ -13,6 +15,8 @@
 
 namespace zkp::apps {
 namespace {
+
+constexpr const char* kInlineJsonError = "InlineJson";
 
 const CLI::Option* find_option(const CLI::App& command, const std::string& name) {
   const auto options = command.get_options();
@@ -58,8 +62,19 @@ std::string explain_unknown(const Place& place) {
                      similar.empty() ? "" : fmt::format(". Did you mean {}?", similar));
 }
 
+// Addresses, times and digests look like a:1 too, so only the places of inputs and paths count.
+bool may_be_input(const CLI::App& command, const CLI::Option* option, const std::string& word) {
+  const auto takes_inputs = [](const CLI::Option* one) {
+    return one->get_single_name().starts_with("input") ||
+           one->get_single_name().starts_with("reference");
+  };
+  if (option != nullptr) return takes_inputs(option);
+  return !word.starts_with("sha256:") && std::ranges::any_of(command.get_options(), takes_inputs);
+}
+
 // Returns CLI11's message if that is clear, and otherwise builds a clearer one from its parts.
 std::string explain(const Place& place, const CLI::ParseError& error) {
+  if (error.get_name() == kInlineJsonError) return error.what();
   if (!place.unknown.empty()) return explain_unknown(place);
   if (place.option != nullptr) {
     const std::string name = place.option->get_name();  // A hidden option has an empty name.
@@ -121,7 +136,7 @@ bool is_option(const std::string& word) {
 
 Place find_place(const CLI::App& program, std::span<const std::string> words) {
   Place place{.command = &program};
-  const CLI::Option* list = nullptr;  // An option that takes any number of values.
+  const CLI::Option*& list = place.list;
   for (const std::string& word : words) {
     if (place.option != nullptr) {
       list = place.option->get_items_expected_max() > 1 ? place.option : nullptr;
@@ -151,6 +166,35 @@ Place find_place(const CLI::App& program, std::span<const std::string> words) {
     }
   }
   return place;
+}
+
+std::optional<CLI::ParseError> find_inline_json(const CLI::App& program,
+                                                std::span<const std::string> words) {
+  struct InlineJson : CLI::ParseError {
+    explicit InlineJson(const std::string& text) : ParseError(kInlineJsonError, text, 1) {}
+  };
+  constexpr std::string_view kFreeTexts[] = {"name", "entropy", "label", "public",
+                                             "idempotency-key"};
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const std::size_t equals = is_option(words[i]) ? words[i].find('=') : std::string::npos;
+    const std::string value = words[i].substr(equals + 1);  // Without a sign, npos + 1 gives 0.
+    std::error_code missing;
+    const bool is_json = base::looks_like_json(value);
+    if (!(is_json || base::looks_like_an_input(value)) || std::filesystem::exists(value, missing))
+      continue;
+    const Place place = find_place(program, words.first(i));
+    const CLI::Option* option = place.option != nullptr ? place.option : place.list;
+    if (equals != std::string::npos)
+      option = find_option(*place.command, words[i].substr(0, equals));
+    if (!is_json && !may_be_input(*place.command, option, value)) continue;
+    if (option != nullptr && std::ranges::count(kFreeTexts, option->get_single_name()) > 0)
+      continue;
+    if (option != nullptr && value.starts_with('[') && value.find("]:") != std::string::npos)
+      continue;  // This is an IPv6 address.
+    return InlineJson(fmt::format("{}. Inputs can also come from standard input, with the path -",
+                                  base::kInlineJson));
+  }
+  return std::nullopt;
 }
 
 std::string command_name(const CLI::App& command) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -20,10 +21,16 @@ struct Place {
   const CLI::App* command;  // The innermost command.
   // The last word, if it is an option that needs a value.
   const CLI::Option* option = nullptr;
-  std::size_t arguments = 0;  // `command` has received this many positional arguments.
-  std::string unknown = {};   // The first word that `command` does not accept.
+  const CLI::Option* list = nullptr;  // An earlier option that can take further values.
+  std::size_t arguments = 0;          // `command` has received this many positional arguments.
+  std::string unknown = {};           // The first word that `command` does not accept.
 };
 Place find_place(const CLI::App& program, std::span<const std::string> words);
+
+// Returns an error for end_parsing() if a word is JSON where no text belongs. Other errors would
+// repeat that word, or a later one into which the shell has split the same inputs.
+std::optional<CLI::ParseError> find_inline_json(const CLI::App& program,
+                                                std::span<const std::string> words);
 
 // Returns the full name, such as "zkp proof submit".
 std::string command_name(const CLI::App& command);

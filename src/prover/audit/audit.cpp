@@ -7,8 +7,8 @@
 #include "prover/engine/systems.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs_layout.h"
-#include "prover/safety/rules/ceremony_record.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
+#include "prover/tools/evidence.h"
 
 namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
@@ -26,38 +26,26 @@ base::Status check_readable(const File& r1cs) {
 base::Result<safety::Flaws> audit_flaws(const File& file, safety::Evidence evidence,
                                         Report& report) {
   evidence.is_thorough = true;
-  auto flaws = engine::find_flaws(evidence);
+  auto flaws = engine::find_flaws(with_beacons(evidence));
   if (!flaws.ok()) return file.add_name(std::move(flaws).error());
   for (const Flaw& flaw : *flaws) report.error(name_of(flaw.kind), file, flaw.text);
   if (flaws->empty()) {
     report.checked.push_back(
-        fmt::format("{} shows none of the known ways to forge proofs.", file.name));
+        fmt::format("{} shows none of the flaws that zkp looks for.", file.name));
   }
   return flaws;
 }
 
-void audit_record(const File& file, const safety::CeremonyRecord& record, Report& report) {
-  if (record.secret_count == 1) {
-    report.warning(
-        "single_contributor", file,
-        "it has only one contribution with a secret. Its contributor could forge proofs");
-  } else if (record.secret_count > 1) {
-    report.not_checked.push_back(fmt::format(
-        "Whether one of the {} contributors to {} has destroyed their secret. No file shows that.",
-        record.secret_count, file.name));
-  }
-}
-
-base::Status audit_powers(const File& ptau, Options options, const Job& job, Report& report) {
+base::Status audit_powers(const File& ptau, bool has_alpha_and_beta, Options options,
+                          const Job& job, Report& report) {
   const auto layout = formats::PtauLayout::parse_powers(ptau.bytes);
   if (!layout.ok()) return ptau.add_name(layout.error());
   const auto record = safety::read_phase_1_record(layout->contributions);
   if (!record.ok()) return ptau.add_name(record.error());
-  if (record->secret_count == 0) return {};  // The report has this flaw already.
-  audit_record(ptau, *record, report);
-  if (options.trusts_powers) {
+  audit_contributions(ptau, *record, has_alpha_and_beta, report);
+  if (options.trusts_powers || record->secret_count == 0) {  // The report has that flaw already.
     report.not_checked.push_back(
-        fmt::format("Whether {} is the result of its contributions.", ptau.name));
+        fmt::format("Whether {} is the result of its contributions, in any section.", ptau.name));
     return {};
   }
   const auto verified = ceremony::verify_powers(ptau.bytes, job);
@@ -98,7 +86,8 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
                       report));
   if (is_groth16 && is_zkey) {
     const auto layout = groth16::ZkeyLayout::parse(key.file.bytes).value();
-    audit_record(key.file, safety::read_phase_2_record(layout.contributions).value(), report);
+    audit_contributions(key.file, safety::read_phase_2_record(layout.contributions).value(),
+                        /*has_alpha_and_beta=*/false, report);
   } else if (is_groth16) {
     report.needs_file(fmt::format(
         "Whether {} has a contribution with a secret, and not only a beacon: give the .zkey.",
@@ -112,7 +101,11 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
   }
   if (is_zkey) {
     ZKP_TRY(const bool is_intact, audit_zkey(key, files, job, report));
-    if (!is_intact) return false;
+    if (!is_intact) {
+      report.not_checked.push_back(
+          fmt::format("Anything in {} beyond its first error.", key.file.name));
+      return false;
+    }
   }
   ZKP_CHECK(audit_origin(key, files, ptau, job, report));
   return is_zkey;
@@ -134,6 +127,7 @@ base::Result<const Key*> audit_keys(const std::vector<Key>& keys, const Files& f
           fmt::format("{} has the verification key of {}.", key.file.name, first.file.name));
     }
     if (key.form == Key::Form::contract) audit_contract_code(key, options.is_strict, report);
+    if (key.form == Key::Form::json) audit_spare_members(key, report);
     if (&key != &first && members.empty() && key.form != Key::Form::zkey) continue;
     ZKP_TRY(const bool is_intact, audit_key(key, files, job, report));
     if (is_intact && intact == nullptr) intact = &key;
@@ -157,7 +151,8 @@ base::Result<Report> audit(const Files& files, Options options, const Job& job) 
     report.needs_file("Any key: give the .zkey, the verification key or the contract.");
   }
   if (files.ptau) {
-    ZKP_CHECK(audit_powers(*files.ptau, options, job, report));
+    const bool has_alpha_and_beta = keys.empty() || keys.front().is_groth16();
+    ZKP_CHECK(audit_powers(*files.ptau, has_alpha_and_beta, options, job, report));
   } else {
     report.needs_file("Whether the powers of tau come from a ceremony: give the .ptau.");
   }
@@ -171,6 +166,7 @@ base::Result<Report> audit(const Files& files, Options options, const Job& job) 
         fmt::format("Whether {} has the names of this circuit.", files.sym->name));
   }
   ZKP_CHECK(audit_public_signals(files, zkey, report));
+  list_unread_parts(files, keys, report);
   report.not_checked.emplace_back(
       "Whether the constraints say what you mean. That needs a review of the circuit.");
   if (options.is_strict && report.lacks_a_file) {

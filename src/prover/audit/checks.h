@@ -1,6 +1,7 @@
 #pragma once
 
 #include "prover/audit/keys.h"
+#include "prover/safety/rules/ceremony_record.h"
 
 // The checks that an audit consists of. Each adds what it finds to the report, and fails only if it
 // is cancelled or cannot read a file.
@@ -18,6 +19,16 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
 // Compares a contract with the one that zkp exports, or else looks for the known faults of snarkjs'
 // contracts.
 void audit_contract_code(const Key& contract, bool is_strict, Report& report);
+
+// Names the weak contributions, and warns if only one is good.
+void audit_contributions(const File& file, const safety::CeremonyRecord& record,
+                         bool has_alpha_and_beta, Report& report);
+
+// Compares the members of a verification key that verifiers ignore with what its points imply.
+void audit_spare_members(const Key& key, Report& report);
+
+// Lists the parts of the files that no check looks at. REQUIRES: The files have been read.
+void list_unread_parts(const Files& files, std::span<const Key> keys, Report& report);
 
 // Reports the public signals that no constraint uses. Takes the constraints from the .r1cs, or else
 // from `zkey`, which may be null. REQUIRES: That key has passed its proof system's checks.

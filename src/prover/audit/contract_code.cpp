@@ -8,7 +8,7 @@
 #include "prover/formats/prime.h"
 #include "prover/safety/flaws.h"
 #include "prover/solidity/contract.h"
-#include "prover/solidity/tokens.h"
+#include "prover/solidity/key_in_contract.h"
 
 namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
@@ -104,6 +104,12 @@ void audit_exported_warnings(const File& contract, Report& report) {
 void audit_contract_code(const Key& contract, bool is_strict, Report& report) {
   audit_exported_warnings(contract.file, report);
   const Tokens code(base::as_text(contract.file.bytes));
+  if (field::Fq::kBytes > 32 && !code.has(solidity::kPackedKey)) {
+    return report.error("wrong_curve", contract.file,
+                        fmt::format("its code is for BN254 and its key for {}, as snarkjs exports "
+                                    "it, so no compiler accepts it. {}",
+                                    curve_constants::kTitle, kExportAgain));
+  }
   const std::string exported = solidity::contract_for(contract.json);
   if (code.has_code_of(Tokens(exported))) {
     report.checked.push_back(fmt::format("{} has the code that zkp exports.", contract.file.name));

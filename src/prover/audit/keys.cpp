@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "base/json/json_text.h"
 #include "prover/engine/systems.h"
 #include "prover/per_curve/setups/key_setups.h"
 #include "prover/per_curve/this_curve.h"
@@ -13,15 +12,9 @@
 namespace zkp::prover::audit::inline ZKP_CURVE {
 namespace {
 
-// Returns the proof system that the key's points imply. Like `verify`, it ignores `protocol`.
-const ProofSystem& system_by_points(std::string_view text) {
-  const auto document = base::parse_json(text);
-  const auto has = [&](const char* name) { return document.ok() && document->contains(name); };
-  return engine::system_named(this_curve(), has("Qm") ? "plonk" : has("C0") ? "fflonk" : "groth16");
-}
-
 base::Result<Key> key_of_json(const File& file, Key::Form form, std::string_view text) {
-  const ProofSystem& system = system_by_points(text);
+  const ProofSystem& system =
+      engine::system_named(this_curve(), engine::system_of_json(text).name());
   ZKP_TRY(std::string json, system.normalize_verification_key(text));
   return Key{file, form, key_setup_of(system), std::move(json)};
 }

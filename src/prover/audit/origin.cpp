@@ -34,6 +34,7 @@ base::Result<std::uint64_t> check_all_sections(const Key& key, std::optional<bas
                                                const Job& job) {
   if (!key.is_groth16()) {
     ZKP_TRY(const KeyFacts facts, key.setup.proof_system().check_key({r1cs, key.file.bytes}, job));
+    ZKP_CHECK(key.setup.check_spare_sections(key.file.bytes, job));
     return facts.wire_count;
   }
   ZKP_TRY(const auto facts,
@@ -50,7 +51,8 @@ base::Status audit_program(const File& wasm, std::uint64_t wire_count, const Fil
     report.checked.push_back(fmt::format("{} has as many wires as {}.", wasm.name, other.name));
   } else {
     report.error("mismatch", wasm,
-                 fmt::format("it has {} wires, but {} has {}", size, other.name, wire_count));
+                 fmt::format("it has {} wires, but {} has {}. {}", size, other.name, wire_count,
+                             formats::kOtherCompilation));
   }
   return {};
 }
@@ -79,7 +81,8 @@ base::Status check_made_from(const Key& key, const SetupFiles& files, const Job&
   const std::string members = differences(key.json, expected);
   if (members.empty()) return {};
   return base::Error{base::ErrorCode::failed_precondition,
-                     "it was not made from this circuit: a setup gives other values of " + members};
+                     "it was not made from this circuit: a setup gives other values of " + members +
+                         ". " + formats::kOtherCompilation};
 }
 
 // Makes the checks that need no setup. `has_chain` says that the key is a .zkey with contributions.
@@ -109,10 +112,11 @@ base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job
       files.r1cs ? std::optional(check_all_sections(key, files.r1cs->bytes, job)) : std::nullopt;
   const auto wires =
       with_circuit && with_circuit->ok() ? *with_circuit : check_all_sections(key, {}, job);
-  ZKP_TRY(
-      const bool is_intact,
-      record(wires, "damaged", key.file,
-             fmt::format("Each number and point of {} is well-formed.", key.file.name), report));
+  ZKP_TRY(const bool is_intact,
+          record(wires, "damaged", key.file,
+                 fmt::format("Each number and point that provers read from {} is well-formed.",
+                             key.file.name),
+                 report));
   if (!is_intact) return false;
   if (with_circuit) {
     ZKP_CHECK(record(*with_circuit, "mismatch", key.file,
@@ -140,6 +144,10 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
     if (!is_groth16 && !is_zkey && !has_powers) missing.push_back("the .ptau or the .zkey");
     report.needs_file(fmt::format("Whether {} proves your circuit and nothing weaker: give {}.",
                                   key.file.name, fmt::join(missing, ", and ")));
+    if (is_groth16 && is_zkey) {
+      report.not_checked.push_back(fmt::format(
+          "Whether sections 2 to 9 of {} have the right points and coefficients.", key.file.name));
+    }
     return audit_without_setup(key, files, has_chain, job, report);
   }
   std::string passed =

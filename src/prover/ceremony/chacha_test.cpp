@@ -1,4 +1,4 @@
-#include "prover/ceremony/chacha.h"
+#include "prover/ceremony/random/chacha.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -4,7 +4,7 @@
 #include <stop_token>
 #include <string>
 
-#include "prover/ceremony/chacha.h"
+#include "prover/ceremony/random/chacha.h"
 #include "prover/formats/generic/container.h"
 #include "prover/tools/contribution.h"
 

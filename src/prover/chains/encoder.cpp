@@ -12,52 +12,46 @@ namespace {
 
 using base::Bytes;
 
-Bytes reversed(Bytes bytes) {
-  std::ranges::reverse(bytes);
-  return bytes;
-}
-
 Bytes joined(Bytes first, const Bytes& second) {
   first.insert(first.end(), second.begin(), second.end());
   return first;
 }
 
 template <class Field>
-Bytes big_endian(const Field& value) {
+Bytes bytes_of_number(const Field& value, bool is_little_endian, std::uint8_t flags = 0) {
   Bytes bytes(Field::kBytes);
   value.to_bytes(std::span<std::uint8_t, Field::kBytes>(bytes));
-  return reversed(std::move(bytes));
-}
-
-// The coefficient of u is the more significant part.
-Bytes big_endian(const field::Fq2& value) {
-  return joined(big_endian(value.c1), big_endian(value.c0));
-}
-
-// The flags that a compressed point has in the unused bits above x.
-struct Flags {
-  std::uint8_t always, infinity, larger_y;
-};
-constexpr Flags kZcashFlags = {.always = 0x80, .infinity = 0x40, .larger_y = 0x20};
-constexpr Flags kArkworksFlags = {.always = 0, .infinity = 0x40, .larger_y = 0x80};
-
-// Returns x and the flags in big-endian order. The point at infinity is stored as (0, 0).
-template <class Point>
-Bytes compressed(const Point& point, const Flags& flags) {
-  Bytes bytes = big_endian(point.x);
-  bytes[0] |= flags.always;
-  if (point.is_infinity()) bytes[0] |= flags.infinity;
-  if (formats::is_negative(point.y)) bytes[0] |= flags.larger_y;
+  bytes.back() |= flags;
+  if (!is_little_endian) std::ranges::reverse(bytes);
   return bytes;
 }
 
+// The flags go into the unused bits of the most significant byte.
+Bytes bytes_of_coordinate(const field::Fq& value, Encoding encoding, std::uint8_t flags) {
+  return bytes_of_number(value, encoding.is_little_endian, flags);
+}
+Bytes bytes_of_coordinate(const field::Fq2& value, Encoding encoding, std::uint8_t flags) {
+  const Bytes real = bytes_of_coordinate(value.c0, encoding, 0);
+  const Bytes imaginary = bytes_of_coordinate(value.c1, encoding, flags);
+  const bool begins_with_real =
+      encoding.is_little_endian || (encoding.has_real_part_first && !encoding.is_compressed);
+  return begins_with_real ? joined(real, imaginary) : joined(imaginary, real);
+}
+
+// BLS12-381 has the flags of Zcash, and BN254 those of arkworks. Infinity is stored as (0, 0).
 template <class Point>
 Bytes encode(const Point& point, Encoding encoding) {
-  if (encoding == Encoding::solana) return joined(big_endian(point.x), big_endian(point.y));
-  // For BLS12-381, arkworks follows Zcash instead of its own rule.
   constexpr bool kIsBls = curve_constants::kFamily == curves::Family::bls12;
-  ZKP_ASSERT(kIsBls || encoding == Encoding::arkworks);
-  return kIsBls ? compressed(point, kZcashFlags) : reversed(compressed(point, kArkworksFlags));
+  constexpr std::uint8_t kCompressed = kIsBls ? 0x80 : 0, kInfinity = 0x40,
+                         kLargerY = kIsBls ? 0x20 : 0x80;
+  const bool flags_infinity = encoding.flags_infinity || (kIsBls && encoding.is_compressed);
+  std::uint8_t flags = point.is_infinity() && flags_infinity ? kInfinity : 0;
+  if (!encoding.is_compressed) {
+    return joined(bytes_of_coordinate(point.x, encoding, kIsBls ? flags : 0),
+                  bytes_of_coordinate(point.y, encoding, kIsBls ? 0 : flags));
+  }
+  if (formats::is_negative(point.y)) flags |= kLargerY;
+  return bytes_of_coordinate(point.x, encoding, flags | kCompressed);
 }
 
 class ThisEncoder final : public Encoder {
@@ -77,7 +71,7 @@ class ThisEncoder final : public Encoder {
 
   base::Result<EncodedProof> encode_proof(std::string_view json, Encoding encoding) const override {
     ZKP_TRY(const auto proof, groth16::read_proof_json(json));
-    return EncodedProof{.a = encode(encoding == Encoding::solana ? -proof.a : proof.a, encoding),
+    return EncodedProof{.a = encode(encoding.negates_a ? -proof.a : proof.a, encoding),
                         .b = encode(proof.b, encoding),
                         .c = encode(proof.c, encoding)};
   }
@@ -87,8 +81,7 @@ class ThisEncoder final : public Encoder {
     ZKP_TRY(const auto signals, formats::read_public_json(json));
     std::vector<Bytes> encoded;
     for (const field::Fr& signal : signals) {
-      encoded.push_back(encoding == Encoding::arkworks ? reversed(big_endian(signal))
-                                                       : big_endian(signal));
+      encoded.push_back(bytes_of_number(signal, encoding.has_little_endian_signals));
     }
     return encoded;
   }

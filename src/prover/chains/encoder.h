@@ -10,10 +10,16 @@
 namespace zkp::prover::chains {
 
 // docs/guides/chains.md describes the bytes of each encoding.
-enum class Encoding : std::uint8_t {
-  solana,    // Uncompressed and big-endian, with the point A of a proof negated.
-  arkworks,  // Compressed as by the crate ark-serialize, with little-endian signals.
-  zcash,     // Compressed and big-endian. It needs three spare bits, which only BLS12-381 has.
+struct Encoding {
+  bool is_compressed = false;
+  bool is_little_endian = false;
+  bool has_little_endian_signals = false;
+  bool negates_a = false;
+  bool flags_infinity = true;  // Otherwise the point at infinity is all zeros.
+  // A coordinate of G2 is usually one long number, whose more significant part is the imaginary one.
+  bool has_real_part_first = false;
+  std::size_t count_bytes = 0;  // The size of the count that precedes the list IC, if there is one.
+  bool counts_signals = false;  // Such a count also precedes the signals.
 };
 
 struct EncodedKey {

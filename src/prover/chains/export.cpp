@@ -1,13 +1,11 @@
 #include "prover/chains/export.h"
 
 #include <algorithm>
-#include <cctype>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "base/hex.h"
-#include "base/json/json_text.h"
 #include "prover/engine/systems.h"
 #include "statement/proof_systems.h"
 
@@ -21,24 +19,26 @@ using Json = nlohmann::ordered_json;
 base::Status check_system(const Target& target, std::string_view json, Subject subject) {
   const std::string_view system = engine::system_of_json(json).name();
   if (system == statement::kGroth16) return {};
-  return fault_in(subject, base::Reason::mismatch,
-                  fmt::format("this file is for {}, but the target {} takes only groth16", system,
-                              target.name));
+  return fault_in(
+      subject, base::Reason::mismatch,
+      fmt::format("this file is for {}, but the target {} takes only groth16. Make a Groth16 key, "
+                  "or give these files to the tool that made your verifier",
+                  system, target.name));
 }
 
-base::Status check_curve(const Target& target, const Curve& curve, std::string_view json,
-                         Subject subject) {
-  if (target.only_curve.empty() || target.only_curve == curve.title()) return {};
-  if (const auto document = base::parse_json(json); document.ok() && !document->contains("curve")) {
-    return fault_in(subject, base::Reason::unsupported_curve,
-                    fmt::format("this file has no member \"curve\", so it counts as {}, but the "
-                                "target {} takes only {}",
-                                curve.title(), target.name, target.only_curve));
-  }
-  return fault_in(subject, base::Reason::unsupported_curve,
+base::Result<Encoding> encoding_for(const Target& target, const Curve& curve,
+                                    const Documents& documents) {
+  const bool is_bn254 = curve.title() == "BN254";
+  if (const auto& encoding = is_bn254 ? target.bn254 : target.bls12_381) return *encoding;
+  // A file that cannot be read has no curve.
+  const auto& [key, proof] = documents;
+  const ProofSystem& groth16 = engine::system_named(curve, statement::kGroth16);
+  if (key) ZKP_CHECK(groth16.normalize_verification_key(*key));
+  if (!key && proof) ZKP_CHECK(groth16.check_proof_points(proof->proof_json));
+  return fault_in(key ? Subject::verification_key : Subject::proof, base::Reason::unsupported_curve,
                   fmt::format("this file is for the curve {}, but the target {} takes only {}. "
                               "Compile the circuit for that curve, and make new keys",
-                              curve.title(), target.name, target.only_curve));
+                              curve.title(), target.name, is_bn254 ? "BLS12-381" : "BN254"));
 }
 
 base::Status check_signal_count(const Target& target, std::size_t count, Subject subject) {
@@ -62,13 +62,19 @@ std::string concatenated(const std::vector<std::string>& texts) {
   return all;
 }
 
+// A count has the byte order of the signals.
+std::string hex_of_count(std::uint64_t count, Encoding encoding) {
+  base::Bytes bytes(sizeof count);
+  base::store_le(bytes.data(), count);
+  bytes.resize(encoding.count_bytes);
+  if (!encoding.has_little_endian_signals) std::ranges::reverse(bytes);
+  return to_hex(bytes);
+}
+
 Json json_of(const EncodedKey& key, Encoding encoding) {
   const auto points = hex_of_each({key.alpha, key.beta, key.gamma, key.delta});
   const auto ic = hex_of_each(key.ic);
-  // arkworks puts the length before a list.
-  base::Bytes length(encoding == Encoding::arkworks ? sizeof(std::uint64_t) : 0);
-  if (!length.empty()) base::store_le<std::uint64_t>(length.data(), ic.size());
-  return {{"bytes", concatenated(points) + to_hex(length) + concatenated(ic)},
+  return {{"bytes", concatenated(points) + hex_of_count(ic.size(), encoding) + concatenated(ic)},
           {"alpha", points[0]},
           {"beta", points[1]},
           {"gamma", points[2]},
@@ -96,24 +102,6 @@ base::Status check_proof(const Curve& curve, const Documents& documents,
 
 }  // namespace
 
-std::string target_names() {
-  std::string names;
-  for (const Target& target : kTargets) names.append(names.empty() ? "" : ", ").append(target.name);
-  return names;
-}
-
-base::Result<Target> target_named(std::string_view name) {
-  const auto lower = [](unsigned char letter) { return static_cast<char>(std::tolower(letter)); };
-  for (const Target& target : kTargets) {
-    if (std::ranges::equal(target.name, name, {}, {}, lower)) return target;
-  }
-  return base::Error{base::ErrorCode::invalid_argument,
-                     fmt::format("want one of the targets {}. For Ethereum, export a Solidity "
-                                 "verifier and its call data instead",
-                                 target_names())}
-      .with(base::Reason::wrong_arguments);
-}
-
 base::Result<Json> export_for(const Target& target, const Documents& documents,
                               const VerifierOptions& options) {
   const auto& [key_json, proof] = documents;
@@ -123,25 +111,24 @@ base::Result<Json> export_for(const Target& target, const Documents& documents,
   // As in a verification, the key alone says which curve a proof has.
   const std::string& first = key_json ? *key_json : proof->proof_json;
   const Curve& curve = engine::curve_of_json(first);
-  ZKP_CHECK(
-      check_curve(target, curve, first, key_json ? Subject::verification_key : Subject::proof));
+  ZKP_TRY(const Encoding encoding, encoding_for(target, curve, documents));
   const Encoder& encoder = encoder_for(curve);
 
   Json result = {{"target", target.name}, {"curve", curve.name()}};
   if (key_json) {
-    ZKP_TRY(const auto key, encoder.encode_key(*key_json, target.encoding));
+    ZKP_TRY(const auto key, encoder.encode_key(*key_json, encoding));
     ZKP_CHECK(check_signal_count(target, key.ic.size() - 1, Subject::verification_key));
-    result["verification_key"] = json_of(key, target.encoding);
+    result["verification_key"] = json_of(key, encoding);
   }
   if (proof) {
     ZKP_CHECK(check_proof(curve, documents, *proof, options));
-    ZKP_TRY(const auto points, encoder.encode_proof(proof->proof_json, target.encoding));
-    ZKP_TRY(const auto signals,
-            encoder.encode_signals(proof->public_signals_json, target.encoding));
+    ZKP_TRY(const auto points, encoder.encode_proof(proof->proof_json, encoding));
+    ZKP_TRY(const auto signals, encoder.encode_signals(proof->public_signals_json, encoding));
     ZKP_CHECK(check_signal_count(target, signals.size(), Subject::public_signals));
     const auto values = hex_of_each(signals);
     result["proof"] = json_of(points);
-    result["public_signals"] = {{"bytes", concatenated(values)}, {"values", values}};
+    const std::string count = encoding.counts_signals ? hex_of_count(values.size(), encoding) : "";
+    result["public_signals"] = {{"bytes", count + concatenated(values)}, {"values", values}};
   }
   return result;
 }

@@ -12,12 +12,6 @@
 // Exports Groth16 keys and proofs for other chains, for `zkp export` and the JavaScript client.
 namespace zkp::prover::chains {
 
-// Returns the names of all targets, separated by commas.
-std::string target_names();
-
-// Finds a target by its name, in any case. Fails with the reason `wrong_arguments`.
-base::Result<Target> target_named(std::string_view name);
-
 // The JSON files to export. REQUIRES: At least one of the two members is present.
 struct Documents {
   std::optional<std::string> verification_key;

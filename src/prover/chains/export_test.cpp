@@ -85,6 +85,45 @@ TEST(ChainExport, CompressesBls12381AsZcashForEveryTarget) {
             std::pair(Reason::unsupported_curve, Subject::verification_key));
 }
 
+TEST(ChainExport, WritesUncompressedPointsInEachChainsOrder) {
+  const auto key = [](const char* target, const std::string& prefix = "") {
+    return exported(target, key_with(prefix, json::array({kInfinity})))->at("verification_key");
+  };
+  const auto start_of_gamma = [](const json& part) {
+    return part["gamma"].get<std::string>().substr(0, 8);
+  };
+  // The x of G2's generator is 0x1800deef...d992f6ed + 0x198e9393... u.
+  EXPECT_EQ(start_of_gamma(key("stellar")), "198e9393");
+  EXPECT_EQ(start_of_gamma(key("algorand")), "1800deef");
+  EXPECT_EQ(start_of_gamma(key("zkverify")), "edf692d9");
+  EXPECT_EQ(key("stellar")["ic"][0], zeros(64));
+  EXPECT_EQ(key("zkverify")["ic"][0], zeros(63) + "40");
+  if (engine::curves().size() < 2) GTEST_SKIP() << "this build has only one curve";
+  EXPECT_EQ(start_of_gamma(key("stellar", "bls12381/")), "13e02b60");
+  EXPECT_EQ(start_of_gamma(key("algorand", "bls12381/")), "024aa2b2");
+  EXPECT_EQ(key("stellar", "bls12381/")["ic"][0], "40" + zeros(95));
+  EXPECT_EQ(key("algorand", "bls12381/")["ic"][0], zeros(96));
+}
+
+TEST(ChainExport, OptionsTurnOneTargetIntoAnother) {
+  for (const auto& [changed, other] : {std::pair("solana,keep-a", "stellar"),
+                                       {"Stellar, negate-a", "solana"},
+                                       {"stellar,little-endian,compressed", "sui"},
+                                       {"sui,uncompressed", "zkverify"},
+                                       {"zkverify,big-endian", "stellar"}}) {
+    for (const char* part : {"proof", "public_signals"}) {
+      EXPECT_EQ(exported(changed, files_of(""))->at(part), exported(other, files_of(""))->at(part))
+          << changed;
+    }
+  }
+  EXPECT_EQ(exported("stellar,counts", files_of(""))->at("public_signals")["bytes"],
+            "00000001" + zeros(31) + "b2");
+  for (const char* wrong : {"", "solana,", "solana,keep-a,negate-a", "solana,fast", "keep-a"}) {
+    EXPECT_FALSE(target_named(wrong).ok()) << wrong;
+  }
+  EXPECT_THAT(target_named("starknet").error().message, testing::HasSubstr("Garaga"));
+}
+
 TEST(ChainExport, RefusesWhatATargetCannotVerify) {
   EXPECT_EQ(blame_of(exported("ton", {{}, files_of("").proof})),
             std::pair(Reason::unsupported_curve, Subject::proof));

@@ -1,8 +1,9 @@
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <optional>
+#include <span>
+#include <string>
 #include <string_view>
 
 #include "prover/chains/encoder.h"
@@ -12,19 +13,23 @@ namespace zkp::prover::chains {
 
 struct Target {
   std::string_view name;
-  Encoding encoding;
-  // The title of the only curve that the target's verifier has. It is empty if that has all.
-  std::string_view only_curve = {};
+  std::optional<Encoding> bn254, bls12_381;  // One is absent if the verifier lacks that curve.
   std::optional<std::size_t> max_signals = {};
 };
 
-inline constexpr std::array kTargets = {
-    Target{.name = "solana", .encoding = Encoding::solana, .only_curve = "BN254"},
-    Target{.name = "arkworks", .encoding = Encoding::arkworks},
-    Target{.name = "sui", .encoding = Encoding::arkworks, .max_signals = 8},
-    Target{.name = "aptos", .encoding = Encoding::arkworks},
-    Target{.name = "ton", .encoding = Encoding::zcash, .only_curve = "BLS12-381"},
-    Target{.name = "cardano", .encoding = Encoding::zcash, .only_curve = "BLS12-381"},
+// A change of a target's encoding, because the projects on one chain differ.
+struct TargetOption {
+  std::string_view name, description;
+  std::string_view excludes;
+  void (*apply)(Encoding& encoding);
 };
+std::span<const TargetOption> target_options();
+
+// Returns the names of all targets, separated by commas.
+std::string target_names();
+
+// Finds a target by its name, in any case. Options may follow after commas, as in "solana,keep-a".
+// Fails with the reason `wrong_arguments`, and says what to use for a chain that has no target.
+base::Result<Target> target_named(std::string_view text);
 
 }  // namespace zkp::prover::chains

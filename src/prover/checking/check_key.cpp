@@ -8,6 +8,7 @@
 #include "prover/checking/curve_checks.h"
 #include "prover/curves/all_curves.h"
 #include "prover/engine/systems.h"
+#include "prover/tools/evidence.h"
 #include "prover/witness/circom/input_names.h"
 
 namespace zkp::prover {
@@ -85,8 +86,8 @@ Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
   const auto verified = setup.verify_origin(*files.constraints, options_.trusted_powers, files.key,
                                             {options_.kernels, options_.random, options.stop});
   if (verified.ok()) {
-    ZKP_TRY(const auto flaws,
-            engine::find_flaws({.zkey = files.key, .ptau = options_.trusted_powers}));
+    ZKP_TRY(const auto flaws, engine::find_flaws(safety::for_verdict(
+                                  {.zkey = files.key, .ptau = options_.trusted_powers})));
     return safety::public_flaws(flaws).empty() ? SetupKind::verified : SetupKind::development;
   }
   if (verified.error().code == ErrorCode::cancelled) return verified.error();
@@ -116,13 +117,11 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
   auto facts = system.check_key(
       {.constraints = files.constraints, .key = files.key, .evict = options.evict},
       {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
-  const auto flaws = engine::find_flaws({.zkey = files.key});
+  const auto flaws = engine::find_flaws(safety::for_verdict({.zkey = files.key}));
   if (!facts.ok()) {
     Error error = std::move(facts).error();
-    // Powers without a contribution give points at infinity, which alone would not tell the cause.
-    if (flaws.ok() &&
-        std::ranges::count(*flaws, safety::Flaw::Kind::no_phase_1, &safety::Flaw::kind) > 0) {
-      error.message += "; " + flaws->front().text;
+    if (flaws.ok() && std::ranges::any_of(*flaws, makes_insecure)) {
+      error.message += ". allow_insecure_setup (--allow-insecure-setup) does not cover this fault";
     }
     const char* const pointer = error.subject == base::Subject::r1cs ? "/r1cs" : "/zkey";
     return in_file(pointer, std::move(error));

@@ -12,6 +12,7 @@
 #include "prover/formats/r1cs.h"
 #include "prover/solidity/contract.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
+#include "prover/tools/evidence.h"
 #include "prover/witness/circom/input_names.h"
 
 namespace zkp::prover {
@@ -195,7 +196,7 @@ Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(
 }
 
 Result<std::vector<std::string>> CircomChecker::key_warnings(base::ByteView zkey) const {
-  ZKP_TRY(const safety::Flaws flaws, engine::find_flaws({.zkey = zkey}));
+  ZKP_TRY(const safety::Flaws flaws, engine::find_flaws(safety::with_beacons({.zkey = zkey})));
   return safety::texts_of(flaws);
 }
 
@@ -208,7 +209,7 @@ Result<std::vector<std::string>> CircomChecker::key_warnings(std::string_view ve
   if (label == statement::SetupKind::development) {
     return std::vector<std::string>{
         "this is a development key, so whoever made it can forge proofs. If it has only a beacon, "
-        "whoever has it can"};
+        "or unsafe powers of tau, anyone can"};
   }
   return std::vector<std::string>{"anyone can forge proofs with this key. `zkp audit` says why"};
 }

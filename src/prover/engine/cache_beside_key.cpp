@@ -20,10 +20,10 @@ void CacheBesideKey::use_for(const WitnessProgram& program) const {
 
 base::Result<std::unique_ptr<const LoadedKey>> CacheBesideKey::load_key(base::ByteView zkey,
                                                                         std::string_view system) {
-  if (!cache_) return engine::load_key(zkey, threads_, system);
+  if (!cache_) return engine::load_key(zkey, threads_, system, PointCheck::for_one_proof);
   const auto part = cache_->part_of_key(zkey, threads_, base::MappedFile::evict);
   ZKP_TRY(auto key, engine::load_key(zkey, threads_, system,
-                                     part.ok() ? PointCheck::skipped : PointCheck::needed));
+                                     part.ok() ? PointCheck::skipped : PointCheck::for_one_proof));
   const base::Status used = part.ok() ? key->use_cache(*part, cache_->file()) : part.error();
   if (!used.ok()) problem_ = used.error();
   return key;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "prover/formats/generic/r1cs_header.h"
 #include "prover/parallel/threads.h"
 
 namespace zkp::prover::engine {
@@ -56,16 +57,18 @@ base::Status check_one_circuit(const LoadedKey& key, const WitnessProgram& progr
   if (wires == key.wire_count()) return {};
   return Error{
       ErrorCode::conflict,
-      fmt::format("the witness program is of another circuit: it has {} wires, the key has {} {}",
-                  wires, key.wire_count(), words_for_length(key, wires))}
+      fmt::format(
+          "the witness program is of another circuit: it has {} wires, the key has {} {}. {}",
+          wires, key.wire_count(), words_for_length(key, wires), formats::kOtherCompilation)}
       .with(base::Reason::mismatch, base::Subject::wasm);
 }
 
 base::Status check_size(const LoadedKey& key, const circuit::Witness& witness) {
   if (witness.size() == key.wire_count()) return {};
   return Error{ErrorCode::conflict,
-               fmt::format("the witness has {} values, the circuit {} wires {}", witness.size(),
-                           key.wire_count(), words_for_length(key, witness.size()))}
+               fmt::format("the witness has {} values, the circuit {} wires {}. {}", witness.size(),
+                           key.wire_count(), words_for_length(key, witness.size()),
+                           formats::kOtherCompilation)}
       .with(base::Reason::mismatch, base::Subject::wtns);
 }
 
@@ -74,7 +77,9 @@ Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey, unsigned 
   const ProofSystem& reader =
       system.empty() ? system_of_key(zkey) : system_named(curve_of_file(zkey), system);
   const auto load = [&] {
-    return check == PointCheck::needed ? reader.load_key(zkey) : reader.load_key_again(zkey);
+    return check == PointCheck::needed
+               ? reader.load_key(zkey)
+               : reader.load_key_for_one_proof(zkey, check == PointCheck::skipped);
   };
   return about(base::Subject::zkey, parallel::run_on(threads, load));
 }

@@ -23,8 +23,8 @@ struct Options {
   std::function<void(std::string_view line)> log = {};
 };
 
-// Says whether the lists of points in a key still have to be checked.
-enum class PointCheck : std::uint8_t { needed, skipped };
+// Says how far the lists of points in a key are checked. See ProofSystem::load_key_for_one_proof().
+enum class PointCheck : std::uint8_t { needed, for_one_proof, skipped };
 
 // Loads a key, and fails like ProofSystem::load_key(). If `system` names a proof system, the keys
 // of other systems are refused. REQUIRES: `zkey` outlives the result.

@@ -4,6 +4,7 @@
 
 #include "base/json/json_text.h"
 #include "prover/field/prime_name.h"
+#include "prover/formats/generic/json_kind.h"
 #include "prover/formats/generic/zkey_protocol.h"
 
 namespace zkp::prover::engine {
@@ -62,8 +63,15 @@ std::string text_member(const base::Result<nlohmann::json>& document, const char
 }
 
 const Curve& curve_of_document(const base::Result<nlohmann::json>& document) {
-  const Curve* const curve = curve_named(text_member(document, "curve"));
+  const bool goes_by_size = document.ok() && !document->contains("curve");
+  const Curve* const curve = goes_by_size ? curve_named(formats::curve_by_size(*document))
+                                          : curve_named(text_member(document, "curve"));
   return curve != nullptr ? *curve : default_curve();
+}
+
+std::string protocol_of_document(const base::Result<nlohmann::json>& document) {
+  const std::string_view shown = document.ok() ? formats::json_facts_of(*document).protocol : "";
+  return shown.empty() ? text_member(document, "protocol") : std::string(shown);
 }
 
 }  // namespace
@@ -101,7 +109,7 @@ const ProofSystem& system_of_key(base::ByteView zkey) {
 
 const ProofSystem& system_of_json(std::string_view text) {
   const auto document = base::parse_json(text);
-  return system_named(curve_of_document(document), text_member(document, "protocol"));
+  return system_named(curve_of_document(document), protocol_of_document(document));
 }
 
 std::string network_name(const Curve& curve, const ProofSystem& system) {
@@ -135,7 +143,7 @@ base::Result<safety::Flaws> find_flaws(const safety::Evidence& evidence) {
   }
   const auto key = base::parse_json(json);
   const Curve& curve = key.ok() ? curve_of_document(key) : curve_of_file(evidence.ptau);
-  return system_named(curve, text_member(key, "protocol")).find_flaws(evidence);
+  return system_named(curve, protocol_of_document(key)).find_flaws(evidence);
 }
 
 }  // namespace zkp::prover::engine

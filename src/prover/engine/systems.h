@@ -17,12 +17,12 @@ const Curve* curve_named(std::string_view name);
 const Curve& curve_of_file(base::ByteView file);
 // Does the same, but returns null if the file names no known curve.
 const Curve* find_curve_of_file(base::ByteView file);
-// Finds the curve of a proof or a verification key by its member "curve".
+// Finds the curve of a proof or a verification key by its member "curve", or else by its points.
 const Curve& curve_of_json(std::string_view text);
 
 const ProofSystem& system_named(const Curve& curve, std::string_view name);
 const ProofSystem& system_of_key(base::ByteView zkey);
-// Finds the system of a proof or a verification key by its members "protocol" and "curve".
+// Finds the system of a proof or a verification key by the names of its points, and its curve.
 const ProofSystem& system_of_json(std::string_view text);
 
 // Returns the name that a proof system has in the network (statement/proof_systems.h).

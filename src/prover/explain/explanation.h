@@ -97,6 +97,8 @@ struct Explanation {
 
 // Formats the explanation for people, without a final line feed. Long lists are shortened.
 std::string to_text(const Explanation& explanation);
+// Formats only the place of the failure, and the names of the inputs that it depends on.
+std::string to_text_without_values(const Explanation& explanation);
 // Returns the explanation as JSON of the type Explanation in clients/js/src/snarkjs/explain.ts.
 nlohmann::ordered_json to_json(const Explanation& explanation);
 

@@ -194,6 +194,17 @@ void add_inputs(Lines& lines, const Explanation& explanation) {
 
 }  // namespace
 
+std::string to_text_without_values(const Explanation& explanation) {
+  Lines lines;
+  add_stack(lines, explanation);
+  if (!explanation.inputs.items.empty()) {
+    lines.push_back("It depends on the inputs " + names_text(explanation.input_names));
+  }
+  lines.emplace_back(
+      "With `zkp` in place of `snarkjs`, this command also shows the private values.");
+  return fmt::format("{}", fmt::join(lines, "\n"));
+}
+
 std::string to_text(const Explanation& explanation) {
   const bool has_stopped = explanation.failure != Failure::constraint;
   Lines lines;

@@ -9,6 +9,8 @@
 #include "base/json/json_text.h"
 #include "prover/field/integer.h"
 #include "prover/field/prime_name.h"
+#include "prover/formats/generic/json_kind.h"
+#include "prover/formats/swapped_parts.h"
 
 namespace zkp::prover::formats::inline ZKP_CURVE {
 namespace {
@@ -45,23 +47,24 @@ std::string label_of(const json& document, const char* key) {
   return found != document.end() && found->is_string() ? to_label(found->get<std::string>()) : "";
 }
 
-// Guesses what a document is, given that it lacks the member that its reader looks for first.
-std::string describe_document(const json& document, const DocumentKind& wanted) {
-  const std::string protocol = label_of(document, "protocol");
-  for (const auto& [label, name] : {std::pair{"GROTH16", "groth16"}, std::pair{"PLONK", "plonk"},
-                                    std::pair{"FFLONK", "fflonk"}}) {
-    if (protocol == label && !wanted.protocol.empty() && wanted.protocol != name) {
-      return fmt::format("a file of another proof system, {}", label);
-    }
-  }
-  const auto has_any = [&](std::initializer_list<const char*> members) {
-    return std::ranges::any_of(members, [&](const char* key) { return document.contains(key); });
-  };
-  if (has_any({"pi_a", "Wxi", "polynomials"})) return "a proof: check the order of the files";
-  if (has_any({"IC", "X_2"})) return "a verification key: check the order of the files";
-  if (document.contains("proof")) return "an object around a proof: give its members separately";
-  if (document.is_array()) return "a list: check the order of the files";
-  return document.is_object() ? "another object" : "a single value";
+std::string describe_document(const JsonFacts& facts, const DocumentKind& wanted) {
+  const bool is_wanted_kind =
+      (facts.kind == JsonKind::proof) == (wanted.subject == base::Subject::proof);
+  if (facts.protocol.empty() || wanted.protocol.empty() || !is_wanted_kind)
+    return std::string(facts.description);
+  if (facts.protocol == wanted.protocol) return "one without it";
+  return "a file of another proof system, " + to_label(std::string(facts.protocol));
+}
+
+// Explains wrong points by their size, if that belongs to the other curve.
+base::Status check_size_of_points(const json& document, base::Subject subject) {
+  const std::string_view found = curve_by_size(document);
+  if (found.empty() || found == curve_constants::kTitle) return {};
+  return fault_in(subject, base::Reason::unsupported_curve,
+                  fmt::format("its coordinates have the size of those of {}, want {}: {}", found,
+                              curve_constants::kTitle,
+                              document.contains("curve") ? "check its member \"curve\""
+                                                         : field::kOneCurveOnly));
 }
 
 Error in_document(base::Subject subject, base::Reason reason, const Error& error) {
@@ -84,7 +87,8 @@ bool is_curve_name(std::string_view text) {
 
 base::Status check_curve(const json& document, base::Subject subject) {
   const std::string label = label_of(document, "curve");
-  if (!document.contains("curve") || is_curve_name(label)) return {};
+  if (!document.contains("curve") || is_curve_name(label))
+    return check_size_of_points(document, subject);
   base::InputErrors errors;
   const bool is_bn254 = std::ranges::count(curves::bn254::kAcceptedNames, label) != 0;
   if (is_bn254 || std::ranges::count(curves::bls12_381::kAcceptedNames, label) != 0) {
@@ -101,12 +105,16 @@ base::Status check_curve(const json& document, base::Subject subject) {
 base::Result<json> parse_document(std::string_view text, const DocumentKind& kind) {
   auto document = base::parse_json(text);
   if (!document.ok()) return in_document(kind.subject, base::Reason::malformed, document.error());
-  if (kind.member == nullptr ? document->is_array() : document->contains(kind.member))
-    return document;
+  const JsonFacts facts = json_facts_of(*document);
+  if (kind.member == nullptr ? document->is_array() : document->contains(kind.member)) {
+    if (facts.kind != JsonKind::other || !document->contains("IC")) return document;
+    return fault_in(kind.subject, base::Reason::wrong_file,
+                    fmt::format("want one key, got {}", facts.description));
+  }
   const std::string wanted =
       kind.member == nullptr ? "a list" : fmt::format("an object with {}", kind.member);
   return fault_in(kind.subject, base::Reason::wrong_file,
-                  fmt::format("want {}, got {}", wanted, describe_document(*document, kind)));
+                  fmt::format("want {}, got {}", wanted, describe_document(facts, kind)));
 }
 
 template <class Field>
@@ -137,12 +145,16 @@ Point JsonReader::point(const json& value, const std::string& pointer, Check che
   coordinate(value[1], pointer + "/1", point.y);
   if (value.size() == 3) coordinate(value[2], pointer + "/2", z);
   if (errors_.count() != known || z.is_zero()) return Point::infinity();
+  if constexpr (std::is_same_v<Point, G2Affine>) {
+    // Whoever swaps the parts of x and y often swaps those of z = 1 too.
+    if (z == Fq2{Fq::zero(), Fq::one()} && has_swapped_parts(point)) z = one;
+  }
   if (z != one) {
     const auto inverse = z.inverse();
     point = {point.x * inverse.squared(), point.y * inverse.squared() * inverse};
   }
   if (check == Check::group && !curve::is_in_subgroup(point)) {
-    wrong(pointer, "is not a point of its group");
+    wrong(pointer, has_swapped_parts(point) ? kSwappedParts : "is not a point of its group");
   }
   return point;
 }
@@ -169,6 +181,7 @@ void JsonReader::coordinate(const json& value, const std::string& pointer, Fq2& 
   out = {element<Fq>(value[0], pointer + "/0"), element<Fq>(value[1], pointer + "/1")};
 }
 
+template Fq JsonReader::element(const json&, const std::string&);
 template Fr JsonReader::at(const json&, const std::string&, Check);
 template G1Affine JsonReader::at(const json&, const std::string&, Check);
 template G2Affine JsonReader::at(const json&, const std::string&, Check);

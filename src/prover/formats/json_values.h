@@ -30,7 +30,7 @@ struct DocumentKind {
 base::Result<nlohmann::json> parse_document(std::string_view text, const DocumentKind& kind);
 // Returns whether snarkjs takes the text for a name of this curve.
 bool is_curve_name(std::string_view text);
-// Refuses a member "curve" that does not name this curve.
+// Refuses a member "curve" that does not name this curve, and points of the other curve's size.
 base::Status check_curve(const nlohmann::json& document, base::Subject subject);
 
 // Reads the members of a JSON document, and collects all errors. A wrong value is read as zero.

@@ -21,6 +21,11 @@ using curve::G2Affine;
 // its curve, or also that it is in G1 or G2. Use `none` only if the file's digest was verified.
 enum class PointChecks { none, curve, subgroup };
 
+// If G1 has a cofactor, a contributor can add a point of small order to a key, unseen by pairings.
+// Whether a proof fails would then tell whether a private value is a multiple of that order.
+inline constexpr PointChecks kChecksOfLoadedKeys =
+    curve::G1Params::kHasCofactor ? PointChecks::subgroup : PointChecks::curve;
+
 template <class Point>
 inline constexpr std::size_t kPointBytes = sizeof(Point);
 static_assert(kPointBytes<G1Affine> == 2 * field::Fq::kBytes &&

@@ -4,6 +4,7 @@
 #include <cstring>
 #include <string>
 
+#include "prover/field/decimal.h"
 #include "prover/field/field.h"
 #include "prover/field/prime_name.h"
 #include "prover/formats/generic/container.h"
@@ -50,6 +51,28 @@ base::Result<base::ByteView> header_section(const Container& file, std::uint32_t
   ZKP_CHECK(check_prime<Field>(file, bytes));
   return file.section(id, size_bytes);
 }
+
+// The field of a file that is only displayed. It can have any of circom's primes.
+struct AnyField {
+  std::size_t element_bytes = field::Fr::kBytes;
+  field::Uint256 prime = field::Fr::kModulus;
+
+  // Reads the beginning of a header. For a malformed one it returns Fr, whose check then fails.
+  static AnyField of_header(base::ByteView header) {
+    const std::size_t size = header.size() < 4 ? 0 : base::load_le<std::uint32_t>(header.data());
+    if (size == 0 || size > sizeof(field::Uint256) || 4 + size > header.size()) return {};
+    return {size, AnyField{size}.load(&header[4])};
+  }
+  [[nodiscard]] bool is_fr() const { return prime == field::Fr::kModulus; }
+  [[nodiscard]] field::Uint256 load(const std::uint8_t* from) const {
+    if (element_bytes == sizeof(field::Uint256)) return load_limbs(from);
+    field::Uint256 limbs{};
+    std::memcpy(limbs.data(), from, element_bytes);
+    return limbs;
+  }
+};
+
+inline std::string decimal_of(field::Uint256 number) { return field::decimal_text(number); }
 
 // Returns the modulus in decimal, as JSON files have it.
 template <class Field>

@@ -15,9 +15,8 @@ namespace {
 // coefficient is used, as in snarkjs.
 base::Result<std::map<std::uint32_t, std::string>> next_row(R1csRows& rows) {
   std::map<std::uint32_t, std::string> row;
-  ZKP_CHECK(rows.next([&row](const R1csTerm& term) {
-    row[term.wire] = field::Fr::from_standard(term.coefficient).to_decimal();
-  }));
+  ZKP_CHECK(
+      rows.next([&row](const R1csTerm& term) { row[term.wire] = decimal_of(term.coefficient); }));
   return row;
 }
 
@@ -67,13 +66,14 @@ class GateSection {
   base::ByteView rest_;
 };
 
-base::Status write_custom_gates(GateSection section, JsonStream& json) {
+base::Status write_custom_gates(GateSection section, const AnyField& scalars, JsonStream& json) {
   const auto write_parameter = [&]() -> base::Status {
-    ZKP_TRY(const auto value, section.take_number<field::Uint256>());
-    if (!field::less_than(value, field::Fr::kModulus)) {
+    ZKP_TRY(const base::ByteView bytes, section.take(scalars.element_bytes));
+    const field::Uint256 value = scalars.load(bytes.data());
+    if (!field::less_than(value, scalars.prime)) {
       return section.error("has a parameter not below the prime");
     }
-    json.text(field::Fr::from_standard(value).to_decimal());
+    json.text(decimal_of(value));
     return {};
   };
   return section.write_list(json, [&]() -> base::Status {
@@ -133,8 +133,8 @@ base::Status write_r1cs_json(const R1csLayout& layout, const base::Append& out) 
   const bool has_gates = file.has(kCustomGates) && file.has(kCustomGateUses);
   JsonStream json(out);
   json.begin_object();
-  json.key("n8").number(field::Fr::kBytes);
-  json.key("prime").text(decimal_modulus<field::Fr>());
+  json.key("n8").number(layout.scalars.element_bytes);
+  json.key("prime").text(decimal_of(layout.scalars.prime));
   json.key("nVars").number(layout.wire_count);
   json.key("nOutputs").number(layout.public_output_count);
   json.key("nPubInputs").number(layout.public_input_count);
@@ -152,7 +152,7 @@ base::Status write_r1cs_json(const R1csLayout& layout, const base::Append& out) 
   const auto section = [&](std::uint32_t id) {
     return GateSection(file, id, has_gates ? *file.section(id) : base::ByteView(no_entries));
   };
-  ZKP_CHECK(write_custom_gates(section(kCustomGates), json.key("customGates")));
+  ZKP_CHECK(write_custom_gates(section(kCustomGates), layout.scalars, json.key("customGates")));
   ZKP_CHECK(write_custom_gate_uses(section(kCustomGateUses), json.key("customGatesUses")));
   json.end_object();
   return json.finish();

@@ -7,16 +7,20 @@ namespace zkp::prover::formats::inline ZKP_CURVE {
 using field::Fr;
 
 base::Result<R1csLayout> R1csLayout::parse(base::ByteView bytes) {
-  ZKP_TRY(R1csLayout layout, parse_with_custom_gates(bytes));
+  ZKP_TRY(R1csLayout layout, parse(bytes, /*takes_any_prime=*/false));
   ZKP_CHECK(layout.refuse_custom_gates());
   layout.may_name_extra_wire = false;
   return layout;
 }
 
 base::Result<R1csLayout> R1csLayout::parse_with_custom_gates(base::ByteView bytes) {
+  return parse(bytes, /*takes_any_prime=*/true);
+}
+
+base::Result<R1csLayout> R1csLayout::parse(base::ByteView bytes, bool takes_any_prime) {
   ZKP_TRY(Container container, Container::parse(bytes, kR1csFile));
   R1csLayout layout(std::move(container));
-  ZKP_CHECK(layout.parse_header());
+  ZKP_CHECK(layout.parse_header(takes_any_prime));
   ZKP_CHECK(layout.find_sections());
   return layout;
 }
@@ -29,10 +33,13 @@ base::Status R1csLayout::refuse_custom_gates() const {
       "the circuit uses custom gates, which Groth16, PLONK and FFLONK do not support");
 }
 
-base::Status R1csLayout::parse_header() {
-  ZKP_TRY(const base::ByteView bytes,
-          header_section<Fr>(file, r1cs_section::kHeader, kR1csHeaderBytes));
-  const std::uint8_t* numbers = &bytes[kPrimeBytes<field::Fr>];
+base::Status R1csLayout::parse_header(bool takes_any_prime) {
+  ZKP_TRY(const base::ByteView bytes, file.section(r1cs_section::kHeader));
+  if (takes_any_prime) scalars = AnyField::of_header(bytes);
+  if (scalars.is_fr()) ZKP_CHECK(check_prime<Fr>(file, bytes));
+  ZKP_CHECK(
+      file.section(r1cs_section::kHeader, kR1csHeaderBytes - Fr::kBytes + scalars.element_bytes));
+  const std::uint8_t* numbers = &bytes[4 + scalars.element_bytes];
   wire_count = base::load_le<std::uint32_t>(numbers);
   public_output_count = base::load_le<std::uint32_t>(numbers + 4);
   public_input_count = base::load_le<std::uint32_t>(numbers + 8);
@@ -54,7 +61,7 @@ base::Status R1csLayout::parse_header() {
 base::Status R1csLayout::find_sections() {
   constexpr std::uint64_t kMaxUnusedWires = 1 << 20;
   ZKP_TRY(constraints, file.section(r1cs_section::kConstraints));
-  const std::uint64_t max_wires = constraints.size() / kR1csTermBytes + kMaxUnusedWires;
+  const std::uint64_t max_wires = constraints.size() / term_bytes() + kMaxUnusedWires;
   // circom 2.0.0 wrote labels of 4 bytes, which are left out.
   const bool has_short_labels =
       file.section(r1cs_section::kLabels, std::uint64_t{wire_count} * 4).ok();
@@ -70,7 +77,7 @@ base::Status R1csLayout::find_sections() {
         "section 2 has {} bytes, want at least {} for {} constraints", constraints.size(),
         std::uint64_t{constraint_count} * kMinConstraintBytes, constraint_count));
   }
-  if (constraints.size() / kR1csTermBytes > UINT32_MAX) {
+  if (constraints.size() / term_bytes() > UINT32_MAX) {
     return file.error("section 2 has more than 2^32 coefficients");
   }
   return {};
@@ -83,27 +90,27 @@ base::Result<std::uint32_t> R1csRows::begin_row() {
   }
   const auto count = base::load_le<std::uint32_t>(rest_.data());
   rest_ = rest_.subspan(4);
-  if (count > rest_.size() / kR1csTermBytes) {
+  if (std::uint64_t{count} * layout_.term_bytes() > rest_.size()) {
     return layout_.file.error(fmt::format("section 2 has {} bytes left in constraint {}, want {}",
                                           rest_.size(), constraint,
-                                          std::uint64_t{count} * kR1csTermBytes));
+                                          std::uint64_t{count} * layout_.term_bytes()));
   }
   return count;
 }
 
 base::Result<R1csTerm> R1csRows::take_term() {
-  const R1csTerm term{base::load_le<std::uint32_t>(rest_.data()), load_limbs(&rest_[4])};
+  const R1csTerm term{base::load_le<std::uint32_t>(rest_.data()), layout_.scalars.load(&rest_[4])};
   const bool is_extra = term.wire == layout_.wire_count;
   if (term.wire >= layout_.wire_count && !(is_extra && layout_.may_name_extra_wire)) {
     return layout_.file.error(fmt::format("constraint {} names wire {} of {} wires{}{}", rows_ / 3,
                                           term.wire, layout_.wire_count, is_extra ? ": " : "",
                                           is_extra ? kHeaderOneWireShort : ""));
   }
-  if (!field::less_than(term.coefficient, Fr::kModulus)) {
+  if (!field::less_than(term.coefficient, layout_.scalars.prime)) {
     return layout_.file.error(
         fmt::format("constraint {} has a coefficient not below the prime", rows_ / 3));
   }
-  rest_ = rest_.subspan(kR1csTermBytes);
+  rest_ = rest_.subspan(layout_.term_bytes());
   return term;
 }
 

@@ -36,6 +36,21 @@ base::Result<circuit::Witness> read_wtns(base::ByteView bytes, bool* was_reduced
   return witness;
 }
 
+base::Result<circuit::Witness> read_wtns_of_any_prime(base::ByteView bytes) {
+  ZKP_TRY(const Container file, Container::parse(bytes, kWtnsFile));
+  ZKP_TRY(const base::ByteView header, file.section(kWtnsHeader));
+  const AnyField scalars = AnyField::of_header(header);
+  if (scalars.is_fr()) return read_wtns(bytes);
+  const std::size_t each = scalars.element_bytes;
+  ZKP_CHECK(file.section(kWtnsHeader, 4 + each + 4));
+  const auto count = base::load_le<std::uint32_t>(&header[4 + each]);
+  ZKP_TRY(const base::ByteView values, file.section(kValues, std::uint64_t{count} * each));
+  circuit::Witness witness(count);
+  for (std::size_t i = 0; i < count; ++i)
+    witness.reveal_mutable()[i] = scalars.load(&values[i * each]);
+  return witness;
+}
+
 base::Bytes wtns_head(std::size_t wire_count) {
   const std::array sizes = {kWtnsHeaderBytes, wire_count * sizeof(Uint256)};
   base::Bytes head(ContainerWriter::file_size(sizes) - sizes[1]);

@@ -12,6 +12,7 @@
 #include "base/os/test_files.h"
 #include "base/test_timeout.h"
 #include "prover/circuit/catalogue/catalogue.h"
+#include "prover/formats/generic/r1cs_header.h"
 #include "prover/formats/points.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/wtns.h"
@@ -111,7 +112,8 @@ TEST_F(CircomProverTest, AProgramOfAnotherCircuitIsNotRun) {
   EXPECT_EQ(refused.error().code, ErrorCode::internal);
   EXPECT_EQ(refused.error().message,
             "the witness program is of another circuit: it has 33554432 wires, the key has 4 "
-            "(Invalid witness length. Circuit: 4, witness: 33554432)");
+            "(Invalid witness length. Circuit: 4, witness: 33554432). " +
+                std::string(formats::kOtherCompilation));
   EXPECT_EQ(stages_, (std::vector{Stage::key, Stage::program, Stage::witness}));
 }
 

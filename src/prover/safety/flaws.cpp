@@ -48,6 +48,14 @@ Flaw only_beacons_flaw(Phase phase) {
                                : "the powers of tau have only a beacon, whose secret is public");
 }
 
+Flaw weak_contributions_flaw(Phase phase) {
+  return known_secret_flaw(
+      phase, Kind::guessed_secret,
+      fmt::format(
+          "the secrets of all contributions to {} are public, can be guessed or cancel each other",
+          phase == Phase::key ? "phase 2" : "the powers of tau"));
+}
+
 Flaw development_flaw() {
   return {Kind::development,
           "this is a development key without a ceremony, so whoever made it can forge proofs. For "
@@ -62,7 +70,8 @@ Flaws after_contribution(Flaws before, Phase phase, bool is_beacon) {
   if (is_beacon && public_flaws(phase_flaws).empty()) return before;
   std::erase_if(before, belongs_to_phase);
   if (!is_beacon) return before;
-  before.push_back(only_beacons_flaw(phase));
+  const bool was_guessed = std::ranges::count(phase_flaws, Kind::guessed_secret, &Flaw::kind) > 0;
+  before.push_back(was_guessed ? weak_contributions_flaw(phase) : only_beacons_flaw(phase));
   return before;
 }
 

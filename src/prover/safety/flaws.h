@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -38,6 +39,9 @@ using Flaws = std::vector<Flaw>;
 // Returns the enumerator's name, for programs.
 const char* name_of(Flaw::Kind kind);
 
+// Hashes a beacon's value repeatedly with SHA-256, which libzkp does not contain.
+using HashBeacon = std::array<std::uint8_t, 32> (*)(base::ByteView value, std::uint32_t times);
+
 // What is known of a key. Each part may be empty, and more parts can show more flaws.
 struct Evidence {
   base::ByteView zkey = {};
@@ -50,6 +54,10 @@ struct Evidence {
   base::ByteView ptau = {};
   // Whether to spend a second on guessing secrets up to 2^24 (not 2^8), and more roots of unity.
   bool is_thorough = false;
+  // Whether to spend 10 ms each on guessing the secrets of contributions up to 2^20.
+  bool is_for_verdict = false;
+  // With this function, contributions are also found to cancel each other across a beacon.
+  HashBeacon hash_beacon = nullptr;
 };
 
 // Returns whether a text has one of the two phrases by which flaws are recognized in the comments
@@ -59,6 +67,7 @@ bool mentions_flaw(std::string_view text);
 // Returns the flaw that the secrets of a phase are known. `cause` is a sentence without its period.
 Flaw known_secret_flaw(Phase phase, Flaw::Kind kind, std::string_view cause);
 Flaw only_beacons_flaw(Phase phase);
+Flaw weak_contributions_flaw(Phase phase);
 // Returns the flaw of a key that has no record of a ceremony.
 Flaw development_flaw();
 

@@ -3,7 +3,7 @@
 #include "base/assert.h"
 #include "base/control_characters.h"
 #include "prover/engine/systems.h"
-#include "prover/safety/rules/ceremony_record.h"
+#include "prover/safety/rules/secrecy.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   namespace safety = zkp::prover::safety;
@@ -19,6 +19,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   if (const auto record = safety::read_phase_2_record(file)) {
     ZKP_ASSERT(record->secret_count + record->beacon_count <= size);
+    ZKP_ASSERT(safety::judge_secrets(*record, {}).unknown_count <= record->contributions.size());
   }
   return 0;
 }

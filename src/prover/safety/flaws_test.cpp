@@ -232,9 +232,9 @@ TEST(Guessing, FindsEachRootOfUnity) {
       Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();
   const curve::G2Affine& g2 = curve::g2_generator();
   for (std::uint64_t i = 0; i < 24; ++i) {
-    EXPECT_TRUE(is_root_of_unity(times(g2, root.power(i)), g2, 3)) << i;
+    EXPECT_TRUE(find_root_of_unity(times(g2, root.power(i)), g2, 3)) << i;
   }
-  EXPECT_FALSE(is_root_of_unity(times(g2, poly::root_of_order(5)), g2, 3));
+  EXPECT_FALSE(find_root_of_unity(times(g2, poly::root_of_order(5)), g2, 3));
 }
 
 }  // namespace

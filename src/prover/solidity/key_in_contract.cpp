@@ -17,8 +17,6 @@ namespace {
 using nlohmann::json;
 using Numbers = std::span<const std::string_view>;
 
-constexpr std::string_view kPackedKey = "bytes private constant KEY =";
-
 base::Error no_key(std::string_view reason) {
   return {base::ErrorCode::invalid_argument,
           fmt::format("want a verifier of zkp or snarkjs, got a contract that {}. Give its "

@@ -108,9 +108,11 @@ class ProofSystem {
   // Checks a key and loads it. A key whose proofs would not hide the witness is refused.
   // REQUIRES: `zkey` outlives the result.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
-  // Does the same for a key that load_key() has accepted before, and may skip the checks that only
-  // find damage. Whatever the key contains, its proofs are still valid and hide the witness.
-  virtual base::Result<std::unique_ptr<const LoadedKey>> load_key_again(base::ByteView zkey) const {
+  // Does the same, but may skip the subgroups, which take about as long as a proof. For a key that
+  // load_key() has accepted before, it may skip all lists of points. Proofs are still valid and
+  // hide the witness, and components outside the subgroups do not decide whether they succeed.
+  virtual base::Result<std::unique_ptr<const LoadedKey>> load_key_for_one_proof(
+      base::ByteView zkey, bool /*was_loaded_before*/) const {
     return load_key(zkey);
   }
   // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint

@@ -15,6 +15,7 @@ struct R1csInfo : formats::R1csHeader {
   // The state of section 3, which maps wires to signals. circom 2.0.0 wrote 4-byte labels.
   enum class Labels : std::uint8_t { usual, missing, four_bytes_each };
   Labels labels;
+  std::string other_prime = {};  // The prime in decimal, if it is not that of the curve.
 };
 
 // What the commands need of a curve beyond proofs: setups, ceremonies, audits and exports. It is
@@ -35,7 +36,7 @@ class CurveTools {
   virtual base::Result<audit::Report> audit(const audit::Files& files, audit::Options options,
                                             const Job& job) const = 0;
 
-  // Checks the header of an .r1cs and the sizes of its sections. With `is_for_proofs`, it refuses
+  // Checks the header of an .r1cs and the sizes of its sections. With `is_for_proofs`, it refuses other primes, and
   // custom gates, because the constraints of such a circuit prove less than it states.
   virtual base::Result<R1csInfo> read_r1cs_info(base::ByteView r1cs, bool is_for_proofs) const = 0;
   // Reads all constraints, and returns whether the header counts one wire too few.

@@ -13,7 +13,8 @@ base::Result<std::size_t> KeySetup::verify_origin(base::ByteView r1cs, base::Byt
   ZKP_TRY(const bool fits, is_derived_from(key, ptau));
   if (fits) return std::size_t{0};
   return base::Error{base::ErrorCode::failed_precondition,
-                     "the key was not made from these powers of tau"};
+                     "the key was not made from these powers of tau", base::Reason::mismatch,
+                     base::Subject::zkey};
 }
 
 }  // namespace zkp::prover

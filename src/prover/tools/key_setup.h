@@ -102,6 +102,8 @@ class KeyCeremony {
                                                       const ceremony::ContributionInfo& parameters,
                                                       const base::Append& out,
                                                       const Job& job) const = 0;
+  // Checks what shows without the circuit: that the key has no contribution, and fits the powers.
+  virtual base::Status check_first_key(base::ByteView zkey, base::ByteView ptau) const = 0;
   // Checks that the key is the result of its contributions, but not that it is safe.
   virtual base::Result<KeyHistory> verify(const Files& files, const Job& job) const = 0;
 
@@ -131,6 +133,12 @@ class KeySetup {
   // Returns whether a verification key is derived from these powers of tau.
   virtual base::Result<bool> is_derived_from(std::string_view verification_key_json,
                                              base::ByteView ptau) const = 0;
+  // Returns the number of sections in a key. Their ids begin at 1.
+  [[nodiscard]] virtual std::uint32_t section_count() const = 0;
+  // Checks the sections of a key that only other provers read, and that check_key() leaves out.
+  virtual base::Status check_spare_sections(base::ByteView /*zkey*/, const Job& /*job*/) const {
+    return {};
+  }
   // Finds the wires that a key's constraints use. REQUIRES: The key has passed its system's checks.
   virtual base::Result<WireUses> wire_uses(base::ByteView zkey) const = 0;
 

@@ -20,6 +20,7 @@ namespace zkp::prover {
 struct ExplanationTexts {
   std::string text;
   nlohmann::ordered_json json;
+  std::string text_without_values;  // It has only places and names, so it may be logged.
 };
 
 // Returns the circuit's .circom files for a failure at this place. If the place is unknown, `file`
@@ -57,6 +58,8 @@ class WitnessTools {
   // Writes the same bytes as Curve::write_witness(), without a copy of the witness.
   virtual base::Status write_wtns(const circuit::Witness& witness,
                                   const base::Append& out) const = 0;
+  // Reads a .wtns of any of circom's primes, only for export_json().
+  virtual base::Result<circuit::Witness> read_of_any_prime(base::ByteView wtns) const = 0;
   // Writes the same text as `snarkjs wtns export json`.
   virtual base::Status export_json(const circuit::Witness& witness,
                                    const base::Append& out) const = 0;

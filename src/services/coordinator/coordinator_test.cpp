@@ -1,5 +1,6 @@
 #include "services/coordinator/coordinator.h"
 
+#include "prover/formats/generic/r1cs_header.h"
 #include "prover/formats/points.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/formats/zkey.h"
@@ -322,7 +323,8 @@ TEST_F(CoordinatorTest, AWorkersKeyMustPassTheChecksOfARegisteredCircuit) {
   EXPECT_EQ(problem([](auto& key) { key.h[0] = {key.h[0].y, key.h[0].x}; }),
             "zkey: H[0] is not on its curve");
   EXPECT_EQ(problem([](auto& key) { key.terms[0].wire ^= 1; }),
-            "zkey: its matrices are not those of the constraint system");
+            "zkey: its matrices are not those of the constraint system. " +
+                std::string(prover::formats::kOtherCompilation));
 }
 
 TEST_F(CoordinatorTest, ANewLeaderAdoptsWhatTheWorkersStillHave) {

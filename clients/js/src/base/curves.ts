@@ -14,7 +14,7 @@ export interface CurveParameters {
   coordinateBytes: number;
 }
 
-/** The curve of circom's default prime, and of JSON files that name no curve. */
+/** The curve of circom's default prime. */
 export const BN254: CurveParameters = {
   name: "bn128",
   aliases: /^(alt)?bn(128|254)$/i,
@@ -40,5 +40,17 @@ export const curveNamed = (name: unknown): CurveParameters | undefined =>
 
 export const curveWithOrder = (order?: bigint): CurveParameters | undefined => CURVES.find(({ r }) => r === order);
 
-/** Returns the curve of a proof or a verification key. BN254 also gets unknown curves, and its reader refuses them. */
-export const curveOf = (json?: { curve?: unknown } | null): CurveParameters => curveNamed(json?.curve) ?? BN254;
+type Points = Partial<Record<"curve" | "pi_a" | "Wxi" | "vk_beta_2" | "X_2", unknown>>;
+
+/** Returns whether the first point of a proof or a key has numbers that are far too large for BN254. */
+function hasLongCoordinates({ pi_a, Wxi, vk_beta_2, X_2 }: Points): boolean {
+  const numbers = [pi_a ?? Wxi ?? vk_beta_2 ?? X_2].flat(2).slice(0, 2);
+  return numbers.length === 2 && numbers.every((number) => typeof number !== "object" && Number(number) > 2 ** 320);
+}
+
+/**
+ * Returns the curve that a proof or a verification key names, or else the one that its numbers fit. BN254 also gets unknown
+ * curves, and its reader refuses them.
+ */
+export const curveOf = (json?: Points | null): CurveParameters =>
+  curveNamed(json?.curve) ?? (json && json.curve === undefined && hasLongCoordinates(json) ? BLS12_381 : BN254);

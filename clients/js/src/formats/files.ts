@@ -35,6 +35,8 @@ function joined(pages: unknown): Uint8Array | undefined {
 }
 
 export function pathIn(file: unknown): string | undefined {
+  // Errors quote paths, so inputs that were given in place of one must not get that far.
+  if (typeof file === "string" && /^\s*\{\s*"/.test(file)) throw new TypeError("expected a file, got JSON text");
   if (typeof file === "string") return file;
   if (classOf(file) === "URL") return platform().pathOf(String(file));
   if (typeOf(file) !== "file") return undefined;

@@ -9,7 +9,10 @@ import { warnOfKey } from "./flaws.js";
 import { withDecimals } from "./verify.js";
 import { zkp } from "./zkp.js";
 
-export type ExportTarget = "solana" | "arkworks" | "sui" | "aptos" | "ton" | "cardano";
+type Chain = "solana" | "arkworks" | "sui" | "aptos" | "ton" | "cardano" | "stellar" | "zkverify" | "algorand";
+
+/** Options can follow after commas, as in "solana,keep-a": compressed, uncompressed, big-endian, little-endian, negate-a, keep-a, counts. */
+export type ExportTarget = Chain | `${Chain},${string}`;
 
 interface KeyToExport {
   verificationKey: VerificationKey;

@@ -41,7 +41,11 @@ impl<'a> File<'a> {
             _ => (Code::IoError, Reason::IoError),
         };
         let subject = if kind == "witness" { "wtns" } else { kind };
-        let name = if let Self::Path(path) = self { path } else { Path::new(subject) };
+        // A path with a quotation mark is probably JSON text, which may be private.
+        let name = match self {
+            Self::Path(path) if !path.to_string_lossy().contains('"') => path,
+            _ => Path::new(subject),
+        };
         Error {
             code,
             ..Error::invalid(reason, Some(subject), format!("{}: {cause}", name.display()))

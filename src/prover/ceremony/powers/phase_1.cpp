@@ -21,7 +21,7 @@ class Phase1 final : public PowersOfTau {
             needs_bases ? PtauLayout::parse_with_bases(ptau) : PtauLayout::parse_powers(ptau));
     const auto record = safety::read_phase_1_record(layout.contributions);
     return PowersHeader{layout.power, layout.ceremony_power, layout.file.has(12),
-                        record.ok() && record->listed_count == 0};
+                        record.ok() && record->contributions.empty()};
   }
   Result<TranscriptHash> start(std::uint32_t power, const base::Append& out,
                                const Job& job) const override {

@@ -15,6 +15,10 @@ struct R1csHeader {
   }
 };
 
+// The usual cause if two files of one circuit's source do not fit together.
+inline constexpr const char* kOtherCompilation =
+    "If the source is the same, compare circom's version and its option --O0, --O1 or --O2";
+
 inline constexpr const char* kHeaderOneWireShort =
     "its header counts one wire too few, as circom 2.0.0 to 2.0.4 write it with --O0. For a setup, "
     "compile the circuit with a later version";

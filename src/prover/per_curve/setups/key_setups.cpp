@@ -19,6 +19,12 @@ class PlonkishSetup final : public KeySetup {
   explicit PlonkishSetup(const plonkish::System& system) : system_(system) {}
 
   [[nodiscard]] const ProofSystem& proof_system() const override { return system_; }
+  [[nodiscard]] std::uint32_t section_count() const override {
+    return system_.dialect().section_count;
+  }
+  base::Status check_spare_sections(base::ByteView zkey, const Job& job) const override {
+    return system_.check_spare_sections(zkey, job);
+  }
 
   base::Result<SetupResult> write_key(const SetupFiles& files, std::uint64_t /*memory_bytes*/,
                                       const base::Append& out, const Job& job) const override {

@@ -34,7 +34,7 @@ ExplanationTexts render(explain::Explanation explanation, Symbols symbols,
                         const FindSources& find_sources) {
   const auto sources = find_sources(explanation.stack[0].file, explanation.stack[0].line);
   explain::add_source_lines(explanation, symbols, sources);
-  return {to_text(explanation), to_json(explanation)};
+  return {to_text(explanation), to_json(explanation), to_text_without_values(explanation)};
 }
 
 class LoadedConstraints final : public Constraints {
@@ -76,6 +76,10 @@ class ThisCurveWitnessTools final : public WitnessTools {
     return {std::make_unique<LoadedConstraints>(std::move(system))};
   }
 
+  base::Result<circuit::Witness> read_of_any_prime(base::ByteView wtns) const override {
+    return formats::read_wtns_of_any_prime(wtns);
+  }
+
   // The text is written in pieces, because it can be several times as large as the witness.
   base::Status export_json(const circuit::Witness& witness,
                            const base::Append& out) const override {
@@ -84,7 +88,7 @@ class ThisCurveWitnessTools final : public WitnessTools {
     const auto add = [&](std::string_view text) { piece.append(base::as_bytes(text)); };
     add("[");
     for (std::size_t i = 0; i < witness.size(); ++i) {
-      std::string digits = field::Fr::from_standard(witness.reveal()[i]).to_decimal();
+      std::string digits = formats::decimal_of(witness.reveal()[i]);
       add(i == 0 ? "\n \"" : ",\n \"");
       add(digits);
       add("\"");
@@ -158,9 +162,11 @@ class ThisCurveTools final : public CurveTools {
     using Labels = R1csInfo::Labels;
     ZKP_TRY(const auto layout,
             is_for_proofs ? R1csLayout::parse(r1cs) : R1csLayout::parse_with_custom_gates(r1cs));
-    if (!layout.labels.empty()) return R1csInfo{layout, Labels::usual};
+    const std::string prime =
+        layout.scalars.is_fr() ? "" : formats::decimal_of(layout.scalars.prime);
+    if (!layout.labels.empty()) return R1csInfo{layout, Labels::usual, prime};
     const bool has_section = layout.file.has(formats::r1cs_section::kLabels);
-    return R1csInfo{layout, has_section ? Labels::four_bytes_each : Labels::missing};
+    return R1csInfo{layout, has_section ? Labels::four_bytes_each : Labels::missing, prime};
   }
   base::Result<bool> check_r1cs(base::ByteView r1cs) const override {
     ZKP_TRY(const auto layout, R1csLayout::parse_with_custom_gates(r1cs));

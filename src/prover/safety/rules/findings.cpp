@@ -5,6 +5,7 @@
 #include "prover/formats/points.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/safety/rules/guessing.h"
+#include "prover/safety/rules/secrecy.h"
 
 namespace zkp::prover::safety::inline ZKP_CURVE {
 namespace {
@@ -14,6 +15,8 @@ using curve::G2Affine;
 using Kind = Flaw::Kind;
 
 }  // namespace
+
+unsigned Findings::guessed_bits() const { return is_thorough_ ? kThoroughBits : kQuickBits; }
 
 void Findings::add_known_secret(Flaw flaw) {
   const auto phase = static_cast<int>(*flaw.repaired_in);
@@ -43,11 +46,10 @@ void Findings::add_small_secret(Phase phase, std::string_view name, std::uint64_
 template <class Point>
 void Findings::guess_factor(Phase phase, std::string_view name, const Point& point,
                             const Point& generator) {
-  constexpr unsigned kMaxOrderLog = 12;
   if (is_known(phase)) return;
   if (const auto secret = find_small_ratio(point, generator, guessed_bits())) {
     add_small_secret(phase, name, *secret);
-  } else if (is_thorough_ && is_root_of_unity(point, generator, kMaxOrderLog)) {
+  } else if (is_thorough_ && find_root_of_unity(point, generator, kGuessedOrderLog)) {
     add_known_secret(phase, Kind::guessed_secret, fmt::format("{} is a root of unity", name));
   }
 }
@@ -98,13 +100,17 @@ base::Status Findings::check_ptau(base::ByteView ptau, bool needs_alpha_and_beta
   }
   check_powers(base::UnalignedSpan<G1Affine>::from_bytes(layout.tau_g1));
   ZKP_TRY(const CeremonyRecord record, read_phase_1_record(layout.contributions));
-  check_record(Phase::powers_of_tau, record);
+  check_record(Phase::powers_of_tau, record, needs_alpha_and_beta);
   return {};
 }
 
-void Findings::check_record(Phase phase, const CeremonyRecord& record) {
-  if (record.secret_count > 0 || is_known(phase)) return;
-  if (record.beacon_count > 0) {
+void Findings::check_record(Phase phase, const CeremonyRecord& record, bool needs_alpha_and_beta) {
+  if (is_known(phase)) return;
+  if (record.secret_count > 0) {
+    const unsigned bits = is_for_verdict_ && !is_thorough_ ? kVerdictBits : guessed_bits();
+    const Secrecy secrecy = judge_secrets(record, {needs_alpha_and_beta, bits, hash_beacon_});
+    if (secrecy.unknown_count == 0) add_known_secret(weak_contributions_flaw(phase));
+  } else if (record.beacon_count > 0) {
     add_known_secret(only_beacons_flaw(phase));
   } else if (phase == Phase::key) {
     add(development_flaw());

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <string_view>
 
 #include "base/unaligned_span.h"
@@ -13,7 +14,10 @@ namespace zkp::prover::safety::inline ZKP_CURVE {
 // many places, so this keeps only the first reason why the secrets of a phase are known.
 class Findings {
  public:
-  explicit Findings(bool is_thorough) : is_thorough_(is_thorough) {}
+  explicit Findings(const Evidence& evidence)
+      : is_thorough_(evidence.is_thorough),
+        is_for_verdict_(evidence.is_for_verdict),
+        hash_beacon_(evidence.hash_beacon) {}
 
   // Tries to guess the secret `name`, where `point` is that secret times the generator.
   void guess_secret(Phase phase, std::string_view name, const curve::G1Affine& point);
@@ -25,8 +29,8 @@ class Findings {
   void check_powers(base::UnalignedSpan<curve::G1Affine> powers);
   // Applies all rules to a .ptau, unless `ptau` is empty. Only Groth16 uses its alpha and beta.
   base::Status check_ptau(base::ByteView ptau, bool needs_alpha_and_beta);
-  // Adds a flaw if the record has no contribution with a secret.
-  void check_record(Phase phase, const CeremonyRecord& record);
+  // Adds a flaw if the record has no contribution whose secret stays unknown.
+  void check_record(Phase phase, const CeremonyRecord& record, bool needs_alpha_and_beta = false);
 
   void add_root_of_unity();
   void add_cancelled_contributions();
@@ -35,10 +39,13 @@ class Findings {
   [[nodiscard]] bool is_thorough() const { return is_thorough_; }
   // Returns whether a flaw already shows that anybody can know the secrets of this phase.
   [[nodiscard]] bool is_known(Phase phase) const { return is_known_[static_cast<int>(phase)]; }
+  [[nodiscard]] bool has(Flaw::Kind kind) const {
+    return std::ranges::count(flaws_, kind, &Flaw::kind) > 0;
+  }
   [[nodiscard]] Flaws take() && { return std::move(flaws_); }
 
  private:
-  [[nodiscard]] unsigned guessed_bits() const { return is_thorough_ ? 24 : 8; }
+  [[nodiscard]] unsigned guessed_bits() const;
   void add_known_secret(Flaw flaw);
   void add_known_secret(Phase phase, Flaw::Kind kind, std::string_view cause) {
     add_known_secret(known_secret_flaw(phase, kind, cause));
@@ -47,7 +54,8 @@ class Findings {
   template <class Point>
   void guess_factor(Phase phase, std::string_view name, const Point& point, const Point& generator);
 
-  bool is_thorough_;
+  bool is_thorough_, is_for_verdict_;
+  HashBeacon hash_beacon_;
   bool is_known_[2] = {};
   Flaws flaws_;
 };

@@ -90,17 +90,19 @@ template std::optional<std::uint64_t> find_small_ratio(const curve::G1Affine&,
 template std::optional<std::uint64_t> find_small_ratio(const G2Affine&, const G2Affine&, unsigned);
 
 template <class Params>
-bool is_root_of_unity(const AffinePoint<Params>& point, const AffinePoint<Params>& generator,
-                      unsigned log) {
+std::optional<Fr> find_root_of_unity(const AffinePoint<Params>& point,
+                                     const AffinePoint<Params>& generator, unsigned log) {
   const Fr root = root_of_order_3_times(log);
   const std::size_t m = std::size_t{2} << log / 2, order = std::size_t{3} << log;
-  return find_meeting(multiples_by_powers(generator, root, m),
-                      multiples_by_powers(point, root.power(m), order / m + 1))
-      .has_value();
+  const auto met = find_meeting(multiples_by_powers(generator, root, m),
+                                multiples_by_powers(point, root.power(m), order / m + 1));
+  if (!met) return {};
+  return root.power(met->baby_step + order - m * met->giant_step);
 }
 
-template bool is_root_of_unity(const curve::G1Affine&, const curve::G1Affine&, unsigned);
-template bool is_root_of_unity(const G2Affine&, const G2Affine&, unsigned);
+template std::optional<Fr> find_root_of_unity(const curve::G1Affine&, const curve::G1Affine&,
+                                              unsigned);
+template std::optional<Fr> find_root_of_unity(const G2Affine&, const G2Affine&, unsigned);
 
 // Only six roots are tried, because the other six are their negatives and have the same x.
 bool is_twelfth_root_of_unity(const curve::G1Affine& point) {

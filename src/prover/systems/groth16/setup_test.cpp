@@ -62,7 +62,9 @@ TEST(Setup, GivesAValidKeyOfTheRightSizes) {
   const Instance made = random_instance(5, 9, 2);
   const auto key = setup(made.system, {.kernels = kernels(), .random = random});
   ASSERT_TRUE(key.ok());
-  EXPECT_TRUE(check_key_points(key->verifying).ok());
+  for (const auto& point : key->verifying.ic) {
+    EXPECT_TRUE(!point.is_infinity() && curve::is_in_subgroup(point));
+  }
   EXPECT_EQ(key->verifying.gamma2, curve::g2_generator());
   EXPECT_EQ(key->domain_log2, 4U);
   EXPECT_EQ(key->a.size(), made.system.wire_count);

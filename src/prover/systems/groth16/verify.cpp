@@ -8,6 +8,7 @@
 #include "prover/curve/msm.h"
 #include "prover/curve/pairing.h"
 #include "prover/curve/short_scalar.h"
+#include "prover/formats/swapped_parts.h"
 
 namespace zkp::prover::groth16::inline ZKP_CURVE {
 namespace {
@@ -18,8 +19,8 @@ using curve::G1;
 template <class Point>
 const char* fault_on_curve(const Point& point) {
   if (point.is_infinity()) return "is infinity";
-  if (!point.is_on_curve()) return "is not on its curve";
-  return nullptr;
+  if (point.is_on_curve()) return nullptr;
+  return formats::has_swapped_parts(point) ? formats::kSwappedParts : "is not on its curve";
 }
 
 // Returns why a point is invalid, or nullptr.
@@ -30,6 +31,10 @@ const char* fault_of(const Point& point) {
   return nullptr;
 }
 
+std::string fault_in_proof(const char* name, const char* what) {
+  return fmt::format("point {} of the proof {}", name, what);
+}
+
 // Returns why the input is malformed, or an empty string. The Miller loop checks that B is in G2.
 std::string fault_of(const VerifyingKey& key, std::span<const Fr> public_signals,
                      const Proof& proof) {
@@ -38,12 +43,9 @@ std::string fault_of(const VerifyingKey& key, std::span<const Fr> public_signals
     return fmt::format("{} public signals came, the circuit has {}", public_signals.size(),
                        key.public_count());
   }
-  const auto fault = [](const char* name, const char* what) {
-    return fmt::format("point {} of the proof {}", name, what);
-  };
-  if (const char* what = fault_of(proof.a)) return fault("A", what);
-  if (const char* what = fault_on_curve(proof.b)) return fault("B", what);
-  if (const char* what = fault_of(proof.c)) return fault("C", what);
+  if (const char* what = fault_of(proof.a)) return fault_in_proof("A", what);
+  if (const char* what = fault_on_curve(proof.b)) return fault_in_proof("B", what);
+  if (const char* what = fault_of(proof.c)) return fault_in_proof("C", what);
   return {};
 }
 
@@ -61,11 +63,6 @@ G1 msm(std::span<const G1Affine> points, std::span<const Fr> factors) {
   scalars.reserve(factors.size());
   for (const Fr& factor : factors) scalars.push_back(factor.to_standard());
   return *curve::msm(points, scalars, backend::portable_kernels());
-}
-
-base::Error malformed_key(std::string message) {
-  return base::Error{base::ErrorCode::failed_precondition, "verifying key: " + std::move(message)}
-      .with(base::Reason::malformed, base::Subject::verification_key);
 }
 
 }  // namespace
@@ -141,24 +138,10 @@ bool verify_batch(const PrecomputedVerifyingKey& key, std::span<const ProofWithS
   return verdict_of(loop, curve::Fq12::one()).valid;
 }
 
-bool has_valid_points(const Proof& proof) {
-  return fault_of(proof.a) == nullptr && fault_of(proof.b) == nullptr &&
-         fault_of(proof.c) == nullptr;
-}
-
-base::Status check_key_points(const VerifyingKey& key) {
-  if (const char* fault = fault_of(key.alpha1))
-    return malformed_key(fmt::format("alpha {}", fault));
-  if (const char* fault = fault_of(key.beta2)) return malformed_key(fmt::format("beta {}", fault));
-  if (const char* fault = fault_of(key.gamma2))
-    return malformed_key(fmt::format("gamma {}", fault));
-  if (const char* fault = fault_of(key.delta2))
-    return malformed_key(fmt::format("delta {}", fault));
-  if (key.ic.empty()) return malformed_key("has no points for public signals");
-  for (std::size_t i = 0; i < key.ic.size(); ++i) {
-    if (const char* fault = fault_of(key.ic[i]))
-      return malformed_key(fmt::format("IC[{}] {}", i, fault));
-  }
+std::string find_invalid_point(const Proof& proof) {
+  if (const char* what = fault_of(proof.a)) return fault_in_proof("A", what);
+  if (const char* what = fault_of(proof.b)) return fault_in_proof("B", what);
+  if (const char* what = fault_of(proof.c)) return fault_in_proof("C", what);
   return {};
 }
 

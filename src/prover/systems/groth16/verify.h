@@ -49,10 +49,7 @@ struct ProofWithSignals {
 bool verify_batch(const PrecomputedVerifyingKey& key, std::span<const ProofWithSignals> batch,
                   base::Random& random, const backend::Kernels& kernels);
 
-// Returns whether each point of the proof is in its group and is not infinity.
-bool has_valid_points(const Proof& proof);
-
-// Returns failed_precondition if a point is infinity or not in its group.
-base::Status check_key_points(const VerifyingKey& key);
+// Describes the first point of the proof that is infinity or not in its group, or returns "".
+std::string find_invalid_point(const Proof& proof);
 
 }  // namespace zkp::prover::groth16::inline ZKP_CURVE

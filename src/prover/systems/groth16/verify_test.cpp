@@ -197,28 +197,13 @@ TEST_F(VerifyTest, BatchRefusesFaultsThatCancelOut) {
   EXPECT_FALSE(accepts(shifted));
 }
 
-TEST_F(VerifyTest, CheckKeyPointsNamesTheInvalidPoint) {
-  EXPECT_TRUE(check_key_points(key.verifying).ok());
-  const auto fault = [this](const auto& change) -> std::string {
-    VerifyingKey changed = key.verifying;
-    change(changed);
-    const base::Status status = check_key_points(changed);
-    if (status.ok()) return "none";
-    EXPECT_EQ(status.error().code, base::ErrorCode::failed_precondition);
-    return status.error().message;
-  };
-  EXPECT_EQ(fault([](VerifyingKey& k) { k.alpha1 = off_curve(k.alpha1); }),
-            "verifying key: alpha is not on its curve");
-  EXPECT_EQ(fault([](VerifyingKey& k) { k.beta2 = outside_of_subgroup(); }),
-            "verifying key: beta is not in its group");
-  EXPECT_EQ(fault([](VerifyingKey& k) { k.gamma2 = {}; }), "verifying key: gamma is infinity");
-  EXPECT_EQ(fault([](VerifyingKey& k) { k.delta2 = off_curve(k.delta2); }),
-            "verifying key: delta is not on its curve");
-  EXPECT_EQ(fault([](VerifyingKey& k) { k.ic[2] = {}; }), "verifying key: IC[2] is infinity");
-  EXPECT_EQ(fault([](VerifyingKey& k) { k.ic[0] = off_curve(k.ic[0]); }),
-            "verifying key: IC[0] is not on its curve");
-  EXPECT_EQ(fault([](VerifyingKey& k) { k.ic.clear(); }),
-            "verifying key: has no points for public signals");
+TEST_F(VerifyTest, NamesAnInvalidPointAndNoticesSwappedParts) {
+  Proof points = {key.verifying.alpha1, key.verifying.beta2, key.verifying.ic[0]};
+  EXPECT_EQ(find_invalid_point(points), "");
+  std::swap(points.b.x.c0, points.b.x.c1);
+  EXPECT_EQ(find_invalid_point(points), "point B of the proof is not on its curve");
+  std::swap(points.b.y.c0, points.b.y.c1);
+  EXPECT_NE(find_invalid_point(points).find("swapped"), std::string::npos);
 }
 
 // The test makes the forgery that engine::find_flaws() warns of. With delta = gamma, C can cancel

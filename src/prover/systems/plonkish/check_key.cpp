@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/formats/points.h"
+#include "prover/formats/generic/r1cs_header.h"
 #include "prover/formats/r1cs.h"
 #include "prover/poly/domain.h"
 #include "prover/systems/plonkish/fixed_values.h"
@@ -82,15 +82,12 @@ base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) 
     ZKP_TRY(FixedValues circuit, FixedValues::from_constraints(constraints, dialect_));
     const std::string difference = find_difference(key, std::move(circuit), evict);
     if (!difference.empty()) {
-      return key.file.error("the key was not made for this constraint system: " + difference,
+      return key.file.error("the key was not made for this constraint system: " + difference +
+                                ". " + formats::kOtherCompilation,
                             base::Reason::mismatch);
     }
   }
   ZKP_CHECK(check_extensions(key, evict, job));
-  if constexpr (curve::G1Params::kHasCofactor) {
-    ZKP_CHECK(formats::check_points(key.file, key.powers, formats::PointChecks::subgroup,
-                                    "powers of tau"));
-  }
   ZKP_TRY(const bool are_powers, are_powers_of_tau(key.srs(), job));
   if (!are_powers) return key.file.error("its points are not the powers of the tau of X_2");
   ZKP_TRY(const auto commitments, circuit_commitments(key.coefficients(), key.srs(), job));

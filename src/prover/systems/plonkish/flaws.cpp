@@ -8,7 +8,7 @@
 namespace zkp::prover::plonkish::inline ZKP_CURVE {
 
 base::Result<safety::Flaws> System::find_flaws(const safety::Evidence& evidence) const {
-  safety::Findings findings(evidence.is_thorough);
+  safety::Findings findings(evidence);
   ZKP_CHECK(findings.check_ptau(evidence.ptau, /*needs_alpha_and_beta=*/false));
   VerifyingKey key;
   base::UnalignedSpan<G1Affine> powers;
@@ -30,7 +30,7 @@ base::Result<safety::Flaws> System::find_flaws(const safety::Evidence& evidence)
     findings.add_root_of_unity();
   }
   if (findings.is_thorough() &&
-      safety::is_root_of_unity(key.tau, curve::g2_generator(), key.table.domain_log2 + 2)) {
+      safety::find_root_of_unity(key.tau, curve::g2_generator(), key.table.domain_log2 + 2)) {
     findings.add_root_of_unity();
   }
   if (has_unit_tau(key) || cancels_blinding(powers, key.table, dialect_)) {

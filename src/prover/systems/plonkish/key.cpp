@@ -180,7 +180,7 @@ base::Status Key::check_elements(const Dialect& dialect,
     }
     if (evict) evict(polynomial.values.bytes());
   }
-  ZKP_CHECK(formats::check_points(file, powers, formats::PointChecks::curve, "powers of tau"));
+  ZKP_CHECK(formats::check_points(file, powers, formats::kChecksOfLoadedKeys, "powers of tau"));
   // A ceremony without contributions has tau = 1, which reveals only the first row. Tests use such
   // keys, and engine::find_flaws() warns about them.
   if (cancels_blinding(powers, table(), dialect) && verifying.tau != curve::g2_generator()) {

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "prover/formats/json_values.h"
-#include "prover/formats/points.h"
 #include "prover/systems/plonkish/json.h"
 #include "prover/systems/stepwise.h"
 
@@ -37,9 +36,6 @@ class RoundByRound final : public ProofInProgress {
     ZKP_TRY(const std::optional<Proof> proof, rounds_->run(++step_, *committer_));
     if (!proof) return {std::nullopt};
     if (!system_.verify(key_.verifying, signals_, *proof).ok()) {
-      // Loading a key leaves out this check, which takes as long as a commitment.
-      ZKP_CHECK(formats::as_damage(formats::check_points(
-          key_.file, key_.powers, formats::PointChecks::subgroup, "powers of tau")));
       return fault_in(base::Subject::zkey, base::Reason::malformed,
                       "the key is damaged: its parts do not fit together", ErrorCode::data_loss);
     }
@@ -208,9 +204,13 @@ Result<std::shared_ptr<const ProofVerifier>> System::verifier(
 
 base::Status System::check_proof_points(std::string_view proof_json) const {
   ZKP_TRY(const Proof proof, read_proof_json(proof_json, dialect_));
-  const auto is_in_group = [](const G1Affine& point) { return curve::is_in_subgroup(point); };
-  if (std::ranges::all_of(proof.commitments, is_in_group)) return {};
-  return fault_in(base::Subject::proof, base::Reason::malformed, "a point is not in its group");
+  for (std::size_t i = 0; i < proof.commitments.size(); ++i) {
+    if (curve::is_in_subgroup(proof.commitments[i])) continue;
+    return fault_in(
+        base::Subject::proof, base::Reason::malformed,
+        fmt::format("point {} is not in its group", dialect_.commitment_pointers[i] + 1));
+  }
+  return {};
 }
 
 Result<std::string> System::solidity_calldata(const statement::Proof& proof) const {

@@ -29,6 +29,10 @@ class System : public ProofSystem {
   base::Result<NewKey> setup(const circuit::ConstraintSystem& constraints, base::ByteView ptau,
                              const Job& job, const base::Append& out) const;
 
+  // Checks the Lagrange polynomials of a key, and FFLONK's C0. Only snarkjs' prover reads them.
+  // REQUIRES: The key has passed check_key().
+  base::Status check_spare_sections(base::ByteView zkey, const Job& job) const;
+
   // Fails with failed_precondition and the reason if the proof is invalid.
   [[nodiscard]] base::Status verify(const VerifyingKey& key, std::span<const Fr> public_signals,
                                     const Proof& proof) const;

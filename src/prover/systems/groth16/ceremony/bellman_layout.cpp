@@ -23,7 +23,11 @@ base::Error invalid_parameters(std::string_view message) {
 template <class Point>
 std::optional<Point> decode_bellman_point(ByteView bytes) {
   constexpr std::uint8_t kInfinityFlag = 0x40;
-  if ((bytes[0] & kInfinityFlag) != 0) return Point::infinity();
+  const auto is_zero = [](std::uint8_t byte) { return byte == 0; };
+  if (bytes[0] == kInfinityFlag &&
+      std::ranges::all_of(bytes.subspan(1, sizeof(Point) - 1), is_zero)) {
+    return Point::infinity();
+  }
   Point point;
   const bool is_valid = read_coordinate(bytes.data(), point.x) &&
                         read_coordinate(&bytes[sizeof point.x], point.y) && point.is_on_curve();

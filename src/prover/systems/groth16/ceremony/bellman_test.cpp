@@ -92,7 +92,8 @@ TEST(Bellman, RefusesPointsOutsideOfTheirGroups) {
   EXPECT_EQ(error_after_flip(kDelta2 + 9), "mpcparams: delta2 is not a point of its group");
   EXPECT_EQ(error_after_flip(kH + 4 + 64 + 9), "mpcparams: H[1] is not on its curve");
   EXPECT_EQ(error_after_flip(kL + 4, 0x80), "mpcparams: L[0] is not on its curve");
-  EXPECT_EQ(error_after_flip(kL + 4, 0x40), "none");  // This flag means infinity.
+  // This flag means infinity, but only if all other bits are 0.
+  EXPECT_EQ(error_after_flip(kL + 4, 0x40), "mpcparams: L[0] is not on its curve");
 }
 
 TEST(Bellman, RefusesWrongSizes) {

@@ -69,6 +69,11 @@ class Groth16Ceremony final : public KeyCeremony {
     return ceremony::contribute(zkey, generator, parameters, out, job);
   }
 
+  base::Status check_first_key(base::ByteView zkey, base::ByteView ptau) const override {
+    ZKP_TRY(const auto key, ZkeyLayout::parse(zkey));
+    return ceremony::check_first_key(key, ptau);
+  }
+
   base::Result<KeyHistory> verify(const Files& files, const Job& job) const override {
     const auto against = [&](const auto& origin) -> base::Result<KeyHistory> {
       using ceremony::FirstKey;
@@ -108,6 +113,7 @@ class Groth16Setup final : public KeySetup {
  public:
   [[nodiscard]] const ProofSystem& proof_system() const override { return groth16::proof_system(); }
   [[nodiscard]] const KeyCeremony* ceremony() const override { return &ceremony_; }
+  [[nodiscard]] std::uint32_t section_count() const override { return zkey_section::kCount; }
 
   base::Result<SetupResult> write_key(const SetupFiles& files, std::uint64_t memory_bytes,
                                       const base::Append& out, const Job& job) const override {

@@ -6,6 +6,7 @@
 
 #include "base/size.h"
 #include "prover/ceremony/combination.h"
+#include "prover/formats/generic/r1cs_header.h"
 #include "prover/formats/points.h"
 #include "prover/formats/ptau_layout.h"
 #include "prover/formats/r1cs.h"
@@ -25,24 +26,38 @@ using groth16::ZkeyLayout;
 
 constexpr double kInitialKeyFraction = 0.8;  // The first key takes this fraction of the total time.
 
+// The first key of the ceremony, which was either made again from the circuit, or was given.
+struct Initial : ZkeyLayout {
+  bool is_from_circuit;
+
+  [[nodiscard]] const char* origin() const {
+    return is_from_circuit ? "the circuit and the powers of tau" : "the first key";
+  }
+  [[nodiscard]] std::string hint() const {
+    return is_from_circuit ? fmt::format(". {}", formats::kOtherCompilation) : "";
+  }
+};
+
 // Compares two lists of entries. The error names the first entry that differs.
 base::Status check_same(ByteView bytes, ByteView want, std::size_t entry_bytes,
-                        std::string_view name) {
+                        std::string_view name, const Initial& initial) {
   if (bytes.size() == want.size() && std::memcmp(bytes.data(), want.data(), want.size()) == 0) {
     return {};
   }
   const auto place = std::ranges::mismatch(bytes, want).in1 - bytes.begin();
-  return invalid_key(fmt::format("{}[{}] does not match the circuit and the powers of tau", name,
-                                 static_cast<std::size_t>(place) / entry_bytes));
+  return invalid_key(fmt::format("{}[{}] does not match {}{}", name,
+                                 static_cast<std::size_t>(place) / entry_bytes, initial.origin(),
+                                 initial.hint()));
 }
 
-base::Status check_header(const ZkeyLayout& key, const ZkeyLayout& initial) {
+base::Status check_header(const ZkeyLayout& key, const Initial& initial) {
   if (key.wire_count != initial.wire_count || key.public_count != initial.public_count ||
       key.domain_log2 != initial.domain_log2) {
-    return invalid_key(fmt::format(
-        "another circuit: {} wires, {} public signals and a domain of 2^{}, want {}, {} and 2^{}",
-        key.wire_count, key.public_count, key.domain_log2, initial.wire_count, initial.public_count,
-        initial.domain_log2));
+    return invalid_key(fmt::format("another circuit: {} wires, {} public signals and a domain of "
+                                   "2^{}, want {}, {} and 2^{}",
+                                   key.wire_count, key.public_count, key.domain_log2,
+                                   initial.wire_count, initial.public_count, initial.domain_log2) +
+                       initial.hint());
   }
   constexpr std::size_t kG1 = sizeof(G1Affine), kG2 = sizeof(G2Affine);
   struct Named {
@@ -60,18 +75,18 @@ base::Status check_header(const ZkeyLayout& key, const ZkeyLayout& initial) {
 }
 
 // Checks everything that contributions do not change.
-base::Status check_unchanged(const ZkeyLayout& key, const ZkeyLayout& initial) {
+base::Status check_unchanged(const ZkeyLayout& key, const Initial& initial) {
   ZKP_CHECK(check_header(key, initial));
-  ZKP_CHECK(check_same(key.ic, initial.ic, sizeof(G1Affine), "IC"));
+  ZKP_CHECK(check_same(key.ic, initial.ic, sizeof(G1Affine), "IC", initial));
   ZKP_CHECK(check_same(key.coefficients, initial.coefficients, groth16::kZkeyTermBytes,
-                       "the coefficients"));
-  ZKP_CHECK(check_same(key.a, initial.a, sizeof(G1Affine), "A"));
-  ZKP_CHECK(check_same(key.b1, initial.b1, sizeof(G1Affine), "B1"));
-  return check_same(key.b2, initial.b2, sizeof(G2Affine), "B2");
+                       "the coefficients", initial));
+  ZKP_CHECK(check_same(key.a, initial.a, sizeof(G1Affine), "A", initial));
+  ZKP_CHECK(check_same(key.b1, initial.b1, sizeof(G1Affine), "B1", initial));
+  return check_same(key.b2, initial.b2, sizeof(G2Affine), "B2", initial);
 }
 
 // The first key may come from another version of snarkjs than the key.
-base::Status check_circuit_hash(const ZkeyLayout& initial, ByteView ptau,
+base::Status check_circuit_hash(const Initial& initial, ByteView ptau,
                                 KeyContributions& contributions) {
   const TranscriptHash& hash = contributions.circuit_hash;
   if (std::ranges::equal(hash, initial.contributions.first(hash.size()))) return {};
@@ -80,7 +95,7 @@ base::Status check_circuit_hash(const ZkeyLayout& initial, ByteView ptau,
     contributions.is_before_snarkjs_0_7 = infinity == groth16::HashedInfinity::flag;
     if (hash == want) return {};
   }
-  return invalid_key("the circuit hash does not match the circuit and the powers of tau");
+  return invalid_key(fmt::format("the circuit hash does not match {}", initial.origin()));
 }
 
 // Returns whether delta * in_key == initial.
@@ -89,7 +104,7 @@ bool is_divided(const G1Affine& in_key, const G1Affine& initial, const G2Affine&
   return same_ratio({in_key, initial}, {curve::g2_generator(), delta2});
 }
 
-base::Status check_c(const ZkeyLayout& key, const ZkeyLayout& initial, const G2Affine& delta2,
+base::Status check_c(const ZkeyLayout& key, const Initial& initial, const G2Affine& delta2,
                      const Job& job) {
   const auto msm_of = [&](const ZkeyLayout& layout,
                           std::span<const Uint256> weights) -> base::Result<G1Affine> {
@@ -102,7 +117,7 @@ base::Status check_c(const ZkeyLayout& key, const ZkeyLayout& initial, const G2A
   ZKP_TRY(const G1Affine in_initial, msm_of(initial, weights));
   if (!is_divided(in_key, in_initial, delta2)) {
     return invalid_key(
-        "a point of C does not match the circuit and the powers of tau, divided by delta");
+        fmt::format("a point of C does not match {}, divided by delta", initial.origin()));
   }
   return {};
 }
@@ -171,7 +186,7 @@ base::Result<KeyContributions> check_chain(const ZkeyLayout& key, ByteView zkey,
       "damaged");
 }
 
-base::Status check_points(const ZkeyLayout& key, const ZkeyLayout& initial, ByteView ptau,
+base::Status check_points(const ZkeyLayout& key, const Initial& initial, ByteView ptau,
                           KeyContributions& contributions, const Job& job) {
   ZKP_CHECK(check_unchanged(key, initial));
   ZKP_TRY(const formats::PtauLayout powers, formats::PtauLayout::parse_powers(ptau));
@@ -216,20 +231,37 @@ base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& syste
   ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, job));
   ZKP_TRY(const base::Bytes initial_bytes, initial_key(system, ptau, job));
   ZKP_TRY(const ZkeyLayout initial, ZkeyLayout::parse(initial_bytes));
-  ZKP_CHECK(check_points(key, initial, ptau, contributions, job));
+  ZKP_CHECK(check_points(key, {initial, true}, ptau, contributions, job));
   return contributions;
 }
 
-base::Result<KeyContributions> verify_key(const ZkeyLayout& initial, ByteView ptau, ByteView zkey,
-                                          const Job& job, FirstKey first_key) {
+base::Status check_first_key(const ZkeyLayout& initial, ByteView ptau) {
   ZKP_TRY(const bool is_first, has_first_delta(initial));
   if (!is_first || initial.contribution_count() > 0) {
     return invalid_key(
         "the key to compare with is not the first of a ceremony: use the one from `groth16 setup`");
   }
+  ZKP_TRY(const auto powers, formats::PtauLayout::parse_powers(ptau));
+  ByteView rest = initial.header_points;
+  for (const auto& [name, want] :
+       {std::pair("alpha1", powers.alpha_tau_g1.first(sizeof(G1Affine))),
+        std::pair("beta1", powers.beta_tau_g1.first(sizeof(G1Affine))),
+        std::pair("beta2", powers.beta_g2),
+        std::pair("gamma2", formats::bytes_of(std::span(&curve::g2_generator(), 1)))}) {
+    if (!std::ranges::equal(rest.first(want.size()), want)) {
+      return invalid_key(fmt::format("{} of the first key does not match the powers of tau", name));
+    }
+    rest = rest.subspan(want.size());
+  }
+  return {};
+}
+
+base::Result<KeyContributions> verify_key(const ZkeyLayout& initial, ByteView ptau, ByteView zkey,
+                                          const Job& job, FirstKey first_key) {
+  ZKP_CHECK(check_first_key(initial, ptau));
   ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
   ZKP_TRY(KeyContributions contributions, check_chain(key, zkey, first_key, job));
-  ZKP_CHECK(check_points(key, initial, ptau, contributions, job));
+  ZKP_CHECK(check_points(key, {initial, false}, ptau, contributions, job));
   return contributions;
 }
 

@@ -24,7 +24,10 @@ base::Result<KeyContributions> verify_key(const circuit::ConstraintSystem& syste
                                           base::ByteView ptau, base::ByteView zkey, const Job& job,
                                           FirstKey first_key = FirstKey::refuse);
 
-// Does the same against the first key of the ceremony, which is trusted to belong to the circuit.
+// Checks that a key has no contribution, and has the alpha and beta of these powers of tau.
+base::Status check_first_key(const groth16::ZkeyLayout& initial, base::ByteView ptau);
+
+// Verifies a key against the first key of the ceremony, which is trusted to belong to the circuit.
 // This needs only the powers for H, so the file need not be ready for phase 2.
 base::Result<KeyContributions> verify_key(const groth16::ZkeyLayout& initial, base::ByteView ptau,
                                           base::ByteView zkey, const Job& job,

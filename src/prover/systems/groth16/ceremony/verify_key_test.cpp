@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "prover/curve/testing_points.h"
+#include "prover/formats/generic/r1cs_header.h"
 #include "prover/formats/r1cs.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/ceremony/test_keys.h"
@@ -183,7 +184,8 @@ TEST(VerifyKey, RefusesPointsOfAnotherCircuit) {
   EXPECT_EQ(verdict_with(at::kBeta2, other_g2()), "zkey: beta2 does not match the powers of tau");
   EXPECT_EQ(verdict_with(at::kGamma2, -other_g2()),
             "zkey: gamma2 does not match the powers of tau");
-  const std::string rest = " does not match the circuit and the powers of tau";
+  const std::string rest = " does not match the circuit and the powers of tau. " +
+                           std::string(formats::kOtherCompilation);
   EXPECT_EQ(verdict_with(at::kIc + 64, other_g1()), "zkey: IC[1]" + rest);
   EXPECT_EQ(verdict_with(at::kA + 128, other_g1()), "zkey: A[2]" + rest);
   EXPECT_EQ(verdict_with(at::kB1 + 192, other_g1()), "zkey: B1[3]" + rest);
@@ -211,7 +213,8 @@ TEST(VerifyKey, RefusesAnotherCircuit) {
   other.wire_labels.clear();
   EXPECT_EQ(verdict(test_file("product.zkey"), test_file("product.ptau"), other),
             "zkey: another circuit: 5 wires, 1 public signals and a domain of 2^2, want 6, 1 and "
-            "2^2");
+            "2^2. " +
+                std::string(formats::kOtherCompilation));
   other = product();
   other.c.terms[0].coefficient += Fr::one();  // Matrix C affects only the sections IC and C.
   EXPECT_NE(verdict(test_file("product.zkey"), test_file("product.ptau"), other), "valid");

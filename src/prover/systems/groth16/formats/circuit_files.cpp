@@ -77,7 +77,8 @@ class Checker {
     ZKP_TRY(const Fr wanted, sum_of_r1cs(r1cs, fingerprint));
     ZKP_TRY(const Fr got, sum_of_zkey(fingerprint));
     if (got == wanted) return {};
-    return zkey_.file.error("its matrices are not those of the constraint system",
+    return zkey_.file.error(fmt::format("its matrices are not those of the constraint system. {}",
+                                        formats::kOtherCompilation),
                             base::Reason::mismatch);
   }
 
@@ -255,9 +256,9 @@ base::Status check_domain(const ZkeyLayout& zkey, std::uint32_t constraint_count
 
 base::Status check_sizes(const formats::R1csLayout& r1cs, const ZkeyLayout& zkey) {
   const auto differs = [&](const char* what, std::uint64_t got, std::uint64_t wanted) -> Error {
-    return zkey.file.error(
-        fmt::format("has {} {}, the constraint system has {}", got, what, wanted),
-        base::Reason::mismatch);
+    return zkey.file.error(fmt::format("has {} {}, the constraint system has {}. {}", got, what,
+                                       wanted, formats::kOtherCompilation),
+                           base::Reason::mismatch);
   };
   if (zkey.wire_count != r1cs.wire_count) {
     return differs("wires", zkey.wire_count, r1cs.wire_count);

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/os/system_random.h"
+#include "prover/formats/generic/r1cs_header.h"
 #include "prover/formats/points.h"
 #include "prover/formats/r1cs.h"
 #include "prover/formats/test_files.h"
@@ -66,7 +67,8 @@ TEST_F(CircuitFilesTest, TheConstraintsOfAnotherCircuitAreRefused) {
   auto system = formats::read_r1cs(r1cs_).value();
   system.a.terms[0].coefficient += field::Fr::one();
   EXPECT_EQ(message_of(formats::write_r1cs(system), zkey_),
-            "zkey: its matrices are not those of the constraint system");
+            "zkey: its matrices are not those of the constraint system. " +
+                std::string(formats::kOtherCompilation));
   system = formats::read_r1cs(r1cs_).value();
   ++system.public_input_count;
   --system.private_input_count;

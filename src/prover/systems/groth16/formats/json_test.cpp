@@ -111,7 +111,7 @@ TEST(Json, ReadsEveryFormOfAPoint) {
 }
 
 TEST(Json, SaysWhatAnotherDocumentIs) {
-  EXPECT_THAT(error_of(read_proof_json(R"({"A": [], "protocol": "plonk"})")), HasSubstr("PLONK"));
+  EXPECT_THAT(error_of(read_proof_json(R"({"A": [], "Wxi": []})")), HasSubstr("PLONK"));
   EXPECT_THAT(error_of(read_proof_json(formats::test_text("verification_key.json"))),
               HasSubstr("got a verification key"));
   EXPECT_EQ(error_of(read_public_json(formats::test_text("proof.json"))),

@@ -46,7 +46,11 @@ void guess_secrets(const VerifyingKey& key, Findings& findings) {
                   "gamma is infinity, so anyone can forge proofs. Make the key again with `zkp "
                   "groth16 setup`"});
   }
-  if (findings.is_known(Phase::powers_of_tau)) return;
+  if (findings.is_known(Phase::powers_of_tau)) {
+    // A network accepts a key with only beacons, so such a flaw must not hide a worse one.
+    if (findings.has(safety::Flaw::Kind::only_beacons)) find_unbound_signals(key.ic, findings);
+    return;
+  }
   findings.guess_ratio(Phase::key, "beta and delta", key.beta2, key.delta2);
   if (key.gamma2 != curve::g2_generator()) {
     findings.guess_ratio(Phase::powers_of_tau, "beta and gamma", key.beta2, key.gamma2);
@@ -62,7 +66,7 @@ base::Status inspect_verification_key(const VerifyingKey& key, base::ByteView co
   }
   ZKP_TRY(const auto record, safety::read_phase_2_record(contributions));
   // Commands accept the first key of a ceremony, so this key must not be mistaken for a first key.
-  if (record.listed_count > 0 && key.delta2.x == curve::g2_generator().x) {
+  if (!record.contributions.empty() && key.delta2.x == curve::g2_generator().x) {
     findings.add_cancelled_contributions();
   }
   guess_secrets(key, findings);
@@ -88,7 +92,7 @@ base::Status inspect_key(const safety::Evidence& evidence, Findings& findings) {
 
 base::Result<safety::Flaws> find_key_flaws(const safety::Evidence& evidence) {
   const bool has_key = !evidence.zkey.empty() || !evidence.verification_key_json.empty();
-  Findings findings(evidence.is_thorough);
+  Findings findings(evidence);
   ZKP_CHECK(findings.check_ptau(evidence.ptau, /*needs_alpha_and_beta=*/true));
   if (has_key || evidence.ptau.empty()) ZKP_CHECK(inspect_key(evidence, findings));
   return std::move(findings).take();

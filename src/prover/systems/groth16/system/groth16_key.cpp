@@ -28,6 +28,27 @@ base::Status check_constraints(base::ByteView r1cs, base::ByteView zkey, const J
       .with(base::Reason::mismatch, base::Subject::r1cs);
 }
 
+// Removes the component of a point that lies outside its subgroup.
+template <class Params>
+curve::AffinePoint<Params> part_in_subgroup(const curve::AffinePoint<Params>& point,
+                                            std::span<const std::uint64_t> cofactor) {
+  const Fr word = Fr::from_standard({0, 1, 0, 0});
+  Fr modulo_r = Fr::zero();
+  for (std::size_t i = cofactor.size(); i-- > 0;)
+    modulo_r = modulo_r * word + Fr::from_u64(cofactor[i]);
+  const auto multiple = curve::JacobianPoint<Params>::from_affine(point).times_words(cofactor);
+  return (multiple * modulo_r.inverse()).to_affine();
+}
+
+// Returns the proof that the key would give without any points of small order in it. That takes
+// milliseconds, and has the purpose of formats::kChecksOfLoadedKeys.
+Proof without_small_orders(const Proof& proof) {
+  if (!curve::G1Params::kHasCofactor) return proof;
+  return {part_in_subgroup(proof.a, curve_constants::kG1Cofactor),
+          part_in_subgroup(proof.b, curve_constants::kG2Cofactor),
+          part_in_subgroup(proof.c, curve_constants::kG1Cofactor)};
+}
+
 }  // namespace
 
 std::uint64_t Groth16Key::memory_bytes() const {
@@ -52,7 +73,7 @@ bool Groth16Key::is_valid(std::span<const Fr> public_signals, const Proof& proof
 }
 
 base::Status Groth16Key::check_subgroups() const {
-  ZKP_CHECK(view_zkey(file_, formats::PointChecks::subgroup));
+  if (!is_in_subgroups_) ZKP_CHECK(view_zkey(file_, formats::PointChecks::subgroup));
   return {};
 }
 
@@ -69,7 +90,8 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
       if (cache_) msms_.use_tables_of(cache_);
       return start_attempt(options_of(job_, cache_ ? &cache_->prepared : nullptr));
     }
-    ZKP_TRY(const Proof proof, prover_->blinded_proof());
+    ZKP_TRY(const Proof sums, prover_->blinded_proof());
+    const Proof proof = key_.is_in_subgroups_ ? sums : without_small_orders(sums);
     ZKP_TRY(const auto signals, public_signals_of(key_.key_, witness_));
     if (key_.is_valid(signals, proof)) {
       if (is_second_attempt_) key_.discard_cache(cache_);
@@ -77,7 +99,7 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
                                .public_signals_json = write_public_json(signals)}};
     }
     if (!cache_ || is_second_attempt_) {
-      if (!has_valid_points(proof)) ZKP_CHECK(formats::as_damage(key_.check_subgroups()));
+      if (!find_invalid_point(sums).empty()) ZKP_CHECK(formats::as_damage(key_.check_subgroups()));
       return base::Error{base::ErrorCode::failed_precondition,
                          "the witness does not satisfy the circuit"};
     }

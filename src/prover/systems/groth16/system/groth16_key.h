@@ -14,7 +14,8 @@ namespace zkp::prover::groth16::inline ZKP_CURVE {
 class Groth16Key final : public StepwiseKey {
  public:
   // REQUIRES: `key` refers to `file`, which outlives this object.
-  Groth16Key(ProvingKeyView key, base::ByteView file) : key_(std::move(key)), file_(file) {}
+  Groth16Key(ProvingKeyView key, base::ByteView file, bool is_in_subgroups)
+      : key_(std::move(key)), file_(file), is_in_subgroups_(is_in_subgroups) {}
 
   [[nodiscard]] std::uint32_t wire_count() const override { return key_.wire_count; }
   [[nodiscard]] std::uint32_t public_count() const override { return key_.public_count; }
@@ -42,6 +43,7 @@ class Groth16Key final : public StepwiseKey {
 
   const ProvingKeyView key_;
   const base::ByteView file_;
+  const bool is_in_subgroups_;  // Whether that was checked for all points of the key.
   mutable std::mutex cache_mutex_;
   mutable std::shared_ptr<const Cached> cached_;
   mutable CacheState cache_state_ = CacheState::none;

@@ -89,19 +89,19 @@ class Groth16System final : public ProofSystem {
   [[nodiscard]] std::string_view name() const override { return "groth16"; }
   [[nodiscard]] std::uint32_t zkey_protocol() const override { return formats::kGroth16Key; }
 
-  // The subgroups of the points in the lists are not checked, which would take about as long as a proof.
-  // Each proof is verified instead, and that includes the subgroups of its points.
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const override {
-    return load(zkey, formats::PointChecks::curve);
+    return load(zkey, formats::kChecksOfLoadedKeys);
   }
-  base::Result<std::unique_ptr<const LoadedKey>> load_key_again(
-      base::ByteView zkey) const override {
-    return load(zkey, std::nullopt);
+  base::Result<std::unique_ptr<const LoadedKey>> load_key_for_one_proof(
+      base::ByteView zkey, bool was_loaded_before) const override {
+    return load(zkey,
+                was_loaded_before ? std::nullopt : std::optional(formats::PointChecks::curve));
   }
   static base::Result<std::unique_ptr<const LoadedKey>> load(
       base::ByteView zkey, std::optional<formats::PointChecks> checks) {
     ZKP_TRY(auto key, view_zkey(zkey, checks));
-    return std::unique_ptr<const LoadedKey>(std::make_unique<Groth16Key>(std::move(key), zkey));
+    return std::unique_ptr<const LoadedKey>(std::make_unique<Groth16Key>(
+        std::move(key), zkey, checks == formats::PointChecks::subgroup));
   }
 
   base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const override {
@@ -110,9 +110,6 @@ class Groth16System final : public ProofSystem {
                                                            .random = job.random,
                                                            .stop = job.stop,
                                                            .evict = files.evict}));
-    if (const base::Status usable = check_key_points(facts.verifying); !usable.ok()) {
-      return fault_in(base::Subject::zkey, base::Reason::malformed, usable.error().message);
-    }
     return KeyFacts{.verification_key_json = write_verification_key_json(facts.verifying),
                     .wire_count = facts.sizes.wire_count,
                     .public_count = facts.verifying.public_count(),
@@ -152,8 +149,9 @@ class Groth16System final : public ProofSystem {
 
   base::Status check_proof_points(std::string_view proof_json) const override {
     ZKP_TRY(const Proof proof, read_proof_json(proof_json));
-    if (has_valid_points(proof)) return {};
-    return fault_in(base::Subject::proof, base::Reason::malformed, "a point is not in its group");
+    const std::string fault = find_invalid_point(proof);
+    if (fault.empty()) return {};
+    return fault_in(base::Subject::proof, base::Reason::malformed, fault);
   }
 
   base::Result<std::string> solidity_calldata(const statement::Proof& proof) const override {

@@ -1,0 +1,34 @@
+#include "files/foreign_kind.h"
+
+#include <gtest/gtest.h>
+
+#include "base/random.h"
+
+// test/interop/verdicts/wrong_files.mjs gives a file of each kind to each command.
+namespace zkp::files {
+namespace {
+
+TEST(ForeignKind, ClaimsNothingAboutRandomBytes) {
+  base::SeededRandom random(1);
+  for (std::size_t size = 200; size < 7000; size += 4) {
+    base::Bytes bytes(size);
+    random.fill(bytes);
+    bytes[0] = static_cast<std::uint8_t>("{[<"[size % 3]);
+    const Kind kind = kind_of(bytes);
+    EXPECT_TRUE(describe(kind).find("unknown") != std::string_view::npos) << size << describe(kind);
+    EXPECT_EQ(kind_of(base::Bytes(size)), Kind::unknown) << size;
+  }
+}
+
+TEST(ForeignKind, TellsTextFromSignaturesAndFromBinaryData) {
+  using namespace std::string_view_literals;
+  EXPECT_EQ(kind_of(base::as_bytes("zkey not found")), Kind::unknown);
+  EXPECT_EQ(kind_of(base::as_bytes("[]\0\0\0\0"sv)), Kind::json);
+  EXPECT_EQ(kind_of(base::as_bytes("[\0\0\0\0\0\0\0"sv)), Kind::unknown);
+  EXPECT_FALSE(expect_kind(base::as_bytes("\xb2\0\0\0"sv), Kind::json).ok());
+  EXPECT_TRUE(expect_kind(base::as_bytes("// a comment\n{}"), Kind::json).ok());
+  EXPECT_TRUE(expect_kind(base::as_bytes("# Our CA\n-----BEGIN "), Kind::pem).ok());
+}
+
+}  // namespace
+}  // namespace zkp::files

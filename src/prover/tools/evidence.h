@@ -1,0 +1,22 @@
+#pragma once
+
+#include "base/crypto/sha256.h"
+#include "prover/safety/flaws.h"
+
+namespace zkp::prover::safety {
+
+// Lets the search for flaws calculate the secrets of beacons.
+inline Evidence with_beacons(Evidence evidence) {
+  evidence.hash_beacon = [](base::ByteView value, std::uint32_t times) {
+    return base::repeated_sha256(value, times);
+  };
+  return evidence;
+}
+
+// Asks for the search that each command makes before it calls a key or a ceremony good.
+inline Evidence for_verdict(Evidence evidence) {
+  evidence.is_for_verdict = true;
+  return with_beacons(evidence);
+}
+
+}  // namespace zkp::prover::safety
