@@ -56,7 +56,7 @@ suite_projects() {
 suite_libraries() {
   scripts/setup test languages && build_programs || return
   lane 0 "clients library" "clients languages"
-  lane 10 "unit build release benchmarks" "interop noble" "interop chains" "interop --older" "interop --bls12381"
+  lane 10 "unit build release benchmarks" "interop noble" "interop vectors" "interop chains" "interop --"{older,bls12381,verdicts}
 }
 
 suite_git() {

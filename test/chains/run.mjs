@@ -10,15 +10,15 @@ import { check, file, runChecks, zkpOk } from "../interop/tools.mjs";
 import * as verifiers from "./verifiers.mjs";
 
 const CURVES = {
-  bn128: { order: BN_ORDER, targets: ["solana", "arkworks", "sui", "aptos"] },
-  bls12381: { order: BLS_ORDER, targets: ["arkworks", "sui", "aptos", "ton", "cardano"] },
+  bn128: { order: BN_ORDER, targets: ["solana", "arkworks", "sui", "aptos", "stellar", "zkverify"] },
+  bls12381: { order: BLS_ORDER, targets: ["arkworks", "sui", "aptos", "ton", "cardano", "stellar", "zkverify"] },
 };
 // Each proof has new random points, so several proofs have all flags of compressed points.
 const PROOFS = 4;
 
 /** Adds a number to the last signal of an export, also in its folder. */
 function withChangedSignal(exported, folder, difference) {
-  const isLittleEndian = ["arkworks", "sui", "aptos"].includes(exported.target);
+  const isLittleEndian = ["arkworks", "sui", "aptos", "zkverify"].includes(exported.target);
   const turned = (hex) => (isLittleEndian ? Buffer.from(hex, "hex").reverse().toString("hex") : hex);
   const values = [...exported.public_signals.values];
   values.push(turned((BigInt(`0x${turned(values.pop())}`) + difference).toString(16).padStart(64, "0")));

@@ -21,12 +21,15 @@ export function buildRustVerifiers() {
   const cwd = join(work, "verifiers");
   cpSync(join(top, "test/chains/verifiers"), cwd, { recursive: true });
   for (const name of ["arkworks.rs", "solana.rs"]) writeFileSync(join(cwd, "src", name), recipe(name));
+  const overBls = recipe("stellar.rs").replaceAll("bn254", "bls12_381").replaceAll("Bn254", "Bls12381").replace("= 64", "= 96");
+  writeFileSync(join(cwd, "src/stellar_bn254.rs"), recipe("stellar.rs"));
+  writeFileSync(join(cwd, "src/stellar_bls12381.rs"), overBls);
   for (const args of [["fmt", "--check"], ["clippy", "--", "--deny=warnings"], ["build"]]) execFileSync("cargo", args, { cwd });
 }
 
 const inRust = (verifier) => (exported, folder) =>
   JSON.parse(execFileSync(join(work, "verifiers/target/debug/verifiers"), [verifier, exported.curve, folder]));
-export const [solana, arkworks, sui] = ["solana", "arkworks", "sui"].map(inRust);
+export const [solana, arkworks, sui, stellar, zkverify] = ["solana", "arkworks", "sui", "stellar", "zkverify"].map(inRust);
 
 /** Aptos reads the pieces one by one with arkworks. So they must be what arkworks has read from the whole. */
 export function aptos(exported, folder) {

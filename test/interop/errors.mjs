@@ -67,7 +67,7 @@ const CASES = [
   ["wtns check product.r1cs weigh.wtns", "mismatch", "wtns", "weigh.wtns"],
   ["wtns check product.r1cs absent.wtns", "missing_file", "wtns", "absent.wtns"],
   ["wtns check curve.r1cs product.wtns", "unsupported_curve", "r1cs", "curve.r1cs"],
-  ["wtns calculate product.wasm few.json out.wtns", "wrong_input", "inputs", "product.wasm"],
+  ["wtns calculate product.wasm few.json out.wtns", "wrong_input", "inputs", "few.json"],
   ["wtns calculate weigh.wasm large.json out.wtns", "unsatisfied", "inputs", "weigh.wasm"],
   ["wtns calculate divides.wasm zero.json out.wtns", "program_failed", "wasm", "divides.wasm"],
   ["groth16 fullprove input.json product.wasm weigh.zkey p.json s.json", "mismatch", "wasm"],

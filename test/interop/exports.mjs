@@ -133,7 +133,7 @@ async function checkBellman() {
   });
   await check("files of other ceremonies, kinds and curves are refused", () => {
     for (const [cause, ...args] of [
-      [/another circuit/, "zkvi", file("open.zkey"), file("final.ptau"), file("circuit.zkey")],
+      [/first key does not match/, "zkvi", file("open.zkey"), file("final.ptau"), file("circuit.zkey")],
       [/another ceremony/, "zkib", file("open.zkey"), file("2.mpcparams"), file("no.zkey")],
       [/want parameters .* got a proving key/, "zkbc", "bn128", file("circuit.zkey"), file("no")],
       [/only the curves BN254/, "zkbc", "bls12377", file("0.mpcparams"), file("no")],

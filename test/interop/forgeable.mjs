@@ -76,7 +76,7 @@ async function networkSays(url, name) {
   const add = (...more) => zkp("circuit", "add", name, "--url", url, "--wasm", wasm, "--zkey", zkey(), "--json", ...more);
   const [plain, allowed] = [add(), add("--allow-insecure-setup")];
   const said = { "circuit add": plain.stdout + plain.stderr };
-  if (allowed.status !== 0) return said;
+  assert.equal(allowed.status, 0, allowed.stdout);
   const { circuit, verifier, setup } = JSON.parse(allowed.stdout);
   const body = JSON.stringify({ circuit_type: circuit, proof: readJson("proof.json"), public_signals: readJson("public.json") });
   const text = async (path, request) => (await fetch(url + path, request)).text();
@@ -84,7 +84,7 @@ async function networkSays(url, name) {
   said["verifier.sol"] = await text(verifier);
   said["POST verify"] = await text("/api/v1/verify", { method: "POST", headers: { "Content-Type": "application/json" }, body });
   if (setup === "insecure") {
-    said["proof submit"] = succeeding(zkp("proof", "submit", circuit, "--url", url, "--inputs", file("input.json")));
+    said["proof submit"] = succeeding(zkp("proof", "submit", circuit, "--url", url, "--inputs", file("input.json"), "--wait"));
   }
   return said;
 }

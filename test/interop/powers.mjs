@@ -146,7 +146,7 @@ async function checkRefusals() {
     assertRefuses(/not prepared/, "truncate", at("full.ptau"));
     assertRefuses(/answers the challenge/, "import", "response", at("full.ptau"), at("response"), out);
     assertRefuses(/that is a challenge of power/, "import", "response", at("full.ptau"), at("second"), out);
-    assertRefuses(/it is a \.ptau/, "challenge", "contribute", "bn128", at("full.ptau"), at("refused"));
+    assertRefuses(/got a powers of tau file/, "challenge", "contribute", "bn128", at("full.ptau"), at("refused"));
     assertRefuses(/also an input/, "import", "response", at("beacon.ptau"), at("response"), at("beacon.ptau"), "--nopoints");
   });
 }

@@ -180,6 +180,8 @@ class Calculator {
 
   void add_pairings() {
     add("pairing", [](List<PointPair> pairs) { return pairing_product(pairs); });
+    add("pairing_is_one",
+        [](List<PointPair> pairs) { return pairing_product(pairs) == Fq12::one(); });
     add("pairing_of_many", [](List<PointPair> pairs) {
       return final_exponentiation(miller_loop_of_many(pairs, kernels()).value);
     });

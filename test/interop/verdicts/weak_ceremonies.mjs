@@ -1,0 +1,64 @@
+// Valid ceremonies whose contributors have used weak secrets. snarkjs makes the contributions, with a broken generator.
+import { strict as assert } from "node:assert";
+import { copyFileSync, readFileSync, renameSync } from "node:fs";
+import * as snarkjs from "snarkjs";
+import { check, file, zkp, zkpOk } from "../tools.mjs";
+import { kindsOf, reportOf, saved, sectionsOf, testdata } from "./files.mjs";
+
+const BEACON = null;
+
+/** A step is a beacon, or the secrets of one contribution. A missing secret is random. */
+async function contribute({ Fr }, path, steps) {
+  const [command, library] = path.endsWith(".zkey") ? ["zkey", snarkjs.zKey] : ["powersoftau", snarkjs.powersOfTau];
+  for (const step of steps) {
+    if (step === BEACON) {
+      zkpOk(command, "beacon", path, path, "c0ffee", "10");
+      continue;
+    }
+    const [secrets, { fromRng }] = [[...step], Fr];
+    Fr.fromRng = (generator) => secrets.shift() ?? fromRng.call(Fr, generator);
+    await library.contribute(path, file("next"), "name", "text").finally(() => (Fr.fromRng = fromRng));
+    renameSync(file("next"), path);
+  }
+  return path;
+}
+
+async function checkPhase2(curve, r1cs, ptau) {
+  const [{ Fr }, x] = [curve, curve.Fr.random()];
+  const keyOf = (...steps) => (copyFileSync(file("first.zkey"), file("weak.zkey")), contribute(curve, file("weak.zkey"), steps));
+  for (const steps of [[[Fr.e(2)], [Fr.e(100_000)], BEACON], [[x], BEACON, [Fr.inv(x)], BEACON]]) {
+    const key = await keyOf(...steps);
+    assert.deepEqual(kindsOf(reportOf("audit", key)), ["guessed_secret", "weak_contribution"]);
+    assert.equal(reportOf("zkey", "verify", r1cs, ptau, key).error.reason, "unsafe_key");
+  }
+  const partly = reportOf("audit", await keyOf([], [Fr.e(3)], BEACON));
+  assert.deepEqual([partly.status, ...kindsOf(partly)], [0, "weak_contribution", "single_contributor"]);
+}
+
+async function checkPhase1(curve) {
+  const [{ Fr }, x] = [curve, curve.Fr.random()];
+  const onlyBeta = (secret) => [undefined, undefined, secret];
+  for (const steps of [[[Fr.e(2)], [Fr.e(3)], BEACON], [onlyBeta(x), BEACON, onlyBeta(Fr.inv(x)), BEACON]]) {
+    zkpOk("powersoftau", "new", curve.name, "1", file("weak.ptau"));
+    const powers = await contribute(curve, file("weak.ptau"), steps);
+    assert.deepEqual(kindsOf(reportOf("audit", powers)), ["guessed_secret", "weak_contribution"]);
+    assert.match(zkpOk("powersoftau", "verify", powers), /for tests only/);
+  }
+}
+
+function checkFirstKey({ G1 }, ptau) {
+  const verify = (first) => (zkpOk("zkey", "contribute", first, file("next.zkey")), zkp("zkey", "verify", "init", first, ptau, file("next.zkey")));
+  assert.match(verify(file("first.zkey")).stdout, /^OK: the key follows from the first key\. The first key was not checked/m);
+  const bytes = readFileSync(file("first.zkey"));
+  const [sections, size] = [sectionsOf(bytes), 2 * G1.F.n8];
+  sections.get(2).subarray(-9 * size).set(sections.get(3).subarray(0, size));
+  assert.match(verify(saved("other_alpha.zkey", bytes)).stderr, /other_alpha\.zkey: alpha1 of the first key does not match/);
+}
+
+export async function checkWeakCeremonies(name) {
+  const [curve, r1cs, ptau] = [await snarkjs.curves.getCurveFromName(name), testdata("product.r1cs", name), testdata("product.ptau", name)];
+  zkpOk("groth16", "setup", r1cs, ptau, file("first.zkey"));
+  await check(`${name}: a beacon hides no weak contribution to a key`, () => checkPhase2(curve, r1cs, ptau));
+  await check(`${name}: a beacon hides no weak contribution to powers of tau`, () => checkPhase1(curve));
+  await check(`${name}: zkey verify init compares alpha, and claims no circuit`, () => checkFirstKey(curve, ptau));
+}
