@@ -41,10 +41,9 @@ void audit_spare_members(const Key& key, Report& report) {
       unknown.push_back(name.size() > kMaxNameBytes ? "(a long name)" : name);
     } else if (name == "vk_alphabeta_12" && !has_same_numbers(value, implied[name])) {
       wrong("the pairing of alpha and beta, as snarkjs calculates it");
-    } else if (name == "nPublic" && !has_same_numbers(value, implied[name])) {
-      wrong(implied[name].dump());
-    } else if (name == "protocol" && value != implied[name] &&
-               !(key.is_groth16() && value == "groth")) {
+    } else if ((name == "nPublic" && !has_same_numbers(value, implied[name])) ||
+               (name == "protocol" && value != implied[name] &&
+                !(key.is_groth16() && value == "groth"))) {
       wrong(implied[name].dump());
     }
   }

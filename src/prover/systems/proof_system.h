@@ -108,7 +108,7 @@ class ProofSystem {
   // Checks a key and loads it. A key whose proofs would not hide the witness is refused.
   // REQUIRES: `zkey` outlives the result.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
-  // Does the same, but may skip the subgroups, which take about as long as a proof. For a key that
+  // Does the same, but may skip the subgroups, which take longer than a proof. For a key that
   // load_key() has accepted before, it may skip all lists of points. Proofs are still valid and
   // hide the witness, and components outside the subgroups do not decide whether they succeed.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key_for_one_proof(

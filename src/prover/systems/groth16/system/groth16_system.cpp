@@ -90,7 +90,13 @@ class Groth16System final : public ProofSystem {
   [[nodiscard]] std::uint32_t zkey_protocol() const override { return formats::kGroth16Key; }
 
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const override {
+#if defined(__wasm__)
+    // A page loads its key for each visitor, on one thread, and the subgroups would take as long as
+    // five proofs. Groth16Key moves each proof into the subgroups instead.
+    return load(zkey, formats::PointChecks::curve);
+#else
     return load(zkey, formats::kChecksOfLoadedKeys);
+#endif
   }
   base::Result<std::unique_ptr<const LoadedKey>> load_key_for_one_proof(
       base::ByteView zkey, bool was_loaded_before) const override {
