@@ -65,7 +65,7 @@ export async function checkChains() {
     assert.equal(refusalOf(testFile("product_plonk.zkey")), "mismatch verification_key");
     assert.equal(refusalOf(key, signals, testFile("../proof.json")), "unsupported_curve proof");
     const unnamed = written("unnamed.json", { ...read(proof), curve: undefined });
-    assert.match(zkp("export", "--for", "ton", signals, unnamed).stderr, /has no member "curve"/);
+    assert.equal(zkpOk("export", "--for", "ton", signals, unnamed), zkpOk("export", "--for", "ton", signals, proof));
     for (const name of ["pi_a", "pi_b", "pi_c"]) {
       assert.match(refusalOf(signals, written("outside.json", { ...read(proof), [name]: outsideInJson(read(proof)[name]) })), / proof$/);
     }

@@ -196,7 +196,7 @@ Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(
 }
 
 Result<std::vector<std::string>> CircomChecker::key_warnings(base::ByteView zkey) const {
-  ZKP_TRY(const safety::Flaws flaws, engine::find_flaws(safety::with_beacons({.zkey = zkey})));
+  ZKP_TRY(const safety::Flaws flaws, engine::find_flaws(safety::for_verdict({.zkey = zkey})));
   return safety::texts_of(flaws);
 }
 
@@ -209,7 +209,7 @@ Result<std::vector<std::string>> CircomChecker::key_warnings(std::string_view ve
   if (label == statement::SetupKind::development) {
     return std::vector<std::string>{
         "this is a development key, so whoever made it can forge proofs. If it has only a beacon, "
-        "or unsafe powers of tau, anyone can"};
+        "whoever has it can"};
   }
   return std::vector<std::string>{"anyone can forge proofs with this key. `zkp audit` says why"};
 }

@@ -64,7 +64,7 @@ export async function checkSubgroups() {
     assertRefused(NOT_IN_GROUP, "groth16", "setup", r1cs, changed("product.ptau", 12, 3 * 96, G1), out);
   });
 
-  await check("a key with a point outside its group is refused, and gives no proof", () => {
+  await check("a key with a point outside its group is refused, or gives the proof of the unchanged key", () => {
     const ALPHA = 4 + 48 + 4 + 32 + 12;
     const places = [[2, ALPHA, G1], [2, ALPHA + 96, G1], [2, ALPHA + 192, G2], [3, 0, G1], [5, 96, G1], [8, 0, G1], [9, 0, G1]];
     for (const [section, offset, count] of places) {
@@ -72,10 +72,13 @@ export async function checkSubgroups() {
       assert.notEqual(zkp("zkey", "verify", r1cs, ptau, path).status, 0, `section ${section}`);
       if (section <= 3) assertRefused(NOT_IN_GROUP, "zkey", "export", "verificationkey", path, out);
       if (section >= 8) assertRefused(NOT_IN_GROUP, "zkey", "contribute", path, out, "-e=text");
-      // A scalar that is a multiple of 3 removes the point of order 3, and the proof is then that of the unchanged key.
-      const proved = zkp("groth16", "prove", path, wtns, out, more);
-      if (proved.status === 0) zkpOk("groth16", "verify", testFile("verification_key.json"), more, out);
-      else assert.match(proved.stderr, NOT_IN_GROUP, `section ${section}`);
+      const command = ["groth16", "prove", path, wtns, file("cleared.json"), file("cleared_signals.json")];
+      if (section <= 3) {
+        assertRefused(NOT_IN_GROUP, ...command);
+      } else {
+        zkpOk(...command);
+        zkpOk("groth16", "verify", testFile("verification_key.json"), signals, file("cleared.json"));
+      }
     }
   });
 }
