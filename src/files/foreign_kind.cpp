@@ -125,6 +125,36 @@ bool is_circom_data(ByteView file) {
   return has_input;
 }
 
+// Reads an integer that has seven bits in each byte, and moves `at` behind it.
+std::uint64_t take_varint(ByteView file, std::uint64_t& at) {
+  std::uint64_t value = 0;
+  for (unsigned shift = 0; shift < 35 && at < file.size(); shift += 7) {
+    const std::uint64_t byte = file[static_cast<std::size_t>(at++)];
+    value |= (byte & 0x7f) << shift;
+    if (byte < 0x80) return value;
+  }
+  return kNoCount;
+}
+
+// circom-witness-rs writes a list of nodes, of which the first is the constant 1. Inputs follow.
+bool is_rust_witness_graph(ByteView file) {
+  constexpr std::uint64_t kInput = 0, kConstant = 2;
+  std::uint64_t at = 0;
+  if (!is_count(take_varint(file, at), kMaxWires) || take_varint(file, at) != kConstant ||
+      take_varint(file, at) != kScalarBytes || take_varint(file, at) != 1)
+    return false;
+  for (std::uint64_t i = 1; i < kScalarBytes; ++i) {
+    if (take_varint(file, at) != 0) return false;
+  }
+  return take_varint(file, at) == kInput && is_count(take_varint(file, at), kMaxWires);
+}
+
+// A key for another chain can have a count of four bytes before the list IC.
+bool is_counted_key(ByteView file, std::uint64_t g1, std::endian order) {
+  const std::uint64_t count = count_at(file, 7 * g1, 4, order);
+  return count > 0 && file.size() == (7 + count) * g1 + 4 && looks_random(file, 6 * g1);
+}
+
 // Returns whether the file has the size of a proof or a key without any count, and each coordinate
 // has a most significant byte that its prime allows, apart from the flags of a compressed point.
 bool is_curve_points(ByteView file, std::size_t g1, std::endian order) {
@@ -133,10 +163,14 @@ bool is_curve_points(ByteView file, std::size_t g1, std::endian order) {
   if (file.size() % g1 != 0 || (count != 4 && count < 8) || count > kMaxPublic) return false;
   const unsigned mask = !is_bn254 ? 0x1f : 0x3f, max = is_bn254 ? 0x30 : 0x1a;
   std::size_t flagged = 0, seen = 0;
-  for (std::size_t at = 0; at < std::min(file.size(), kHeadBytes); at += each, ++seen) {
+  for (std::size_t at = 0; at < std::min(file.size(), kHeadBytes); at += each) {
+    // A test key can have the generator of BN254 as alpha, and the point at infinity in IC.
+    const bool may_be_small = count != 4 && (at < g1 || at >= 7 * g1);
+    if (may_be_small && big_64(file, at + 8) == 0) continue;
     const unsigned top = file[order == std::endian::big ? at : at + each - 1];
     if ((top & mask) > max || (top & 0x40) != 0 || !looks_random(file, at)) return false;
     flagged += top > mask ? 1 : 0;
+    ++seen;
   }
   return is_compressed ? flagged < seen : 2 * flagged < seen;
 }
@@ -148,6 +182,7 @@ Kind foreign_kind_of(ByteView file) {
   if (is_gnark_constraints(file)) return Kind::gnark_constraints;
   if (is_gnark_witness(file)) return Kind::gnark_witness;
   if (is_circom_data(file)) return Kind::circom_data;
+  if (is_rust_witness_graph(file)) return Kind::rust_witness_graph;
   if (const Kind kind = gnark_kind_with_domain(file); kind != Kind::unknown) return kind;
   for (const std::uint64_t g1 : kG1Sizes) {
     if (is_gnark_proof(file, g1)) return Kind::gnark_proof;
@@ -155,12 +190,14 @@ Kind foreign_kind_of(ByteView file) {
       if (kind != Kind::unknown) return kind;
     }
   }
-  const bool is_points = std::ranges::any_of(kG1Sizes, [&](std::uint64_t size) {
-    const auto g1 = static_cast<std::size_t>(size);
-    return is_curve_points(file, g1, std::endian::big) ||
-           is_curve_points(file, g1, std::endian::little);
-  });
-  return is_points ? Kind::curve_points : Kind::unknown;
+  for (const std::uint64_t g1 : kG1Sizes) {
+    for (const std::endian order : {std::endian::big, std::endian::little}) {
+      if (is_counted_key(file, g1, order) ||
+          is_curve_points(file, static_cast<std::size_t>(g1), order))
+        return Kind::curve_points;
+    }
+  }
+  return Kind::unknown;
 }
 
 }  // namespace zkp::files

@@ -154,6 +154,8 @@ constexpr auto kFacts = std::to_array<Facts>({
      "`zkp zkey import bellman` adds their contributions to a .zkey"},
     {Kind::circom_data, "the data of circom's C++ witness program (.dat)", Subject::none,
      "use the .wasm that `circom --wasm` makes, or the .wtns that this program writes"},
+    {Kind::rust_witness_graph, "a witness graph of circom-witness-rs", Subject::none,
+     "use the .wasm that `circom --wasm` makes"},
     {Kind::curve_points,
      "unknown binary data that looks like points, as in a proof of arkworks or a file of `zkp "
      "export`",

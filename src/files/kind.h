@@ -50,6 +50,7 @@ enum class Kind : std::uint8_t {
   gnark_witness,
   bellman_parameters,
   circom_data,
+  rust_witness_graph,
   curve_points,
   zkey_chunk,  // One of the files .zkeyb to .zkeyk, into which a key was split.
 };

@@ -7,7 +7,9 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
+#include "base/json/json_text.h"
 #include "cli/output/table.h"
+#include "prover/formats/generic/json_kind.h"
 #include "prover/solidity/key_in_contract.h"
 
 namespace zkp::apps {
@@ -52,6 +54,20 @@ base::Result<Kind> kind_to_audit(const std::string& path) {
   return file.ok() ? kind_of_unknown_text(file->text()) : kind;
 }
 
+// The readers of keys would advise another order of the files, which makes no difference here.
+base::Status refuse_proof_or_list(const audit::File& file) {
+  using prover::formats::JsonKind;
+  const auto document = base::parse_json(base::as_text(file.bytes));
+  if (!document.ok()) return {};
+  const JsonKind kind = prover::formats::json_facts_of(*document).kind;
+  if (kind == JsonKind::verification_key || kind == JsonKind::other) return {};
+  return wrong_file(file.name,
+                    fmt::format("want a verification key, got {}: leave it out, because an audit "
+                                "reads neither proofs nor signals",
+                                kind == JsonKind::list ? "a list" : "a proof"))
+      .with(base::Reason::wrong_file, base::Subject::verification_key);
+}
+
 base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
   const auto only = [&](std::optional<audit::File>& place) -> base::Status {
     if (place) {
@@ -72,6 +88,7 @@ base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
             "want a .zkey, a key in JSON, Solidity, an .r1cs, a .ptau, a .sym or a .wasm, got {}",
             files::describe(kind)));
   }
+  if (kind == Kind::json) ZKP_CHECK(refuse_proof_or_list(file));
   (kind == Kind::zkey   ? files.zkeys
    : kind == Kind::json ? files.verification_keys
                         : files.contracts)

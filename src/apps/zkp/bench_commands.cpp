@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "apps/zkp/commands.h"
-#include "apps/zkp/files.h"
+#include "apps/zkp/witness_files.h"
 #include "base/os/new_file.h"
 #include "cli/output/answer.h"
 #include "cli/output/table.h"
@@ -85,7 +85,9 @@ base::Result<Json> bench_witness(const BenchOptions& options, const prover::Job&
   ZKP_TRY_FILE(const auto program, options.wasm, prover::engine::read_program(wasm.bytes()));
   const prover::Curve& curve = program->curve();
   ZKP_TRY_FILE(const auto inputs, options.input, curve.read_inputs(source.text(), nullptr));
-  return about_file(options.wasm, benchmarks_of(curve).witness(wasm.bytes(), inputs, options, job));
+  auto figures = benchmarks_of(curve).witness(wasm.bytes(), inputs, options, job);
+  if (figures.ok()) return figures;
+  return WitnessFiles{options.wasm, options.input}.add_culprit(std::move(figures).error());
 }
 
 // Makes a key and a witness, and saves both if the options ask for that. Returns the key as a
@@ -137,6 +139,9 @@ base::Result<Json> bench_groth16(const BenchOptions& options, const prover::Job&
     return measure(key.bytes(), witness, std::nullopt);
   }
   ZKP_TRY(const auto zkey, UserFile::open(options.zkey, Kind::zkey));
+  // The witness is read on the key's curve, which a damaged key does not tell.
+  ZKP_CHECK(
+      about_file(options.zkey, engine::system_of_key(zkey.bytes()).public_count(zkey.bytes())));
   if (!options.witness.empty()) {
     ZKP_TRY(const auto wtns, UserFile::open(options.witness, Kind::wtns));
     ZKP_TRY_FILE(witness, options.witness,

@@ -75,8 +75,7 @@ std::string verdict_on_key(KeyCeremony::Origin origin, bool is_safe) {
         is_safe ? "OK" : "OK for tests only", is_safe ? "" : ", but is not safe");
   }
   return is_safe ? "OK: the key is valid for this circuit and these powers of tau. The powers "
-                   "themselves "
-                   "were not verified: `zkp powersoftau verify` does that"
+                   "themselves were not verified: `zkp powersoftau verify` does that"
                  : "OK for tests only: the key fits this circuit and these powers of tau, but is "
                    "not safe";
 }

@@ -15,7 +15,7 @@ namespace {
 struct TaskOptions {
   ApiOptions api;
   std::string task_id;
-  ResultOptions result;
+  ResultOptions result = {.folder = "", .may_be_old = true, .format = {}};
 
   [[nodiscard]] std::string target() const { return "/api/v1/proof/" + encode_path(task_id); }
 };
@@ -23,6 +23,7 @@ struct TaskOptions {
 base::Status show_status(const TaskOptions& options, const Environment& environment) {
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
   ZKP_TRY(const Json task, api.call({.target = options.target(), .stop = environment.stop}));
+  warn_if_revoked(api, task, environment.stop);
   print_answer(options.result.format, task, describe_task);
   return {};
 }
@@ -37,6 +38,7 @@ base::Status print_calldata(const TaskOptions& options, const Environment& envir
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
   ZKP_TRY(const Json task, api.call({.target = options.target(), .stop = environment.stop}));
   ZKP_TRY(const std::string calldata, calldata_of(task));
+  warn_if_revoked(api, task, environment.stop);
   fmt::print("{}\n", calldata);
   return {};
 }

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/witness_files.h"
@@ -178,6 +179,24 @@ struct VerifyArguments {
   std::string system, verification_key, public_signals = "public.json", proof = "proof.json";
 };
 
+// A file with both parts must be named twice. Otherwise a script that takes a stranger's signals
+// could be given such a file, and would go on to read other values than those that were verified.
+base::Result<statement::Proof> read_proof_files(const VerifyArguments& arguments) {
+  const std::string& path = arguments.public_signals;
+  ZKP_TRY(const auto first, UserFile::open_json(path, base::Subject::public_signals));
+  ZKP_TRY_FILE(const auto both, path, find_proof(first.text()));
+  if (both && !both->public_signals_json.empty()) {
+    if (arguments.proof == path) return *both;
+    say_verdict(arguments.system, ProofVerdict::bad_signals);
+    return about_file(path, {base::ErrorCode::invalid_argument,
+                             "want a list, got a proof with its signals. To verify these, name "
+                             "this file twice: as the signals and as the proof",
+                             base::Reason::wrong_file, base::Subject::public_signals});
+  }
+  ZKP_TRY(const auto second, UserFile::open_json(arguments.proof, base::Subject::proof));
+  return statement::Proof{std::string(second.text()), std::string(first.text())};
+}
+
 base::Status verify_files(const VerifyArguments& arguments, const Environment& environment) {
   ZKP_TRY(const auto key_file,
           UserFile::open_json(arguments.verification_key, base::Subject::verification_key));
@@ -191,15 +210,13 @@ base::Status verify_files(const VerifyArguments& arguments, const Environment& e
   }
   warn_if_unsafe(arguments.verification_key,
                  {.verification_key_json = key_file.text(), .system = arguments.system});
-  ZKP_TRY(const auto signals_file,
-          UserFile::open_json(arguments.public_signals, base::Subject::public_signals));
-  ZKP_TRY(const auto proof_file, UserFile::open_json(arguments.proof, base::Subject::proof));
-  const auto [verdict, result] =
-      verifier->check({std::string(proof_file.text()), std::string(signals_file.text())});
+  ZKP_TRY(const statement::Proof proof, read_proof_files(arguments));
+  const auto [verdict, result] = verifier->check(proof);
   // If both files are wrong, report the signals, because they come first on the command line.
   // But a proof of the other curve explains why its signals are too large.
   if (!result.ok() && result.error().reason != base::Reason::unsupported_curve) {
-    if (const auto signals = curve.normalize_public_signals(signals_file.text()); !signals.ok()) {
+    if (const auto signals = curve.normalize_public_signals(proof.public_signals_json);
+        !signals.ok()) {
       say_verdict(arguments.system, ProofVerdict::bad_signals);
       return about_file(arguments.public_signals, signals.error());
     }
@@ -255,7 +272,8 @@ void add_system_group(CLI::App& app, Chosen& chosen, const SystemGroup& defaults
         add_file_argument(command, "verification_key", arguments.verification_key,
                           "Verification key (JSON)");
         add_file_argument(command, "public", arguments.public_signals, "Public signals (JSON)");
-        add_file_argument(command, "proof", arguments.proof, "Proof (JSON)");
+        add_file_argument(command, "proof", arguments.proof,
+                          "Proof (JSON). Name a file twice if it has both proof and signals");
       },
       verify_files);
 }

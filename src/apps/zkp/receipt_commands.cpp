@@ -7,6 +7,7 @@
 #include "apps/zkp/files.h"
 #include "base/crypto/base64.h"
 #include "cli/private_proving/canary.h"
+#include "network/certificates/x509.h"
 #include "prover/engine/systems.h"
 #include "services/receipts/receipt.h"
 
@@ -87,6 +88,7 @@ base::Status check_answer(const Receipt& receipt, const ReceiptArguments& argume
 
 base::Status check_receipt(const ReceiptArguments& arguments, const Environment& environment) {
   ZKP_TRY(const auto ca, UserFile::open(arguments.ca, Kind::pem));
+  ZKP_CHECK(about_file(arguments.ca, network::certificates::parse_certificates(ca.text())));
   ZKP_TRY(const auto file, UserFile::open(arguments.receipt, Kind::json));
   const std::string text = CLI::detail::trim_copy(std::string(file.text()));
   ZKP_TRY_FILE(const Receipt receipt, arguments.receipt,

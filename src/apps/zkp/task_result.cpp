@@ -55,6 +55,14 @@ base::Error why_failed(const Json& task) {
                       message.empty() ? "" : ": " + message, advice.empty() ? "" : ". " + advice)};
 }
 
+void warn_if_revoked(const ApiClient& api, const Json& task, const std::stop_token& stop) {
+  if (text_at(task, "status") != "completed") return;
+  const auto key = api.call_once({.target = text_at(task, "verification_key"), .stop = stop});
+  if (key.ok() || key.error().reason != base::Reason::unsafe_key) return;
+  warn({text_at(task, "circuit"), "its key is revoked: do not rely on this proof"},
+       base::Reason::unsafe_key);
+}
+
 base::Status take_result(const ApiClient& api, const std::string& task_id,
                          const ResultOptions& options, const Environment& environment) {
   ZKP_TRY(const Json task, wait_with_progress(api, task_id, options.timeout_s, environment.stop));
@@ -72,6 +80,8 @@ base::Status take_result(const ApiClient& api, const std::string& task_id,
     const std::string receipt = text_at(result, "receipt");
     if (!receipt.empty()) receipts.push_back({"receipt.jws", receipt});
     ZKP_CHECK(save_proof(result, key.ok() ? key->dump(1) + "\n" : "", receipts, options.folder));
+  } else if (options.may_be_old) {
+    warn_if_revoked(api, task, environment.stop);
   }
   if (completed && options.calldata) {
     ZKP_TRY(const std::string calldata, calldata_of(task));

@@ -7,6 +7,7 @@
 
 #include "base/crypto/base64.h"
 #include "base/json/json_text.h"
+#include "files/about_file.h"
 #include "files/user_file.h"
 #include "statement/proof_systems.h"
 
@@ -80,9 +81,7 @@ struct Reader {
   }
 };
 
-}  // namespace
-
-base::Result<Operators> read_operators(const std::string& path, const std::string& circuit) {
+base::Result<Operators> operators_in(const std::string& path, const std::string& circuit) {
   ZKP_TRY(const auto source, files::UserFile::open(path, files::Kind::json));
   ZKP_TRY(const json file, base::parse_json(source.text()));
   const Reader reader{std::filesystem::path(path).parent_path()};
@@ -108,6 +107,13 @@ base::Result<Operators> read_operators(const std::string& path, const std::strin
     return Error{ErrorCode::not_found, fmt::format("/circuits: there is no circuit {}", circuit)};
   }
   ZKP_TRY(operators.circuit, reader.read_circuit(circuits[circuit], "/circuits/" + circuit));
+  return operators;
+}
+
+}  // namespace
+
+base::Result<Operators> read_operators(const std::string& path, const std::string& circuit) {
+  ZKP_TRY_FILE(Operators operators, path, operators_in(path, circuit));
   return operators;
 }
 

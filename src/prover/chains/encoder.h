@@ -20,6 +20,7 @@ struct Encoding {
   bool has_real_part_first = false;
   std::size_t count_bytes = 0;  // The size of the count that precedes the list IC, if there is one.
   bool counts_signals = false;  // Such a count also precedes the signals.
+  bool has_little_endian_counts = false;  // Otherwise counts have the byte order of the signals.
 };
 
 struct EncodedKey {

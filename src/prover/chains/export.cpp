@@ -62,12 +62,12 @@ std::string concatenated(const std::vector<std::string>& texts) {
   return all;
 }
 
-// A count has the byte order of the signals.
 std::string hex_of_count(std::uint64_t count, Encoding encoding) {
   base::Bytes bytes(sizeof count);
   base::store_le(bytes.data(), count);
   bytes.resize(encoding.count_bytes);
-  if (!encoding.has_little_endian_signals) std::ranges::reverse(bytes);
+  if (!encoding.has_little_endian_signals && !encoding.has_little_endian_counts)
+    std::ranges::reverse(bytes);
   return to_hex(bytes);
 }
 

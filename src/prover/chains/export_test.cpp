@@ -118,6 +118,8 @@ TEST(ChainExport, OptionsTurnOneTargetIntoAnother) {
   }
   EXPECT_EQ(exported("stellar,counts", files_of(""))->at("public_signals")["bytes"],
             "00000001" + zeros(31) + "b2");
+  EXPECT_EQ(exported("stellar,little-endian-counts", files_of(""))->at("public_signals")["bytes"],
+            "01000000" + zeros(31) + "b2");
   for (const char* wrong : {"", "solana,", "solana,keep-a,negate-a", "solana,fast", "keep-a"}) {
     EXPECT_FALSE(target_named(wrong).ok()) << wrong;
   }

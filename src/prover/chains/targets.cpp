@@ -31,6 +31,11 @@ constexpr Target kTargets[] = {
     {"algorand", kAlgorand, kAlgorand},
 };
 
+void add_counts(Encoding& encoding) {
+  encoding.count_bytes = std::max<std::size_t>(encoding.count_bytes, 4);
+  encoding.counts_signals = true;
+}
+
 constexpr TargetOption kTargetOptions[] = {
     {"compressed", "Write only x and the sign of y", "uncompressed",
      [](Encoding& e) { e.is_compressed = true; }},
@@ -44,9 +49,11 @@ constexpr TargetOption kTargetOptions[] = {
     {"keep-a", "Leave A as it is, for a verifier that negates A itself", "negate-a",
      [](Encoding& e) { e.negates_a = false; }},
     {"counts", "In the whole parts, put the length before the list ic and before the signals", "",
+     add_counts},
+    {"little-endian-counts", "Like --counts, but with the least significant byte first", "",
      [](Encoding& e) {
-       e.count_bytes = std::max<std::size_t>(e.count_bytes, 4);
-       e.counts_signals = true;
+       add_counts(e);
+       e.has_little_endian_counts = true;
      }},
 };
 
@@ -83,9 +90,8 @@ base::Result<Target> target_without_options(const std::string& name) {
   }
   return wrong_target(fmt::format(
       "want one of the targets {}. For a chain with the EVM, export a Solidity verifier and its "
-      "call "
-      "data instead. For another chain, choose the compression, the byte order and the sign of A "
-      "with options, as in stellar,little-endian",
+      "call data instead. For another chain, choose the compression, the byte order and the sign "
+      "of A with options, as in stellar,little-endian",
       target_names()));
 }
 

@@ -23,8 +23,8 @@ inline constexpr std::size_t kMinConstraintBytes = 3 * 4;  // That is three rows
 struct R1csLayout : R1csHeader {
   // Refuses a circuit that uses custom gates, because its constraints do not enforce those gates.
   static base::Result<R1csLayout> parse(base::ByteView bytes);
-  // Parses a file of any prime for display. Its constraints may use one wire more than the header counts, the
-  // wire number `wire_count`, as they do in some files of circom 2.0.0 to 2.0.4.
+  // Parses a file of any prime for display. Its constraints may use one wire more than the header
+  // counts, the wire number `wire_count`, as they do in some files of circom 2.0.0 to 2.0.4.
   static base::Result<R1csLayout> parse_with_custom_gates(base::ByteView bytes);
 
   [[nodiscard]] std::size_t term_bytes() const { return 4 + scalars.element_bytes; }

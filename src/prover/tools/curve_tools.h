@@ -36,8 +36,8 @@ class CurveTools {
   virtual base::Result<audit::Report> audit(const audit::Files& files, audit::Options options,
                                             const Job& job) const = 0;
 
-  // Checks the header of an .r1cs and the sizes of its sections. With `is_for_proofs`, it refuses other primes, and
-  // custom gates, because the constraints of such a circuit prove less than it states.
+  // Checks the header of an .r1cs and the sizes of its sections. With `is_for_proofs`, it refuses
+  // other primes, and custom gates, with which the constraints prove less than the circuit states.
   virtual base::Result<R1csInfo> read_r1cs_info(base::ByteView r1cs, bool is_for_proofs) const = 0;
   // Reads all constraints, and returns whether the header counts one wire too few.
   virtual base::Result<bool> check_r1cs(base::ByteView r1cs) const = 0;

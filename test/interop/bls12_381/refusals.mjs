@@ -42,7 +42,7 @@ function* withEachPointOutside(name) {
 
 export async function checkSubgroups() {
   const [r1cs, ptau, wtns, signals] = ["product.r1cs", "product.ptau", "product.wtns", "public.json"].map(testFile);
-  const [out, more] = [file("refused"), file("refused_too")];
+  const out = file("refused");
   for (const [system, prefix] of [["groth16", ""], ["plonk", "plonk_"]]) {
     const [key, proof] = [`${prefix}verification_key.json`, `${prefix}proof.json`];
     await check(`${system}: verify refuses each point of a proof or a key outside its group`, () => {

@@ -1,4 +1,5 @@
 // One file of each kind, with the words that name it. Those of gnark, arkworks and circom's C++ have only their layout.
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { file, zkpOk } from "../tools.mjs";
 import { jsonIn, saved, seededBytes, testdata } from "./files.mjs";
@@ -19,6 +20,7 @@ function foreignContents(curve, arkworksKey) {
     gnarkWitness: [[big(1, 4), big(1, 4), big(2, 4), big(3, 32), big(9, 32)], /witness of gnark/],
     dat: [[Buffer.alloc(240), seededBytes(8), little(2), little(1), Buffer.alloc(6000)], /\.dat/],
     graph: [[Buffer.from("wtns.graph.001"), Buffer.alloc(99)], /witness graph/],
+    rustGraph: [[Buffer.from("d5ab01022001", "hex"), Buffer.alloc(31), Buffer.from([0, 1, 0, 2]), seededBytes(99)], /witness graph/],
     noise: [[Buffer.from("{"), seededBytes(998)], /unknown kind|has 999 bytes|not in the format/],
     prose: ["zkey files are in the folder build.\n", /unknown kind|line 1|has 36 bytes/],
     empty: ["", /empty/],
@@ -38,7 +40,15 @@ export function filesOfEachKind(curve) {
   zkpOk("powersoftau", "export", "challenge", data("product.ptau"), made("challenge"));
   zkpOk("powersoftau", "challenge", "contribute", curve, made("challenge"), made("response"));
   const exported = zkpOk("export", "--for=sui", "--output", made("sui"), ...["verification_key", "proof", "public"].map((name) => data(`${name}.json`)));
+  const key = jsonIn(data("verification_key.json"));
+  zkpOk("export", "--for=stellar,counts", "--output", made("counted"), data("verification_key.json"));
+  zkpOk("export", "--for=stellar", "--output", made("infinite"), saved("infinite.json", { ...key, IC: key.IC.with(0, ["0", "1", "0"]) }));
   const ours = Object.entries({
+    ...(curve === "bn128" && {
+      fflonkZkey: [data("product_fflonk.zkey"), /proving key \(|for FFLONK/i],
+      fflonkKeyJson: [data("fflonk_verification_key.json"), /got JSON|got a verification key|FFLONK/i],
+      fflonkProofJson: [data("fflonk_proof.json"), /got JSON|got a proof|FFLONK/i],
+    }),
     zkey: [data("product.zkey"), /proving key \(|one for Groth16|not the first/],
     first: [made("first"), /proving key \(|one for Groth16|no contribution/],
     plonkZkey: [data("product_plonk.zkey"), /proving key \(|for PLONK/i],
@@ -58,6 +68,8 @@ export function filesOfEachKind(curve) {
     plonkKeyJson: [data("plonk_verification_key.json"), /got JSON|got a verification key|PLONK/i],
     plonkProofJson: [data("plonk_proof.json"), /got JSON|got a proof|PLONK/i],
     exportedKey: [made("sui/verification_key.bin"), /verification key of arkworks/],
+    countedKey: [made("counted/verification_key.bin"), /looks like points|has \d+ bytes/],
+    keyWithInfinity: [made("infinite/verification_key.bin"), /looks like points|has \d+ bytes/],
     exportedProof: [made("sui/proof.bin"), /looks like points|has \d+ bytes/],
     exportedSignals: [made("sui/public.bin"), /unknown kind|has 32 bytes/],
   }).map(([kind, [path, words]]) => [kind, [readFileSync(path), words]]);
@@ -66,4 +78,23 @@ export function filesOfEachKind(curve) {
   contents.cutZkey = [contents.zkey[0].subarray(0, 50), /proving key \(|incomplete|left of the file/];
   const save = (content, i) => saved(`file_${curve.length}_${i}.bin`, Array.isArray(content) ? Buffer.concat(content) : content);
   return Object.fromEntries(Object.entries(contents).map(([kind, [content, words]], i) => [kind, [save(content, i), words]]));
+}
+
+/** Registers the circuit `c` with three networks. Returns the kinds of files that come with networks, and the proof that fits the receipt. */
+export function filesOfNetworks(networks, files) {
+  const [zkey, wasm, r1cs, key, inputs] = ["zkey", "wasm", "r1cs", "keyJson", "inputJson"].map((kind) => files[kind][0]);
+  const operators = networks.map(({ url, folder }, i) => {
+    zkpOk("circuit", "add", "c", "--url", url, "--zkey", zkey, "--wasm", wasm);
+    return JSON.parse(zkpOk("operator", "--data-dir", folder, "--name", `operator${i}`, "--url", url));
+  });
+  const c = { wasm, r1cs, verification_key: key, zkey: `sha256:${createHash("sha256").update(readFileSync(zkey)).digest("hex")}` };
+  const signed = `${networks[0].folder}_proof`;
+  zkpOk("proof", "submit", "c", "--url", networks[0].url, "--inputs", inputs, "--output", signed);
+  return {
+    proofJson: [saved("signed.bin", readFileSync(`${signed}/proof.json`)), files.proofJson[1]],
+    receipt: [saved("network_1.bin", readFileSync(`${signed}/receipt.jws`)), /unknown kind|line 1|has \d+ bytes|not in the format/],
+    ca: [saved("network_2.bin", operators[0].receipts_ca), /PEM/],
+    operatorsJson: [saved("network_3.bin", { operators, circuits: { c } }), files.inputJson[1]],
+    batchJson: [saved("network_4.bin", { tasks: [{ circuit_type: "c", inputs: jsonIn(inputs) }] }), files.inputJson[1]],
+  };
 }

@@ -30,7 +30,14 @@ function checkEnvelopes() {
     const path = saved("both.json", JSON.stringify(both).replace(/"(\d+)"/g, "$1"));
     for (const more of [[], [signalsPath]]) assert.equal(zkpOk("export", "--for=stellar", path, ...more), want);
     assert.equal(zkpOk("zkey", "export", "soliditycalldata", path), zkpOk("zkey", "export", "soliditycalldata", signalsPath, proofPath));
+    zkpOk("groth16", "verify", key, path, path);
+    for (const more of [[], [proofPath]]) assert.match(reportOf("groth16", "verify", key, path, ...more).error.message, /name this file twice/);
+    for (const other of [path, signalsPath]) assert.match(zkp("audit", key, other).stderr, /leave it out/);
   }
+  const wrong = saved("wrong.json", { proof, publicSignals: ["1"], vk: jsonIn(key) });
+  assert.equal(reportOf("groth16", "verify", key, wrong, wrong).error.reason, "invalid_proof");
+  assert.match(zkp("export", "--for=stellar", wrong).stderr, /its key is ignored/);
+  assert.match(zkp("zkey", "export", "soliditycalldata", wrong, proofPath).stderr, /proof\.json: it is ignored/);
   assert.match(zkp("export", "--for=stellar", saved("two.json", { proof, pub_signals: signals, publicSignals: ["1"] })).stderr, /two different/);
   zkpOk("groth16", "verify", saved("key.json", { ...jsonIn(key), curve: undefined }), signalsPath, saved("proof.json", proof));
   assert.match(zkp("groth16", "verify", textsOf()[0], signalsPath, file("proof.json")).stderr, /proof\.json: .*BLS12-381, want BN254/);

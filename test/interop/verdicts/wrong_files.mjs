@@ -4,11 +4,11 @@ import { once } from "node:events";
 import { rmSync } from "node:fs";
 import { startDev } from "../../harness/network.mjs";
 import { check, file, zkp } from "../tools.mjs";
-import { filesOfEachKind } from "./file_kinds.mjs";
+import { filesOfEachKind, filesOfNetworks } from "./file_kinds.mjs";
 
 // A word after @ is a file of the first of these kinds. The others are right there too.
 const GROTH16 = "@zkey|first";
-const ANY_KEY = "@zkey|first|plonkZkey";
+const ANY_KEY = "@zkey|first|plonkZkey|fflonkZkey";
 const COMMANDS = [
   `groth16 prove ${GROTH16} @wtns OUT OUT2`,
   "plonk prove @plonkZkey @wtns OUT OUT2",
@@ -16,7 +16,10 @@ const COMMANDS = [
   "plonk fullprove @inputJson @wasm @plonkZkey OUT OUT2",
   "groth16 verify @keyJson @publicJson @proofJson",
   "plonk verify @plonkKeyJson @publicJson @plonkProofJson",
-  ...["groth16", "plonk"].map((system) => `${system} setup @r1cs @ptau OUT`),
+  "fflonk prove @fflonkZkey @wtns OUT OUT2",
+  "fflonk fullprove @inputJson @wasm @fflonkZkey OUT OUT2",
+  "fflonk verify @fflonkKeyJson @publicJson @fflonkProofJson",
+  ...["groth16", "plonk", "fflonk"].map((system) => `${system} setup @r1cs @ptau OUT`),
   "wtns calculate @wasm @inputJson OUT",
   "wtns debug @wasm @inputJson OUT @sym|empty --r1cs @r1cs",
   "wtns check @r1cs @wtns --sym @sym|empty",
@@ -30,7 +33,7 @@ const COMMANDS = [
   `zkey beacon ${GROTH16} OUT 01 10`,
   `zkey prepare ${GROTH16} --output OUT --r1cs @r1cs --wasm @wasm --reference @wtns|inputJson`,
   ...["verificationkey", "solidityverifier"].map((command) => `zkey export ${command} ${ANY_KEY} OUT`),
-  "zkey export soliditycalldata @publicJson @proofJson|plonkProofJson",
+  "zkey export soliditycalldata @publicJson @proofJson|plonkProofJson|fflonkProofJson",
   "zkey bellman contribute CURVE @bellman OUT",
   `zkey import bellman ${GROTH16} @bellman OUT`,
   ...["contribute", "prepare phase2", "convert", "export challenge", "export json"].map((command) => `powersoftau ${command} @ptau OUT`),
@@ -40,13 +43,21 @@ const COMMANDS = [
   "powersoftau challenge contribute CURVE @challenge OUT",
   "powersoftau import response @ptau @response OUT",
   `file info ${ANY_KEY}|r1cs|ptau|wtns`,
-  `audit ${ANY_KEY}|keyJson|plonkKeyJson|sol|r1cs|ptau|sym|wasm`,
-  `export --for=stellar ${GROTH16}|keyJson|proofJson|plonkProofJson|publicJson`,
+  `audit ${ANY_KEY}|keyJson|plonkKeyJson|fflonkKeyJson|sol|r1cs|ptau|sym|wasm`,
+  `export --for=stellar ${GROTH16}|keyJson|proofJson|plonkProofJson|fflonkProofJson|publicJson`,
   `circuit add c --url URL --zkey ${ANY_KEY} --wasm @wasm --r1cs @r1cs --ptau @ptau --sym @sym|empty --input @inputJson --reference @inputJson`,
   "proof submit c --url URL --inputs @inputJson",
   "proof submit c --url URL --witness @wtns",
+  "proof submit c --private @operatorsJson --inputs @inputJson",
+  "proof batch --url URL @batchJson",
+  `bench groth16 --runs=1 ${GROTH16} @wtns`,
+  "bench witness --runs=1 @wasm @inputJson",
+  "receipt verify @receipt --ca @ca --proof @proofJson --public @publicJson",
+  "operator check @operatorsJson c --zkey @zkey",
 ];
-const WITHOUT_CURVE = ["inputJson", "publicJson", "sym"];
+const WITHOUT_CURVE = ["inputJson", "publicJson", "sym", "receipt", "ca", "operatorsJson", "batchJson"];
+// The readers of these kinds say what they miss in other text, and do not name it.
+const MISSING = { receipt: /not a receipt|base64/, ca: /certificate/, operatorsJson: /\/operators: want/, batchJson: /tasks|want an object/ };
 
 function* faultsOf(command, { curve, url, files, ofOtherCurve }) {
   const words = command.split(" ");
@@ -54,21 +65,21 @@ function* faultsOf(command, { curve, url, files, ofOtherCurve }) {
   const right = words.map((word, i) => files[kindsAt[i][0]]?.[0] ?? { CURVE: curve, URL: url, OUT: file("out"), OUT2: file("out2") }[word] ?? word);
   const run = (args) => (rmSync(file("out"), { force: true }), zkp(...args));
   const { status, stderr } = run(right);
-  // The powers for BN254 are too few for PLONK, which is noticed after all files are read.
-  yield status !== 0 && !stderr.includes("needs 2^3") && `${command}: ${stderr}`;
+  // The powers for BN254 are too few for PLONK and FFLONK, which is noticed after all files are read.
+  yield status !== 0 && !stderr.includes("needs 2^") && `${command}: ${stderr}`;
   const mixesCurves = words.includes("CURVE") || kindsAt.filter(([kind]) => kind && !WITHOUT_CURVE.includes(kind)).length > 1;
   for (const [at, kinds] of [...kindsAt.entries()].filter(([, { length }]) => length > 0)) {
     const errorWith = (path) => run(right.with(at, path)).stderr.replace(/^(zkp: warning|.*: valid key).*\n/gm, "");
     for (const [kind, [path, naming]] of Object.entries(files).filter(([name]) => !kinds.includes(name))) {
       const error = errorWith(path);
       // Any JSON could be the inputs of some circuit, so the message is about its members.
-      const isNamed = naming.test(error) || (kinds.includes("inputJson") && kind.endsWith("Json")) || /^zkp: sym: its signals/.test(error);
+      const isNamed = naming.test(error) || MISSING[kinds[0]]?.test(error) || (kinds.includes("inputJson") && kind.endsWith("Json")) || /^zkp: sym: its signals/.test(error);
       // A network knows no paths, and names the part of the request instead.
       const isBlamed = error.startsWith(`zkp: ${path}: `) || (words.includes("URL") && !error.includes(".bin") && error.includes(words[at - 1].slice(2)));
       const isRight = isBlamed && isNamed && !/for the curve|size of those/.test(error);
       yield !isRight && `${command}, ${kind} as ${kinds[0]}: ${error}`;
     }
-    if (!mixesCurves || WITHOUT_CURVE.includes(kinds[0])) continue;
+    if (!mixesCurves || WITHOUT_CURVE.includes(kinds[0]) || !ofOtherCurve[kinds[0]]) continue;
     // Either file may be blamed, but only with its own curve.
     const [path] = ofOtherCurve[kinds[0]];
     const error = errorWith(path);
@@ -80,13 +91,15 @@ function* faultsOf(command, { curve, url, files, ofOtherCurve }) {
 }
 
 export async function checkWrongFiles(curve) {
-  const { child, url } = await startDev(file(`network_${curve}`));
+  const folders = [0, 1, 2].map((i) => file(`network_${curve}_${i}`));
+  const networks = await Promise.all(folders.map(async (folder) => ({ folder, ...(await startDev(folder)) })));
   await check(`${curve}: each kind of file in each argument`, () => {
     const [files, ofOtherCurve] = [curve, curve === "bn128" ? "bls12381" : "bn128"].map(filesOfEachKind);
-    const results = COMMANDS.flatMap((command) => [...faultsOf(command, { curve, url, files, ofOtherCurve })]);
-    console.log(`${curve}: ${Object.keys(files).length} kinds, ${COMMANDS.length} commands, ${results.length} runs`);
+    Object.assign(files, filesOfNetworks(networks, files));
+    const commands = COMMANDS.filter((command) => files.fflonkZkey || !command.startsWith("fflonk"));
+    const results = commands.flatMap((command) => [...faultsOf(command, { curve, url: networks[0].url, files, ofOtherCurve })]);
+    console.log(`${curve}: ${Object.keys(files).length} kinds, ${commands.length} commands, ${results.length} runs`);
     assert.ok(!results.some(Boolean), results.filter(Boolean).join("\n"));
   });
-  child.kill();
-  await once(child, "close");
+  await Promise.all(networks.map(({ child }) => (child.kill(), once(child, "close"))));
 }

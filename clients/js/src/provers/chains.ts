@@ -11,7 +11,7 @@ import { zkp } from "./zkp.js";
 
 type Chain = "solana" | "arkworks" | "sui" | "aptos" | "ton" | "cardano" | "stellar" | "zkverify" | "algorand";
 
-/** Options can follow after commas, as in "solana,keep-a": compressed, uncompressed, big-endian, little-endian, negate-a, keep-a, counts. */
+/** Options can follow after commas, as in "solana,keep-a". They are those of `zkp export`. */
 export type ExportTarget = Chain | `${Chain},${string}`;
 
 interface KeyToExport {

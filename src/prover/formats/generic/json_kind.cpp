@@ -84,10 +84,13 @@ JsonFacts json_facts_of(const nlohmann::json& document) {
     if (document.contains(Pointer(pointer)) && document.contains(Pointer(other_pointer)))
       return facts;
   }
-  if (const auto inner = document.find("proof"); inner != document.end() && inner->is_object()) {
+  for (const char* name : {"proof", "result"}) {
+    const auto inner = document.find(name);
+    if (inner == document.end() || !inner->is_object()) continue;
     const JsonFacts facts = json_facts_of(*inner);
     if (facts.kind == JsonKind::other) return facts;
-    return {JsonKind::other, "an object around a proof: give its members separately"};
+    if (facts.kind == JsonKind::verification_key) continue;
+    return {JsonKind::around_proof, "an object around a proof: give its members separately"};
   }
   return {JsonKind::other,
           document.is_object() ? "an object of an unknown kind" : "a single value"};

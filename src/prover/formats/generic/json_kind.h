@@ -8,7 +8,7 @@
 // Tells what a JSON document is, and which curve it is for, from its own members.
 namespace zkp::prover::formats {
 
-enum class JsonKind : std::uint8_t { proof, verification_key, list, other };
+enum class JsonKind : std::uint8_t { proof, around_proof, verification_key, list, other };
 
 struct JsonFacts {
   JsonKind kind;
