@@ -1613,11 +1613,15 @@ components:
           properties:
             code:
               enum: [invalid_input, unsatisfied, witness_error, deadline_exceeded, attempts_exhausted,
-                     out_of_memory, internal]
+                     out_of_memory, internal, cancelled]
             reason: {$ref: "#/components/schemas/Reason"}
             subject: {$ref: "#/components/schemas/Subject"}
             message: {type: string}
             advice: {type: string, description: "What to do about it, in one sentence"}
+        key_revoked:
+          const: true
+          description: >-
+            The key is now revoked. A completed task then has a warning, and a cancelled one an error. Missing in lists
         waiting:
           description: Why a pending task has no worker. Missing in lists, and after a submission that does not wait
           type: object
@@ -1632,7 +1636,7 @@ components:
           description: >-
             Only in the answer to a submission: the first 20 inputs that may not be what was meant,
             such as reduced ones.
-            If the circuit's key is insecure, the first one says so
+            If the circuit's key is insecure, the first one says so. Each answer with a proof warns of a revoked key
           type: array
           items: {$ref: "#/components/schemas/Detail"}
         history:

@@ -142,7 +142,7 @@ constexpr auto kFacts = std::to_array<Facts>({
      "a binary verification key of arkworks, as `zkp export` writes it too", Subject::none,
      kUseJson},
     {Kind::arkworks_proving_key, "a proving key of arkworks, such as an .arkzkey", Subject::none,
-     "use the .zkey that it was made from"},
+     "if it was made from a .zkey, use that"},
     {Kind::gnark_verification_key, "a binary verification key of gnark or bellman", Subject::none,
      kUseGnark},
     {Kind::gnark_proving_key, "a proving key of gnark", Subject::none, kUseGnark},

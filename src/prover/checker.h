@@ -51,6 +51,13 @@ struct RegisteredKey {
   std::string_view proof_system = statement::kGroth16;
 };
 
+// What the search for flaws says about a .zkey.
+struct KeyJudgement {
+  statement::SetupKind label = statement::SetupKind::contributed;
+  std::string forgery_reason = {};         // This says why anybody can forge proofs, or is empty.
+  std::vector<std::string> warnings = {};  // Each flaw has one text.
+};
+
 // What check_key() found out.
 struct CheckedKey {
   std::string proof_system = statement::kGroth16;
@@ -60,8 +67,9 @@ struct CheckedKey {
   std::uint64_t proof_memory_bytes = 0;
   std::size_t public_signal_count = 0;
   statement::SetupKind setup_kind = statement::SetupKind::insecure;
-  std::string forgery_reason;  // If the key is `insecure`, this says why anybody can forge proofs.
+  std::string forgery_reason;           // See KeyJudgement, also for the warnings.
   statement::InputSignals inputs = {};  // The inputs of the witness program.
+  std::vector<std::string> warnings = {};
 };
 
 // A hash of the values of inputs, which does not depend on their order or spelling. It has no key, so
@@ -162,16 +170,17 @@ class Checker {
   // Returns a verifier, or data_loss for a malformed key. REQUIRES: the checker outlives it.
   virtual base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json) const = 0;
-  // Returns a text for each flaw of a key that check_key() has accepted. A flaw lets somebody forge
-  // proofs or learn witnesses.
-  virtual base::Result<std::vector<std::string>> key_warnings(base::ByteView zkey) const = 0;
-  // Does the same for a verification key. If that shows no flaw, but `label` is `insecure` or
-  // `development`, the result is a warning about that kind of setup. Fails like verifier().
+  // Repeats only the search for flaws, which let somebody forge proofs or learn witnesses.
+  virtual base::Result<KeyJudgement> judge_key(base::ByteView zkey) const = 0;
+  // Returns a text for each flaw of a verification key. If that shows none, the result is
+  // `known_flaw`, or else a warning about a bad label. Fails like verifier().
   virtual base::Result<std::vector<std::string>> key_warnings(
-      std::string_view verification_key_json, statement::SetupKind label) const = 0;
+      std::string_view verification_key_json, statement::SetupKind label,
+      std::string_view known_flaw) const = 0;
   // Returns a contract that verifies the same proofs as verifier(), headed by the key_warnings().
   virtual base::Result<std::string> solidity_contract(std::string_view verification_key_json,
-                                                      statement::SetupKind label) const = 0;
+                                                      statement::SetupKind label,
+                                                      std::string_view known_flaw) const = 0;
   // Returns the arguments for that contract's function, as snarkjs prints them. REQUIRES: verify()
   // has returned the proof. Fails with data_loss if the proof was damaged since then.
   virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;

@@ -7,6 +7,9 @@ CREATE TABLE revoked_keys (
   PRIMARY KEY (project, key_digest)
 );
 
+-- Why a version has a bad label. The row stays when the version is deleted.
+CREATE TABLE version_flaws (id text PRIMARY KEY, flaw text NOT NULL);
+
 -- One key can stand in different files, so verification keys are compared too. They are too long for an index.
 CREATE INDEX circuits_by_verifier ON circuits (right(verification_key_json, 100), project);
 CREATE INDEX deleted_by_verifier ON deleted_circuits (right(verification_key_json, 100), project);
@@ -72,7 +75,8 @@ BEGIN
   END LOOP;
 END $$;
 
-CREATE FUNCTION lower_label(of_project text, digest text, verifier text, label text, now timestamptz, author text, change text)
+CREATE FUNCTION lower_label(of_project text, digest text, verifier text, label text, cause text, now timestamptz, author text,
+                            change text)
 RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   ids text[];
@@ -81,6 +85,8 @@ BEGIN
   ids := ARRAY(SELECT v.id FROM versions_with_key(of_project, digest, verifier) v WHERE v.setup_kind NOT IN ('insecure', label));
   UPDATE circuits c SET setup_kind = label WHERE c.id = ANY (ids);
   UPDATE deleted_circuits d SET setup_kind = label WHERE d.id = ANY (ids);
+  INSERT INTO version_flaws AS f SELECT v.id, cause FROM versions_with_key(of_project, digest, verifier) v WHERE v.setup_kind = label
+  ON CONFLICT (id) DO UPDATE SET flaw = cause WHERE f.id = ANY (ids);
   INSERT INTO audit_log (at, author, project, change) SELECT now, author, of_project, change WHERE cardinality(ids) > 0;
 END $$;
 

@@ -188,6 +188,8 @@ CREATE TABLE usage_totals (project text NOT NULL, day date NOT NULL, circuit_id 
   proofs bigint NOT NULL, failed bigint NOT NULL, cancelled bigint NOT NULL, worker_ms bigint NOT NULL,
   input_bytes bigint NOT NULL, PRIMARY KEY (circuit_id, project)) WITH (fillfactor=85);
 
+CREATE TABLE version_flaws (id text NOT NULL, flaw text NOT NULL, PRIMARY KEY (id));
+
 CREATE FUNCTION add_usage(ids uuid[]) RETURNS void LANGUAGE plpgsql SET plan_cache_mode=force_generic_plan SET
   enable_seqscan=off SET enable_bitmapscan=off AS $$
 BEGIN
@@ -735,7 +737,7 @@ BEGIN
   RETURN true;
 END $$;
 
-CREATE FUNCTION lower_label(of_project text, digest text, verifier text, label text, now timestamptz, author text,
+CREATE FUNCTION lower_label(of_project text, digest text, verifier text, label text, cause text, now timestamptz, author text,
   change text) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   ids text[];
@@ -744,6 +746,8 @@ BEGIN
   ids := ARRAY(SELECT v.id FROM versions_with_key(of_project, digest, verifier) v WHERE v.setup_kind NOT IN ('insecure', label));
   UPDATE circuits c SET setup_kind = label WHERE c.id = ANY (ids);
   UPDATE deleted_circuits d SET setup_kind = label WHERE d.id = ANY (ids);
+  INSERT INTO version_flaws AS f SELECT v.id, cause FROM versions_with_key(of_project, digest, verifier) v WHERE v.setup_kind = label
+  ON CONFLICT (id) DO UPDATE SET flaw = cause WHERE f.id = ANY (ids);
   INSERT INTO audit_log (at, author, project, change) SELECT now, author, of_project, change WHERE cardinality(ids) > 0;
 END $$;
 

@@ -8,6 +8,9 @@ CREATE TABLE revoked_keys (
   PRIMARY KEY (project, key_digest)
 ) STRICT;
 
+-- Why a version has a bad label.
+CREATE TABLE version_flaws (id TEXT PRIMARY KEY, flaw TEXT NOT NULL) STRICT;
+
 -- One key can stand in different files, so verification keys are compared too. Their ends suffice for an index.
 CREATE INDEX circuits_by_verifier ON circuits (substr(verification_key_json, -100));
 

@@ -103,6 +103,8 @@ CREATE TABLE usage_days (project TEXT NOT NULL, day INTEGER NOT NULL, circuit_id
   failed INTEGER NOT NULL, cancelled INTEGER NOT NULL, worker_ms INTEGER NOT NULL, input_bytes INTEGER NOT NULL,
   PRIMARY KEY (project, day, circuit_id)) STRICT, WITHOUT ROWID;
 
+CREATE TABLE version_flaws (id TEXT PRIMARY KEY, flaw TEXT NOT NULL) STRICT;
+
 CREATE VIEW live_circuits AS SELECT * FROM circuits WHERE deleted_at IS NULL;
 
 CREATE VIEW next_versions AS SELECT c.project, c.circuit_type, min(c.version) AS version FROM live_circuits c LEFT JOIN

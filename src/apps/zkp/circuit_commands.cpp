@@ -156,7 +156,7 @@ base::Result<Json> send_files(const ApiClient& api, const CircuitOptions& option
 }
 
 // Verifies the ceremony before the upload. The network cannot do this, because it does not know
-// which powers of tau the user trusts. Returns whether the key or the powers have a flaw.
+// which powers of tau the user trusts. Returns whether the powers are unsafe.
 base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& uploads,
                                   const Environment& environment) {
   const UserFile &r1cs = uploads.at("r1cs"), &zkey = uploads.at("zkey");
@@ -187,7 +187,8 @@ base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& 
                "themselves were not verified\n",
                options.zkey, flaws->empty() ? "valid key" : "unsafe key", *contributions);
   }
-  return !flaws->empty();
+  return std::ranges::count(*flaws, std::optional(prover::safety::Phase::powers_of_tau),
+                            &prover::safety::Flaw::repaired_in) > 0;
 }
 
 // Uploads the files. With an example input, also waits for the trial proof.
@@ -347,7 +348,8 @@ void add_circuit_commands(CLI::App& app, Chosen& chosen) {
   add_command<CircuitOptions>(
       *group, chosen, "revoke", "Stop proving and verifying with the key of a version",
       [](CLI::App& command, CircuitOptions& options) {
-        declare_name(command, options, "Such as vote@2. All versions with its key are revoked");
+        declare_name(command, options,
+                     "Such as vote@2, or a key's digest. All versions with its key are revoked");
         command.add_flag("--undo", options.undo, "Undo a revocation; needs the role admin");
         add_answer_format(command, options.format);
         declare_api(command, options.api);

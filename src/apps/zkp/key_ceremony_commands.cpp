@@ -122,8 +122,10 @@ base::Status verify_against(const KeyCeremony& phase_2, KeyCeremony::Origin orig
                                             {base::Subject::ptau, arguments.ptau},
                                             {base::Subject::zkey, arguments.zkey}},
                                            verified));
-  ZKP_TRY(const bool is_safe, announce_refusal(accept_if_safe(
-                                  {.zkey = zkey.bytes(), .ptau = ptau.bytes()}, arguments)));
+  ZKP_TRY(const bool is_safe,
+          about_inputs({{base::Subject::zkey, arguments.zkey}},
+                       announce_refusal(accept_if_safe({.zkey = zkey.bytes(), .ptau = ptau.bytes()},
+                                                       arguments))));
   if (history.is_before_snarkjs_0_7) {
     warn({arguments.zkey,
           "snarkjs 0.6 or older made this key. That does no harm, but `zkey verify` of later "

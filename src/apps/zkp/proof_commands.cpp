@@ -15,7 +15,7 @@ namespace {
 struct TaskOptions {
   ApiOptions api;
   std::string task_id;
-  ResultOptions result = {.folder = "", .may_be_old = true, .format = {}};
+  ResultOptions result;
 
   [[nodiscard]] std::string target() const { return "/api/v1/proof/" + encode_path(task_id); }
 };
@@ -23,7 +23,7 @@ struct TaskOptions {
 base::Status show_status(const TaskOptions& options, const Environment& environment) {
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
   ZKP_TRY(const Json task, api.call({.target = options.target(), .stop = environment.stop}));
-  warn_if_revoked(api, task, environment.stop);
+  warn_if_revoked(task);
   print_answer(options.result.format, task, describe_task);
   return {};
 }
@@ -38,7 +38,7 @@ base::Status print_calldata(const TaskOptions& options, const Environment& envir
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
   ZKP_TRY(const Json task, api.call({.target = options.target(), .stop = environment.stop}));
   ZKP_TRY(const std::string calldata, calldata_of(task));
-  warn_if_revoked(api, task, environment.stop);
+  warn_if_revoked(task);
   fmt::print("{}\n", calldata);
   return {};
 }
@@ -131,7 +131,8 @@ base::Status submit_batch(const BatchOptions& options, const Environment& enviro
   if (!answer.ok()) {
     base::Error error = std::move(answer).error();
     if (error.code == base::ErrorCode::unavailable) error.message += ". " + again;
-    return error;
+    return error.code == base::ErrorCode::invalid_argument ? about_file(options.file, error)
+                                                           : error;
   }
   print_answer(options.format, *answer, describe_batch);
   const double refused = number_at(*answer, "refused").value_or(0);

@@ -114,13 +114,13 @@ base::Status submit(const SubmitOptions& options, const Environment& environment
     return error;
   }
   ZKP_TRY(const Json task, std::move(answer));
+  const bool waits = options.wait || options.result.calldata || !options.result.folder.empty();
   for (const Json& warning : list_at(task, "warnings")) {
+    if (waits && flag_at(task, "key_revoked")) break;  // take_result() warns of that.
     warn({text_at(warning, "pointer"), text_at(warning, "detail")});
   }
   const std::string id = text_at(task, "task_id");
-  if (options.wait || options.result.calldata || !options.result.folder.empty()) {
-    return take_result(api, id, options.result, environment);
-  }
+  if (waits) return take_result(api, id, options.result, environment);
   print_answer(options.result.format, task, describe_task);
   if (!options.result.format.json) {
     fmt::print(stderr, "`zkp proof wait {}` waits for the proof.\n", id);

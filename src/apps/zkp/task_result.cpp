@@ -55,10 +55,8 @@ base::Error why_failed(const Json& task) {
                       message.empty() ? "" : ": " + message, advice.empty() ? "" : ". " + advice)};
 }
 
-void warn_if_revoked(const ApiClient& api, const Json& task, const std::stop_token& stop) {
-  if (text_at(task, "status") != "completed") return;
-  const auto key = api.call_once({.target = text_at(task, "verification_key"), .stop = stop});
-  if (key.ok() || key.error().reason != base::Reason::unsafe_key) return;
+void warn_if_revoked(const Json& task) {
+  if (!flag_at(task, "key_revoked") || !task.contains("result")) return;
   warn({text_at(task, "circuit"), "its key is revoked: do not rely on this proof"},
        base::Reason::unsafe_key);
 }
@@ -74,15 +72,15 @@ base::Status take_result(const ApiClient& api, const std::string& task_id,
         api.call({.target = text_at(task, "verification_key"), .stop = environment.stop});
     if (!key.ok() && key.error().reason != base::Reason::unsafe_key) return key.error();
     if (!key.ok())
-      warn({"verification_key.json", "it is not written: " + key.error().message},
+      warn({"verification_key.json",
+            "a revoked key is not written, so a file with this name may be that of another proof"},
            base::Reason::unsafe_key);
     std::vector<ReceiptFile> receipts;
     const std::string receipt = text_at(result, "receipt");
     if (!receipt.empty()) receipts.push_back({"receipt.jws", receipt});
     ZKP_CHECK(save_proof(result, key.ok() ? key->dump(1) + "\n" : "", receipts, options.folder));
-  } else if (options.may_be_old) {
-    warn_if_revoked(api, task, environment.stop);
   }
+  warn_if_revoked(task);
   if (completed && options.calldata) {
     ZKP_TRY(const std::string calldata, calldata_of(task));
     fmt::print("{}\n", calldata);

@@ -13,9 +13,8 @@ namespace zkp::apps {
 // How a command waits for a task, and what it does with the proof.
 struct ResultOptions {
   int timeout_s = 600;
-  std::string folder;       // The files of the proof go to this folder, unless it is empty.
-  bool calldata = false;    // The Solidity verifier's arguments are printed instead of the task.
-  bool may_be_old = false;  // The task may have ended long ago, before a revocation.
+  std::string folder;     // The files of the proof go to this folder, unless it is empty.
+  bool calldata = false;  // The Solidity verifier's arguments are printed instead of the task.
   AnswerFormat format;
 };
 void declare_result(CLI::App& command, ResultOptions& options);
@@ -28,7 +27,7 @@ base::Result<Json> wait_with_progress(const ApiClient& api, const std::string& t
 base::Error why_failed(const Json& task);
 
 // Warns if the network says that the key of a task's proof has since been revoked.
-void warn_if_revoked(const ApiClient& api, const Json& task, const std::stop_token& stop);
+void warn_if_revoked(const Json& task);
 
 // Waits for a task, saves its files and prints it. Fails if the task has no proof.
 base::Status take_result(const ApiClient& api, const std::string& task_id,

@@ -60,7 +60,7 @@ std::string describe_deletion(const Json& deletion, std::size_t width) {
 std::string describe_revocation(const Json& revocation, std::size_t width) {
   Table table;
   const bool is_revoked = flag_at(revocation, "revoked");
-  table.add_value(is_revoked ? "Revoked" : "Not revoked", joined(list_at(revocation, "circuits")));
+  table.add_value(is_revoked ? "Revoked" : "Usable again", joined(list_at(revocation, "circuits")));
   table.add_value("Key's SHA-256", text_at(revocation, "key_digest"));
   if (is_revoked) {
     table.add_value("Cancelled tasks", member_at(revocation, "cancelled_tasks").dump());

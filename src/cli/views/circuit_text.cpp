@@ -14,7 +14,7 @@ std::string count_at(const Json& object, const char* name) {
 
 // Explains who could forge proofs with a key. api/openapi.yaml lists the values of `setup`.
 std::string meaning_of(const std::string& setup) {
-  if (setup == "development") return "development: whoever made the key can forge proofs";
+  if (setup == "development") return "development: at least whoever made the key can forge proofs";
   if (setup == "insecure") return "insecure: everybody can forge proofs";
   if (setup == "contributed")
     return "contributed: from a ceremony, which this network did not verify";

@@ -48,6 +48,7 @@ struct Circuit {
   // Unlike the other files, it can change, and is no part of the version's identity.
   std::string references_digest = {};
   bool is_revoked = false;  // The project has revoked this version's key.
+  std::string flaw = {};    // The cause of a bad label, which only lower_label() stores.
 };
 
 // Returns the digests of the circuit's files.
@@ -117,7 +118,7 @@ class CircuitStore {
   // set_current() changes the current version.
   virtual base::Result<Circuit> current_circuit(const CircuitName& name) = 0;
   // Finds a deleted version of the project by CircuitId::to_string() or by the digest of its key.
-  // The result has only the id, that digest, the verification key, its label and is_revoked.
+  // The result has only the id, that digest, the verification key, and its standing.
   virtual base::Result<Circuit> deleted_circuit(const ProjectId& project,
                                                 const std::string& id_or_digest) = 0;
 
@@ -167,7 +168,8 @@ class CircuitStore {
   virtual base::Status delete_circuits(const Deletion& deletion) = 0;
 
   virtual base::Result<KeyStanding> standing_of(const ProjectKey& key) = 0;
-  // Gives the label to each version with this key that has a better one.
+  // Gives the label and the flaw to each version with this key that has a better label, or the same
+  // one without a flaw.
   virtual base::Status lower_label(const LabelChange& change) = 0;
   // Revokes a key, so that submissions for it fail, or undoes that. Returns the versions that have
   // the key, sorted by name and number.

@@ -20,7 +20,10 @@ struct ProjectKey {
 
 struct KeyStanding {
   bool is_revoked = false;
-  SetupKind worst_label = SetupKind::verified;  // The worst label of any version with this key.
+  // The worst label that a flaw has caused. A file that merely lists no ceremony does not count,
+  // because another file with the same key may list one.
+  SetupKind worst_label = SetupKind::verified;
+  std::string flaw = {};
 };
 
 struct Revocation {
@@ -28,16 +31,19 @@ struct Revocation {
   bool is_revoked = true;  // If false, an earlier revocation is undone.
   Author author = {};
   base::Time at{};
+  std::string version = {};  // The version that the author has named.
 
   [[nodiscard]] AuditEntry audit_entry() const {
     return {at, author, key.project,
-            (is_revoked ? "revoked the key " : "undid the revocation of the key ") + key.digest};
+            (is_revoked ? "revoked the key " : "undid the revocation of the key ") + key.digest +
+                " of " + version};
   }
 };
 
 struct LabelChange {
   ProjectKey key;
   SetupKind label = SetupKind::development;  // REQUIRES: It is `development` or `insecure`.
+  std::string flaw;
   Author author = {};
   base::Time at{};
 

@@ -64,6 +64,7 @@ base::Result<Circuit> parse_circuit(const Row& row) {
   circuit.wire_count = row.unsigned_number(15);
   circuit.references_digest = row.text(16);
   circuit.is_revoked = row.flag(17);
+  circuit.flaw = row.text(18);
   return circuit;
 }
 
@@ -132,22 +133,23 @@ base::Result<Circuit> read_deleted_circuit(const Row& row) {
   ZKP_TRY(circuit.id, CircuitId::parse(row.text(0)));
   ZKP_TRY(circuit.setup_kind, statement::parse_setup_kind(row.text(3)));
   circuit.is_revoked = row.flag(4);
+  circuit.flaw = row.text(5);
   return circuit;
 }
 
 base::Result<CircuitId> read_circuit_id(const Row& row) { return CircuitId::parse(row.text(0)); }
 
-base::Result<KeyStanding> standing_from(const std::vector<std::string>& labels) {
-  KeyStanding standing;
-  for (const std::string& label : labels) {
-    if (label == "revoked") {
-      standing.is_revoked = true;
-      continue;
-    }
-    ZKP_TRY(const SetupKind kind, statement::parse_setup_kind(label));
-    standing.worst_label = std::min(standing.worst_label, kind);
-  }
-  return standing;
+base::Result<KeyStanding> read_key_standing(const Row& row) {
+  if (row.text(0) == "revoked") return KeyStanding{.is_revoked = true};
+  ZKP_TRY(const SetupKind label, statement::parse_setup_kind(row.text(0)));
+  return KeyStanding{.worst_label = label, .flaw = row.text(1)};
+}
+
+KeyStanding worst_of(const std::vector<KeyStanding>& standings) {
+  if (standings.empty()) return {};
+  KeyStanding worst = std::ranges::min(standings, {}, &KeyStanding::worst_label);
+  worst.is_revoked = std::ranges::any_of(standings, &KeyStanding::is_revoked);
+  return worst;
 }
 
 Holding read_holding(const Row& row) {

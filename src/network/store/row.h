@@ -56,23 +56,26 @@ task::AttemptRecord read_attempt(const Row& row);
 #define ZKP_IS_REVOKED                                                                          \
   "(SELECT 1 FROM revoked_keys r WHERE r.project = c.project AND (r.key_digest = c.key_digest " \
   "OR r.verification_key_json = c.verification_key_json) LIMIT 1) IS NOT NULL"
+#define ZKP_STANDING \
+  ZKP_IS_REVOKED ", coalesce((SELECT f.flaw FROM version_flaws f WHERE f.id = c.id), '')"
 #define ZKP_CIRCUIT_COLUMNS_WITH(verification_key, inputs)                               \
   "c.id, c.ready, c.proven, EXISTS (SELECT 1 FROM circuit_names n "                      \
   "WHERE n.project = c.project AND n.circuit_type = c.circuit_type "                     \
   "AND n.version = c.version), c.circuit_digest, c.key_digest, "                         \
   "c.program_digest, " verification_key                                                  \
   ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs \
-  ", c.proof_system, c.wire_count, c.references_digest, " ZKP_IS_REVOKED
+  ", c.proof_system, c.wire_count, c.references_digest, " ZKP_STANDING
 #define ZKP_CIRCUIT_COLUMNS ZKP_CIRCUIT_COLUMNS_WITH("c.verification_key_json", "c.inputs_json")
 #define ZKP_LISTED_CIRCUIT_COLUMNS ZKP_CIRCUIT_COLUMNS_WITH("''", "'[]'")
 base::Result<Circuit> read_circuit(const Row& row);
 
 #define ZKP_DELETED_CIRCUIT_COLUMNS \
-  "id, key_digest, verification_key_json, setup_kind, " ZKP_IS_REVOKED
+  "id, key_digest, verification_key_json, setup_kind, " ZKP_STANDING
 base::Result<Circuit> read_deleted_circuit(const Row& row);
 base::Result<CircuitId> read_circuit_id(const Row& row);
-// Combines the labels of a key's versions, among which "revoked" stands for a revocation.
-base::Result<KeyStanding> standing_from(const std::vector<std::string>& labels);
+// Reads a label and its flaw. The label "revoked" stands for a revocation.
+base::Result<KeyStanding> read_key_standing(const Row& row);
+KeyStanding worst_of(const std::vector<KeyStanding>& standings);
 
 #define ZKP_API_KEY_COLUMNS                                                        \
   "id, project, role, secret_hash, most_requests_per_second, most_pending_tasks, " \

@@ -15,7 +15,8 @@ namespace {
 
 using solidity::Tokens;
 
-constexpr const char* kExportAgain = "Export it again with `zkp zkey export solidityverifier`";
+constexpr const char* kExportAgain =
+    "Export it again with `zkp zkey export solidityverifier`, which needs the .zkey";
 
 // Returns whether the code visibly fails to check that public signals are below the modulus r.
 bool omits_range_check(const Key& key, const Tokens& code) {

@@ -11,7 +11,7 @@ namespace zkp::prover::audit::inline ZKP_CURVE {
 void audit_contributions(const File& file, const safety::CeremonyRecord& record,
                          bool has_alpha_and_beta, Report& report) {
   if (record.secret_count == 0) return;
-  const auto [unknown_count, weak, skipped_beacons] =
+  const auto [unknown_count, weak, skipped_beacons, is_unfinished] =
       judge_secrets(record, {.has_alpha_and_beta = has_alpha_and_beta,
                              .bits = safety::kThoroughBits,
                              .hash_beacon = safety::with_beacons({}).hash_beacon,
@@ -35,7 +35,8 @@ void audit_contributions(const File& file, const safety::CeremonyRecord& record,
   }
   if (!skipped_beacons.empty()) {
     report.not_checked.push_back(
-        fmt::format("Whether contributions to {} cancel each other across these slow beacons: {}.",
+        fmt::format("Whether contributions to {} cancel each other across these beacons, which "
+                    "exceed the limit of hashes: {}.",
                     file.name, fmt::join(skipped_beacons, ", ")));
   }
 }

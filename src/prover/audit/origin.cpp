@@ -140,7 +140,9 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
   if (!files.r1cs || !has_powers) {
     std::vector<const char*> missing;
     if (!files.r1cs) missing.push_back("the .r1cs");
-    if (is_groth16 && !has_powers) missing.push_back("the prepared .ptau");
+    if (is_groth16 && !has_powers)
+      missing.push_back(files.ptau ? "the prepared .ptau that it was made from"
+                                   : "the prepared .ptau");
     if (!is_groth16 && !is_zkey && !has_powers) missing.push_back("the .ptau or the .zkey");
     report.needs_file(fmt::format("Whether {} proves your circuit and nothing weaker: give {}.",
                                   key.file.name, fmt::join(missing, ", and ")));

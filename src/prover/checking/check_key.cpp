@@ -33,7 +33,16 @@ Error in_file(const std::string& pointer, Error error) {
 // and prove by name (docs/decisions/0042-ceremonies-and-unsafe-keys.md).
 bool makes_insecure(const safety::Flaw& flaw) {
   return flaw.kind != safety::Flaw::Kind::development &&
-         flaw.kind != safety::Flaw::Kind::only_beacons;
+         flaw.kind != safety::Flaw::Kind::only_beacons && flaw.kind != safety::Flaw::Kind::unjudged;
+}
+
+KeyJudgement judgement_of(const safety::Flaws& flaws) {
+  if (flaws.empty()) return {};
+  if (const auto worst = std::ranges::find_if(flaws, makes_insecure); worst != flaws.end()) {
+    return {SetupKind::insecure, worst->text, safety::texts_of(flaws)};
+  }
+  const safety::Flaws shown = safety::public_flaws(flaws);
+  return {SetupKind::development, shown.empty() ? "" : shown.front().text, safety::texts_of(flaws)};
 }
 
 struct ProgramFacts {
@@ -78,9 +87,14 @@ Result<InputSignals> CircomChecker::name_inputs(const CircuitFiles& files, Input
   return std::move(named->signals);
 }
 
-Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
+Result<KeyJudgement> CircomChecker::judge_key(base::ByteView zkey) const {
+  ZKP_TRY(const safety::Flaws flaws, engine::find_flaws(safety::for_verdict({.zkey = zkey})));
+  return judgement_of(flaws);
+}
+
+Result<KeyJudgement> CircomChecker::judge_origin(const CircuitFiles& files,
                                                  const CheckOptions& options) const {
-  if (options_.trusted_powers.empty() || !files.constraints) return SetupKind::contributed;
+  if (options_.trusted_powers.empty() || !files.constraints) return KeyJudgement{};
   const KeySetup& setup = implementation_for<CurveChecks>(engine::curve_of_file(files.key))
                               .key_setup(engine::system_of_key(files.key));
   const auto verified = setup.verify_origin(*files.constraints, options_.trusted_powers, files.key,
@@ -88,11 +102,13 @@ Result<SetupKind> CircomChecker::find_setup_kind(const CircuitFiles& files,
   if (verified.ok()) {
     ZKP_TRY(const auto flaws, engine::find_flaws(safety::for_verdict(
                                   {.zkey = files.key, .ptau = options_.trusted_powers})));
-    return safety::public_flaws(flaws).empty() ? SetupKind::verified : SetupKind::development;
+    KeyJudgement judged = judgement_of(safety::public_flaws(flaws));
+    judged.label = judged.warnings.empty() ? SetupKind::verified : SetupKind::development;
+    return judged;
   }
   if (verified.error().code == ErrorCode::cancelled) return verified.error();
   base::log_info("A key was not made from the trusted powers of tau: {}", verified.error().message);
-  return SetupKind::contributed;
+  return KeyJudgement{};
 }
 
 std::string CircomChecker::proof_system_of(base::ByteView zkey) const {
@@ -117,10 +133,10 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
   auto facts = system.check_key(
       {.constraints = files.constraints, .key = files.key, .evict = options.evict},
       {.kernels = options_.kernels, .random = options_.random, .stop = options.stop});
-  const auto flaws = engine::find_flaws(safety::for_verdict({.zkey = files.key}));
+  auto judged = judge_key(files.key);
   if (!facts.ok()) {
     Error error = std::move(facts).error();
-    if (flaws.ok() && std::ranges::any_of(*flaws, makes_insecure)) {
+    if (judged.ok() && judged->label == SetupKind::insecure) {
       error.message += ". allow_insecure_setup (--allow-insecure-setup) does not cover this fault";
     }
     const char* const pointer = error.subject == base::Subject::r1cs ? "/r1cs" : "/zkey";
@@ -135,22 +151,20 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
                        .with(base::Reason::mismatch, base::Subject::wasm));
   }
 
-  if (!flaws.ok()) return in_file("/zkey", flaws.error());
+  if (!judged.ok()) return in_file("/zkey", judged.error());
+  if (judged->warnings.empty()) {
+    ZKP_TRY(judged, judge_origin(files, options));
+  }
   CheckedKey checked{.proof_system = proof_system_of(files.key),
                      .verification_key_json = std::move(facts->verification_key_json),
                      .constraint_count = facts->constraint_count,
                      .wire_count = facts->wire_count,
                      .proof_memory_bytes = facts->proof_memory_bytes,
                      .public_signal_count = facts->public_count,
-                     .setup_kind = SetupKind::development,
-                     .forgery_reason = {}};
+                     .setup_kind = judged->label,
+                     .forgery_reason = std::move(judged->forgery_reason),
+                     .warnings = std::move(judged->warnings)};
   if (program) checked.inputs = std::move(program->inputs);
-  if (const auto flaw = std::ranges::find_if(*flaws, makes_insecure); flaw != flaws->end()) {
-    checked.setup_kind = SetupKind::insecure;
-    checked.forgery_reason = flaw->text;
-  } else if (flaws->empty()) {
-    ZKP_TRY(checked.setup_kind, find_setup_kind(files, options));
-  }
   return checked;
 }
 

@@ -12,7 +12,6 @@
 #include "prover/formats/r1cs.h"
 #include "prover/solidity/contract.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
-#include "prover/tools/evidence.h"
 #include "prover/witness/circom/input_names.h"
 
 namespace zkp::prover {
@@ -195,17 +194,14 @@ Result<std::shared_ptr<const Verifier>> CircomChecker::verifier(
   return base::Error{base::ErrorCode::data_loss, verifier.error().message};
 }
 
-Result<std::vector<std::string>> CircomChecker::key_warnings(base::ByteView zkey) const {
-  ZKP_TRY(const safety::Flaws flaws, engine::find_flaws(safety::for_verdict({.zkey = zkey})));
-  return safety::texts_of(flaws);
-}
-
 Result<std::vector<std::string>> CircomChecker::key_warnings(std::string_view verification_key_json,
-                                                             statement::SetupKind label) const {
+                                                             statement::SetupKind label,
+                                                             std::string_view known_flaw) const {
   const auto flaws = engine::find_flaws({.verification_key_json = verification_key_json});
   if (!flaws.ok()) return base::Error{base::ErrorCode::data_loss, flaws.error().message};
   if (!flaws->empty() || label >= statement::SetupKind::contributed)
     return safety::texts_of(*flaws);
+  if (!known_flaw.empty()) return std::vector{std::string(known_flaw)};
   if (label == statement::SetupKind::development) {
     return std::vector<std::string>{
         "this is a development key, so whoever made it can forge proofs. If it has only a beacon, "
@@ -215,8 +211,9 @@ Result<std::vector<std::string>> CircomChecker::key_warnings(std::string_view ve
 }
 
 Result<std::string> CircomChecker::solidity_contract(std::string_view verification_key_json,
-                                                     statement::SetupKind label) const {
-  ZKP_TRY(const auto warnings, key_warnings(verification_key_json, label));
+                                                     statement::SetupKind label,
+                                                     std::string_view known_flaw) const {
+  ZKP_TRY(const auto warnings, key_warnings(verification_key_json, label, known_flaw));
   return solidity::contract_for(verification_key_json, warnings);
 }
 

@@ -48,11 +48,13 @@ class CircomChecker final : public Checker {
                                      const CheckOptions& options) const override;
   base::Result<std::shared_ptr<const Verifier>> verifier(
       std::string_view verification_key_json) const override;
-  base::Result<std::vector<std::string>> key_warnings(base::ByteView zkey) const override;
+  base::Result<KeyJudgement> judge_key(base::ByteView zkey) const override;
   base::Result<std::vector<std::string>> key_warnings(std::string_view verification_key_json,
-                                                      statement::SetupKind label) const override;
+                                                      statement::SetupKind label,
+                                                      std::string_view known_flaw) const override;
   base::Result<std::string> solidity_contract(std::string_view verification_key_json,
-                                              statement::SetupKind label) const override;
+                                              statement::SetupKind label,
+                                              std::string_view known_flaw) const override;
   base::Result<std::string> solidity_calldata(const statement::Proof& proof) const override;
   [[nodiscard]] Counts counts() const override {
     return {counters_.waiting, counters_.verified, counters_.batches};
@@ -64,8 +66,8 @@ class CircomChecker final : public Checker {
                                                     statement::InputSignals inputs,
                                                     const CheckOptions& options) const;
   // Labels a key without flaws. The label is `contributed` unless it was made from trusted_powers.
-  base::Result<statement::SetupKind> find_setup_kind(const CircuitFiles& files,
-                                                     const CheckOptions& options) const;
+  base::Result<KeyJudgement> judge_origin(const CircuitFiles& files,
+                                          const CheckOptions& options) const;
 
   const Options options_;
   mutable BatchCounters counters_;

@@ -24,6 +24,8 @@ const char* name_of(Kind kind) {
       return "leak";
     case Kind::development:
       return "development";
+    case Kind::unjudged:
+      return "unjudged";
   }
   ZKP_ASSERT(false);
 }

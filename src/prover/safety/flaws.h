@@ -27,6 +27,7 @@ struct Flaw {
     unbound_signal,  // A proof stays valid if its public signals are changed.
     leak,            // Proofs show private values.
     development,     // No ceremony is recorded, so the key's maker could forge proofs.
+    unjudged,        // Too many contributions are weak for any search but that of the audit.
   };
 
   Kind kind;

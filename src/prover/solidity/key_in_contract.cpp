@@ -20,7 +20,8 @@ using Numbers = std::span<const std::string_view>;
 base::Error no_key(std::string_view reason) {
   return {base::ErrorCode::invalid_argument,
           fmt::format("want a verifier of zkp or snarkjs, got a contract that {}. Give its "
-                      "verification key in place of it",
+                      "verification key in place of it, in snarkjs' JSON. zkp reads no keys of "
+                      "gnark or ZoKrates",
                       reason)};
 }
 

@@ -110,7 +110,7 @@ class ProofSystem {
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const = 0;
   // Does the same, but may skip the subgroups, which take longer than a proof. For a key that
   // load_key() has accepted before, it may skip all lists of points. Proofs are still valid and
-  // hide the witness, and components outside the subgroups do not decide whether they succeed.
+  // hide the witness. If snarkjs verifies the key, each valid witness gives a proof.
   virtual base::Result<std::unique_ptr<const LoadedKey>> load_key_for_one_proof(
       base::ByteView zkey, bool /*was_loaded_before*/) const {
     return load_key(zkey);

@@ -202,6 +202,13 @@ TEST_F(CircuitNameTest, ARevokedKeyNeitherProvesNorVerifiesUnderAnyName) {
   for (const char* name : {"vote", "addition"}) EXPECT_EQ(revocation("PUT", name).status, 409U);
   EXPECT_EQ(revocation("PUT", "vote@3").status, 404U);
   EXPECT_EQ(revocation("PUT", "vote@1").json()["cancelled_tasks"], 1);
+  const json tasks = client().get("/api/v1/proof").json()["tasks"];
+  EXPECT_EQ(tasks.size(), 3U);
+  for (const json& listed : tasks) {
+    json task = client().get("/api/v1/proof/" + listed["task_id"].get<std::string>()).json();
+    EXPECT_EQ(task.contains("key_revoked"), task["circuit"] == "vote@1");
+    EXPECT_EQ(task["error"]["reason"] == "unsafe_key", task["status"] == "cancelled");
+  }
   const json revoked = show("vote");
   EXPECT_EQ(revoked["status"], "revoked");
   for (const std::string& name :

@@ -94,7 +94,7 @@ TEST_F(RegistrationTest, NewEvidenceLowersTheLabelOfEachVersionWithTheKey) {
   EXPECT_EQ(lowered["setup"], "development");
   EXPECT_EQ(lowered["key_warnings"].size(), 1U);
   EXPECT_THAT(client().get("/api/v1/circuits/copy/verifier.sol").body,
-              testing::HasSubstr("// WARNING"));
+              testing::HasSubstr("unsafe powers of tau"));
   for (const std::string name : {"product", "later"}) {
     EXPECT_EQ(put("/api/v1/circuits/" + name, files()).json()["setup"], "development");
   }
@@ -108,7 +108,7 @@ TEST_F(RegistrationTest, AKnownKeyIsJudgedAgainByTodaysRules) {
   const network::store::Circuit known{.circuit_digest = digest(r1cs_),
                                       .key_digest = digest(weak),
                                       .program_digest = digest(wasm_),
-                                      .setup_kind = statement::SetupKind::contributed,
+                                      .setup_kind = statement::SetupKind::development,
                                       .wire_count = 5};
   const auto id =
       store_->circuits().register_circuit({statement::kDefaultProject, "product"}, known, {})->id;

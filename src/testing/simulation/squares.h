@@ -57,15 +57,13 @@ class SquareChecker final : public prover::Checker {
   base::Result<prover::FamilySize> size_of(const prover::Shape&) const override {
     ZKP_ASSERT(false);
   }
-  base::Result<std::vector<std::string>> key_warnings(base::ByteView) const override {
+  base::Result<prover::KeyJudgement> judge_key(base::ByteView) const override { ZKP_ASSERT(false); }
+  base::Result<std::vector<std::string>> key_warnings(std::string_view, statement::SetupKind,
+                                                      std::string_view) const override {
     ZKP_ASSERT(false);
   }
-  base::Result<std::vector<std::string>> key_warnings(std::string_view,
-                                                      statement::SetupKind) const override {
-    ZKP_ASSERT(false);
-  }
-  base::Result<std::string> solidity_contract(std::string_view,
-                                              statement::SetupKind) const override {
+  base::Result<std::string> solidity_contract(std::string_view, statement::SetupKind,
+                                              std::string_view) const override {
     ZKP_ASSERT(false);
   }
   [[nodiscard]] std::span<const prover::Family> families() const override { ZKP_ASSERT(false); }

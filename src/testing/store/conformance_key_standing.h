@@ -25,7 +25,7 @@ TEST_P(StoreConformance, ARevokedKeyTakesNoTasksInItsProject) {
   ok(store_->tasks().submit_all({batch}, kNoLimit));
   const TaskId unrelated = submit(submission("default:vote@2"));
 
-  EXPECT_THAT(ok(circuits.set_revoked({key, true, kAnn, now_})),
+  EXPECT_THAT(ok(circuits.set_revoked({key, true, kAnn, now_, "vote@1"})),
               ElementsAre(CircuitId{"default:copy@1"}, CircuitId{"default:vote@1"}));
   EXPECT_EQ(ok(circuits.cancel_tasks_with(key, now_)), kCancelledAtOnce + 1);
   EXPECT_EQ(find(claimed).status, Status::cancelled);
@@ -45,8 +45,8 @@ TEST_P(StoreConformance, ARevokedKeyTakesNoTasksInItsProject) {
 
   ok(circuits.set_revoked({key, false, kAnn, now_}));
   submit(submission("default:vote@1"));
-  EXPECT_EQ(std::ranges::count(ok(store_->accounts().audit_log({})), "revoked the key sha256:key",
-                               &AuditEntry::change),
+  EXPECT_EQ(std::ranges::count(ok(store_->accounts().audit_log({})),
+                               "revoked the key sha256:key of vote@1", &AuditEntry::change),
             1);
 }
 
@@ -58,14 +58,17 @@ TEST_P(StoreConformance, ALabelOnlyGetsWorse) {
   for (const CircuitName& name : {kVote, {kVote.project, "copy"}, {{"shop"}, "vote"}})
     ok(add_version(name, good));
   ok(circuits.delete_circuits({{kVote.project, "copy"}, {{1, 0}}}));
-  EXPECT_EQ(ok(circuits.standing_of(key)).worst_label, SetupKind::contributed);
-  ok(circuits.lower_label({key, SetupKind::development, kAnn, now_}));
-  EXPECT_EQ(ok(circuits.deleted_circuit(key.project, key.digest)).setup_kind,
-            SetupKind::development);
-  ok(circuits.lower_label({key, SetupKind::insecure, kAnn, now_}));
-  ok(circuits.lower_label({key, SetupKind::development, kAnn, now_}));
-  EXPECT_EQ(ok(circuits.current_circuit(kVote)).setup_kind, SetupKind::insecure);
-  EXPECT_EQ(ok(circuits.standing_of({{"shop"}, key.digest})).worst_label, SetupKind::contributed);
+  EXPECT_EQ(ok(circuits.standing_of(key)).flaw, "");
+  for (const char* flaw : {"beacon", "later"})
+    ok(circuits.lower_label({key, SetupKind::development, flaw, kAnn, now_}));
+  const Circuit deleted = ok(circuits.deleted_circuit(key.project, key.digest));
+  EXPECT_EQ(deleted.setup_kind, SetupKind::development);
+  EXPECT_EQ(deleted.flaw, "beacon");
+  ok(circuits.lower_label({key, SetupKind::insecure, "guessed", kAnn, now_}));
+  ok(circuits.lower_label({key, SetupKind::development, "beacon", kAnn, now_}));
+  EXPECT_EQ(ok(circuits.standing_of(key)).worst_label, SetupKind::insecure);
+  EXPECT_EQ(ok(circuits.current_circuit(kVote)).flaw, "guessed");
+  EXPECT_EQ(ok(circuits.find_circuit({"shop:vote@1"})).setup_kind, SetupKind::contributed);
 }
 
 }  // namespace zkp::network::store

@@ -16,9 +16,10 @@ export const testFile = (name) => join(here, "../../src/prover/testdata/bls12381
 
 // On the curve of G1, a point of order 3. It changes no pairing, so only a check of the subgroup can notice it.
 const ORDER_3 = bls12_381.G1.Point.fromAffine({ x: 0n, y: 2n });
-// The twist has a point with x = 2, which is not in G2.
+// The twist has a point with x = 2, which is not in G2. Multiplying it by r leaves only its part outside that group.
 const TWO = Fp2.fromBigTuple([2n, 0n]);
-const OFF_G2 = bls12_381.G2.Point.fromAffine({ x: TWO, y: Fp2.sqrt(Fp2.add(Fp2.pow(TWO, 3n), bls12_381.G2.Point.CURVE().b)) });
+const ON_TWIST = bls12_381.G2.Point.fromAffine({ x: TWO, y: Fp2.sqrt(Fp2.add(Fp2.pow(TWO, 3n), bls12_381.G2.Point.CURVE().b)) });
+const OFF_G2 = ON_TWIST.multiplyUnsafe(R - 1n).add(ON_TWIST);
 
 /** Moves a point out of its group, but not off its curve. It has 2 numbers in G1, and 4 in G2. */
 export function outsideGroup(numbers) {

@@ -39,8 +39,7 @@ function checkSmallOrders() {
     const key = saved("small_order.zkey", outsideInFile(original, at, numbers));
     // zkey prepare loads a key as libraries and workers do.
     assert.match(zkp("zkey", "prepare", key).stderr, /not in its subgroup/);
-    // What outsideInFile() adds in G2 has no small order, and so makes a wrong key.
-    for (const x of numbers === 2 ? [0, 1, 2, 3] : []) {
+    for (const x of [0, 1, 2, 3]) {
       const [signals, proof] = [file("signals.json"), file("proof.json")];
       zkpOk("groth16", "fullprove", saved("x.json", { x, y: 0 }), testdata("product.wasm", "bls12381"), key, proof, signals);
       zkpOk("groth16", "verify", testdata("verification_key.json", "bls12381"), signals, proof);

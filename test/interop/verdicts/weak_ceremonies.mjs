@@ -1,7 +1,9 @@
 // Valid ceremonies whose contributors have used weak secrets. snarkjs makes the contributions, with a broken generator.
 import { strict as assert } from "node:assert";
+import { once } from "node:events";
 import { copyFileSync, readFileSync, renameSync } from "node:fs";
 import * as snarkjs from "snarkjs";
+import { startDev } from "../../harness/network.mjs";
 import { check, file, zkp, zkpOk } from "../tools.mjs";
 import { kindsOf, reportOf, saved, sectionsOf, testdata } from "./files.mjs";
 
@@ -46,6 +48,35 @@ async function checkPhase1(curve) {
   }
 }
 
+/** Returns a copy of a key with the contributions of another. They are the last section. */
+function withRecordOf(key, other) {
+  const [bytes, record] = [readFileSync(key), sectionsOf(readFileSync(other)).get(10)];
+  const head = bytes.subarray(0, -sectionsOf(bytes).get(10).length);
+  head.writeUInt32LE(record.length, head.length - 8);
+  return saved("copy.zkey", Buffer.concat([head, record]));
+}
+
+async function checkLabels(curve) {
+  const first = file("first.zkey");
+  const keyOf = (name, ...steps) => contribute(curve, saved(name, readFileSync(first)), steps);
+  const [good, weak] = [await keyOf("kept.zkey", [], BEACON), await keyOf("weak.zkey", [curve.Fr.e(2)], BEACON)];
+  const { child, url } = await startDev(file(`labels_${curve.name}`));
+  const circuit = (...words) => zkp("circuit", ...words, "--url", url);
+  const add = (name, key, ...more) => circuit("add", name, "--zkey", key, "--wasm", testdata("product.wasm", curve.name), ...more);
+  try {
+    for (const other of [first, weak]) {
+      assert.match(add("copy", withRecordOf(good, other)).stdout, /development:/);
+      assert.match(add("good", good).stdout, /contributed:/);
+    }
+    add("weak", weak, "--allow-insecure-setup");
+    assert.match(circuit("show", "weak@1", "--json").stdout, /can be guessed/);
+    assert.match(add("stripped", withRecordOf(weak, first)).stderr, /can be guessed.*allow_insecure_setup/);
+  } finally {
+    child.kill();
+    await once(child, "close");
+  }
+}
+
 function checkFirstKey({ G1 }, ptau) {
   const verify = (first) => (zkpOk("zkey", "contribute", first, file("next.zkey")), zkp("zkey", "verify", "init", first, ptau, file("next.zkey")));
   assert.match(verify(file("first.zkey")).stdout, /^OK: the key follows from the first key\. The first key was not checked/m);
@@ -60,5 +91,6 @@ export async function checkWeakCeremonies(name) {
   zkpOk("groth16", "setup", r1cs, ptau, file("first.zkey"));
   await check(`${name}: a beacon hides no weak contribution to a key`, () => checkPhase2(curve, r1cs, ptau));
   await check(`${name}: a beacon hides no weak contribution to powers of tau`, () => checkPhase1(curve));
+  await check(`${name}: copies of a key share its flaws on a network, but not a missing or foreign record`, () => checkLabels(curve));
   await check(`${name}: zkey verify init compares alpha, and claims no circuit`, () => checkFirstKey(curve, ptau));
 }

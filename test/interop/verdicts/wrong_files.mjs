@@ -57,7 +57,7 @@ const COMMANDS = [
 ];
 const WITHOUT_CURVE = ["inputJson", "publicJson", "sym", "receipt", "ca", "operatorsJson", "batchJson"];
 // The readers of these kinds say what they miss in other text, and do not name it.
-const MISSING = { receipt: /not a receipt|base64/, ca: /certificate/, operatorsJson: /\/operators: want/, batchJson: /tasks|want an object/ };
+const MISSING = { receipt: /no receipt|base64/, ca: /certificate/, operatorsJson: /\/operators: want/, batchJson: /no such field|want an object/, zkey: /want the key sha256/ };
 
 function* faultsOf(command, { curve, url, files, ofOtherCurve }) {
   const words = command.split(" ");
@@ -83,7 +83,7 @@ function* faultsOf(command, { curve, url, files, ofOtherCurve }) {
     // Either file may be blamed, but only with its own curve.
     const [path] = ofOtherCurve[kinds[0]];
     const error = errorWith(path);
-    const said = /(?:for the curve|got) (BN254|BLS12-381)/.exec(error)?.[1];
+    const said = /(?:(?<!only )for the curve|is for|got) (BN254|BLS12-381)/.exec(error)?.[1];
     const isBn254 = error.startsWith(`zkp: ${path}: `) !== (curve === "bn128");
     const isRight = said ? error.includes(".bin: ") && (said === "BN254") === isBn254 : /another curve/.test(error);
     yield !isRight && `${command}, ${kinds[0]} of the other curve: ${error}`;

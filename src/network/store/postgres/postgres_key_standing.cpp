@@ -4,9 +4,10 @@ namespace zkp::network::store::postgres {
 namespace {
 
 constexpr Query kKeyStanding{"key_standing",
-                             "SELECT setup_kind FROM versions_with_key($1, $2, $3) "
-                             "UNION SELECT 'revoked' FROM revocations_of($1, $2, $3)"};
-constexpr Query kLowerLabel{"lower_label", "SELECT lower_label($1, $2, $3, $4, $5, $6, $7)"};
+                             "SELECT setup_kind, flaw FROM versions_with_key($1, $2, $3) v, "
+                             "LATERAL (SELECT flaw FROM version_flaws WHERE id = v.id OFFSET 0) f "
+                             "UNION SELECT 'revoked', '' FROM revocations_of($1, $2, $3)"};
+constexpr Query kLowerLabel{"lower_label", "SELECT lower_label($1, $2, $3, $4, $5, $6, $7, $8)"};
 constexpr Query kSetRevoked{"set_revoked", "SELECT set_revoked($1, $2, $3, $4, $5, $6, $7)"};
 constexpr Query kVersionsWithKey{
     "versions_with_key",
@@ -26,12 +27,13 @@ Params with_entry(Params params, const AuditEntry& entry) {
 }  // namespace
 
 base::Result<KeyStanding> read_standing(Database& database, const ProjectKey& key) {
-  ZKP_TRY(const auto labels, database.all<std::string>(read_text, kKeyStanding, key_params(key)));
-  return standing_from(labels);
+  ZKP_TRY(const auto all,
+          database.all<KeyStanding>(read_key_standing, kKeyStanding, key_params(key)));
+  return worst_of(all);
 }
 
 base::Status write_lower_label(Database& database, const LabelChange& change) {
-  const Params params = key_params(change.key).text(name_of(change.label));
+  const Params params = key_params(change.key).text(name_of(change.label)).text(change.flaw);
   ZKP_CHECK(
       run_separately(database.lock_pool, kLowerLabel, with_entry(params, change.audit_entry())));
   return {};

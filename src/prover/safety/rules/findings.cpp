@@ -104,12 +104,34 @@ base::Status Findings::check_ptau(base::ByteView ptau, bool needs_alpha_and_beta
   return {};
 }
 
+void Findings::check_record_of_key(const CeremonyRecord& record, const G1Affine& delta,
+                                   const G1Affine& beta) {
+  if (is_known(Phase::key)) return;
+  if (!record.contributions.empty() && record.contributions.back().products[0] != delta) {
+    return add({Kind::development,
+                "the listed contributions do not lead to this key, so whoever made it can forge "
+                "proofs. Get the original of the ceremony"});
+  }
+  check_record(Phase::key, record);
+  if (!is_known(Phase::powers_of_tau) && is_related_before_beacons(record, beta, guessed_bits())) {
+    add_known_secret(Phase::key, Kind::guessed_secret,
+                     "beta and delta differ only by a beacon and a small factor");
+  }
+}
+
 void Findings::check_record(Phase phase, const CeremonyRecord& record, bool needs_alpha_and_beta) {
   if (is_known(phase)) return;
   if (record.secret_count > 0) {
     const unsigned bits = is_for_verdict_ && !is_thorough_ ? kVerdictBits : guessed_bits();
-    const Secrecy secrecy = judge_secrets(record, {needs_alpha_and_beta, bits, hash_beacon_});
-    if (secrecy.unknown_count == 0) add_known_secret(weak_contributions_flaw(phase));
+    const Secrecy secrecy =
+        judge_secrets(record, {needs_alpha_and_beta, bits, hash_beacon_, is_thorough_});
+    if (secrecy.unknown_count == 0) {
+      add_known_secret(weak_contributions_flaw(phase));
+    } else if (secrecy.is_unfinished) {
+      add({Kind::unjudged,
+           "the ceremony has so many weak contributions that only `zkp audit` can tell whether "
+           "anyone can forge proofs. Run that"});
+    }
   } else if (record.beacon_count > 0) {
     add_known_secret(only_beacons_flaw(phase));
   } else if (phase == Phase::key) {

@@ -31,6 +31,9 @@ class Findings {
   base::Status check_ptau(base::ByteView ptau, bool needs_alpha_and_beta);
   // Adds a flaw if the record has no contribution whose secret stays unknown.
   void check_record(Phase phase, const CeremonyRecord& record, bool needs_alpha_and_beta = false);
+  // Does the same for phase 2, and also compares the record with two points that only a .zkey has.
+  void check_record_of_key(const CeremonyRecord& record, const curve::G1Affine& delta,
+                           const curve::G1Affine& beta);
 
   void add_root_of_unity();
   void add_cancelled_contributions();

@@ -14,8 +14,8 @@ using field::Fr;
 // Once this many secrets are unknown, the following ones matter little. A thorough guess takes
 // 20 ms, so it is then made only in a short ceremony, and for the end.
 constexpr std::size_t kLongRun = 4, kShortCeremony = 32;
-// Only weak contributions prolong the search, so this limit bounds the work for any file.
-constexpr std::size_t kMaxWeak = 256;
+// Only weak contributions prolong the search, so no honest ceremony comes near this limit.
+constexpr std::size_t kMaxGuesses = 128;
 
 bool can_be_judged(const G1Affine& point) {
   return field::less_than(point.x.limb, curve::Fq::kModulus) &&
@@ -45,20 +45,6 @@ struct Stage {
   Fr beacons = Fr::one(), guessed = Fr::one();
 };
 
-// Returns whether the product of the secrets between two stages can be guessed: as it is, without
-// those of beacons, or without all known ones.
-bool follows_from(const Stage& earlier, const Stage& later, Effort effort) {
-  if (!can_be_judged(earlier.point)) return false;
-  const auto fits_with = [&](const Fr& known) {
-    const curve::G1 from = curve::G1::from_affine(earlier.point) * known;
-    return guess_factor_between(from.to_affine(), later.point, effort).has_value();
-  };
-  const Fr beacons = later.beacons * earlier.beacons.inverse();
-  const Fr guessed = later.guessed * earlier.guessed.inverse();
-  return fits_with(Fr::one()) || (!beacons.is_one() && fits_with(beacons)) ||
-         (!guessed.is_one() && fits_with(beacons * guessed));
-}
-
 // Follows one of delta, tau, alpha and beta through a ceremony. The depth of a stage is the number
 // of unknown secrets that lie between the generator and its point.
 class SecretChain {
@@ -68,9 +54,13 @@ class SecretChain {
       : list_(record.contributions), secret_(secret), options_(options), result_(result) {}
 
   std::size_t final_depth() {
-    std::size_t last = list_.size(), weak_count = 0;
+    std::size_t last = list_.size();
     while (last > 0 && list_[last - 1].is_beacon) --last;
     for (std::size_t number = 1; number <= last; ++number) {
+      if (guesses_ > kMaxGuesses && !options_.guesses_each) {
+        result_.is_unfinished = true;
+        return list_.size();
+      }
       Stage stage = latest_.back();
       stage.point = list_[number - 1].products[secret_];
       std::size_t new_depth = depth();
@@ -78,7 +68,6 @@ class SecretChain {
         stage.beacons *= secret_of_beacon(number);
       } else if (new_depth = judge(stage, number == last); new_depth <= depth()) {
         result_.weak.insert(number);
-        if (++weak_count == kMaxWeak && !options_.guesses_each) return new_depth;
       }
       latest_.resize(new_depth);
       latest_.push_back(stage);
@@ -90,8 +79,28 @@ class SecretChain {
  private:
   [[nodiscard]] std::size_t depth() const { return latest_.size() - 1; }
 
+  std::optional<Fr> guess(const G1Affine& from, const G1Affine& to, Effort effort) {
+    if (effort.bits == options_.bits) ++guesses_;
+    return guess_factor_between(from, to, effort);
+  }
+
+  // Returns whether the product of the secrets between two stages can be guessed: as it is,
+  // without those of beacons, or without all known ones.
+  bool follows_from(const Stage& earlier, const Stage& later, Effort effort) {
+    if (!can_be_judged(earlier.point)) return false;
+    const auto fits_with = [&](const Fr& known) {
+      const curve::G1 from = curve::G1::from_affine(earlier.point) * known;
+      return guess(from.to_affine(), later.point, effort).has_value();
+    };
+    const Fr beacons = later.beacons * earlier.beacons.inverse();
+    const Fr guessed = later.guessed * earlier.guessed.inverse();
+    return fits_with(Fr::one()) || (!beacons.is_one() && fits_with(beacons)) ||
+           (!guessed.is_one() && fits_with(beacons * guessed));
+  }
+
   // Returns the depth of the next stage, and records its own secret in it if that is guessed.
-  std::size_t judge(Stage& stage, bool is_last) const {
+  std::size_t judge(Stage& stage, bool is_last) {
+    if (!is_last && stage.point.x == latest_.back().point.x) return depth();
     const auto seen = depths_.find(stage.point.x.limb);
     const std::size_t most = std::min(depth() + 1, seen != depths_.end() ? seen->second : SIZE_MAX);
     const bool matters = is_last || depth() < kLongRun;
@@ -99,23 +108,26 @@ class SecretChain {
     if (most == 0 || !(matters || can_afford_all || options_.guesses_each)) return most;
 
     const Effort full = {options_.bits, options_.bits > kQuickBits};
-    const auto own = guess_factor_between(latest_.back().point, stage.point,
-                                          matters || can_afford_all ? full : Effort{});
+    const auto own =
+        guess(latest_.back().point, stage.point, matters || can_afford_all ? full : Effort{});
     if (own && depth() == 0) return 0;
     if (own) stage.guessed *= *own;
     const Effort effort = is_last ? full : matters ? Effort{options_.bits} : Effort{};
     if (depth() > 0 && follows_from(latest_[0], stage, effort)) return 0;
-    if (latest_[0].point != Stage{}.point && follows_from({}, stage, effort)) return 0;
+    const bool has_moved = latest_[0].point != Stage{}.point || !latest_[0].beacons.is_one();
+    if (has_moved && follows_from({}, stage, effort)) return 0;
     const bool undoes_one = depth() > 1 && follows_from(latest_[depth() - 1], stage, {effort.bits});
     return std::min(most, undoes_one ? depth() - 1 : own ? depth() : most);
   }
 
-  // Returns 1 if all beacons would take more than about a second, or milliseconds in a quick search.
+  // Returns 1 if the beacon takes more than about a second, or milliseconds in a quick search. All
+  // beacons together may take twice as long.
   Fr secret_of_beacon(std::size_t number) {
     const RecordedContribution& beacon = list_[number - 1];
     const std::uint32_t max_hashes = options_.bits > kQuickBits ? 1 << 22 : 1 << 16;
     const std::uint32_t hashes = 1U << std::min(beacon.beacon_iterations_log2, 31U);
-    if (options_.hash_beacon == nullptr || hashes > max_hashes - hashes_) {
+    if (options_.hash_beacon == nullptr ||
+        hashes > std::min(max_hashes, 2 * max_hashes - hashes_)) {
       if (depth() > 0) result_.skipped_beacons.insert(number);
       return Fr::one();
     }
@@ -130,6 +142,7 @@ class SecretChain {
   const SecrecyOptions& options_;
   Secrecy& result_;
   std::uint32_t hashes_ = 0;
+  std::size_t guesses_ = 0;                // Only those with the full number of bits count.
   std::vector<Stage> latest_ = {Stage{}};  // The latest stage of each depth up to the current one.
   // The depth of each point so far, by its x coordinate.
   std::map<decltype(curve::Fq::limb), std::size_t> depths_ = {{curve::g1_generator().x.limb, 0}};
@@ -144,6 +157,14 @@ Secrecy judge_secrets(const CeremonyRecord& record, const SecrecyOptions& option
     result.unknown_count = std::min(result.unknown_count, depth);
   }
   return result;
+}
+
+bool is_related_before_beacons(const CeremonyRecord& record, const G1Affine& point, unsigned bits) {
+  const auto& list = record.contributions;
+  const auto last =
+      std::ranges::find(list.rbegin(), list.rend(), false, &RecordedContribution::is_beacon);
+  return last != list.rbegin() && last != list.rend() &&
+         guess_factor_between(point, last->products[0], {bits}).has_value();
 }
 
 }  // namespace zkp::prover::safety::inline ZKP_CURVE

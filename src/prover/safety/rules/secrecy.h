@@ -14,8 +14,8 @@ struct SecrecyOptions {
   bool has_alpha_and_beta = false;  // Otherwise only tau or delta is judged.
   unsigned bits = kQuickBits;
   HashBeacon hash_beacon = nullptr;
-  // Unless this is set, the middle of a long ceremony is only searched for
-  // repeated points, and no contribution counts after the 256th weak one.
+  // Unless this is set, the middle of a long ceremony is only searched for repeated points, and
+  // the work is limited.
   bool guesses_each = false;
 };
 
@@ -25,8 +25,14 @@ struct Secrecy {
   std::size_t unknown_count = 0;
   std::set<std::size_t> weak = {};  // These have a guessed secret, or undo earlier contributions.
   std::set<std::size_t> skipped_beacons = {};  // Contributions could cancel across these unseen.
+  bool is_unfinished =
+      false;  // Many weak contributions have used up the work, so counts are too high.
 };
 
 Secrecy judge_secrets(const CeremonyRecord& record, const SecrecyOptions& options);
+
+// Returns whether only the final beacons hide a small factor between delta and this point's secret.
+bool is_related_before_beacons(const CeremonyRecord& record, const curve::G1Affine& point,
+                               unsigned bits);
 
 }  // namespace zkp::prover::safety::inline ZKP_CURVE

@@ -141,7 +141,7 @@ CircuitHandler::Reply CircuitHandler::get_registered(const Request& request,
   ZKP_TRY(const auto versions, circuits_of(circuit.id.name()));
   ordered_json json = circuit_json(circuit, compatibility_);
   ZKP_TRY(const auto warnings,
-          checker_.key_warnings(circuit.verification_key_json, circuit.setup_kind));
+          checker_.key_warnings(circuit.verification_key_json, circuit.setup_kind, circuit.flaw));
   if (!warnings.empty()) json["key_warnings"] = warnings;
   json["input_schema"] = input_schema(circuit.inputs);
   json["versions"] = ordered_json::array();
@@ -157,7 +157,7 @@ CircuitHandler::Reply CircuitHandler::verification_key(const Request& request) {
 
 CircuitHandler::Reply CircuitHandler::solidity_verifier(const Request& request) {
   ZKP_TRY(const auto circuit, find_ready(request));
-  return solidity_of(circuit.verification_key_json, circuit.setup_kind);
+  return solidity_of(circuit);
 }
 
 // Also finds deleted circuits, because finished tasks still link to their keys.
@@ -180,12 +180,12 @@ CircuitHandler::Reply CircuitHandler::verification_key_of_digest(const Request& 
 CircuitHandler::Reply CircuitHandler::solidity_verifier_of_digest(const Request& request) {
   ZKP_TRY(const auto circuit, find_by_digest(request));
   ZKP_CHECK(check_not_revoked(circuit));
-  return solidity_of(circuit.verification_key_json, circuit.setup_kind);
+  return solidity_of(circuit);
 }
 
-CircuitHandler::Reply CircuitHandler::solidity_of(const std::string& key_json,
-                                                  statement::SetupKind label) const {
-  ZKP_TRY(std::string contract, checker_.solidity_contract(key_json, label));
+CircuitHandler::Reply CircuitHandler::solidity_of(const Circuit& circuit) const {
+  ZKP_TRY(std::string contract, checker_.solidity_contract(circuit.verification_key_json,
+                                                           circuit.setup_kind, circuit.flaw));
   return http::Response{.content_type = "text/plain; charset=utf-8", .body = std::move(contract)};
 }
 

@@ -38,7 +38,7 @@ class CircuitHandler {
   base::Result<nlohmann::ordered_json> family_with_circuits(const prover::Family& family);
   base::Result<network::store::Circuit> find_ready(const Request& request);
   Reply get_registered(const Request& request, const std::string& name);
-  Reply solidity_of(const std::string& key_json, statement::SetupKind label) const;
+  Reply solidity_of(const network::store::Circuit& circuit) const;
 
   const CircuitDirectory& directory_;
   network::store::Store& store_;

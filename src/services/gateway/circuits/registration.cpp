@@ -58,12 +58,24 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
   return files;
 }
 
+constexpr const char* kUnsafePowers =
+    "a registration has reported unsafe powers of tau, so perhaps anyone can forge proofs. Make "
+    "the key from the powers of tau of a public ceremony";
+
+// Applies a flaw, unless it is empty or the circuit has one that is at least as bad.
+void worsen(Circuit& circuit, statement::SetupKind label, const std::string& flaw) {
+  if (flaw.empty() || label > circuit.setup_kind) return;
+  if (label < circuit.setup_kind || circuit.flaw.empty()) circuit.flaw = flaw;
+  circuit.setup_kind = label;
+}
+
 // Makes the checks of a key that are specific to the network, and not to the proof system.
-base::Status check_key_policy(const prover::CheckedKey& key, bool allow_insecure) {
+base::Status check_key_policy(const prover::CheckedKey& key, const Circuit& circuit,
+                              bool allow_insecure) {
   std::string problem;
-  const bool is_unsafe = !key.forgery_reason.empty() && !allow_insecure;
+  const bool is_unsafe = circuit.setup_kind == statement::SetupKind::insecure && !allow_insecure;
   if (is_unsafe) {
-    problem = key.forgery_reason +
+    problem = circuit.flaw +
               ". For tests, allow_insecure_setup=true accepts such a key (in `zkp circuit add`, "
               "--allow-insecure-setup)";
   } else if (key.public_signal_count > statement::kMaxPublicSignals) {
@@ -169,8 +181,22 @@ base::Status Registry::check_removal(const CircuitUpload& upload) const {
                                 keeper->circuit_digest.empty() ? "without a" : "with its")});
 }
 
-base::Result<Circuit> Registry::check(const CircuitUpload& upload,
-                                      std::vector<base::ErrorDetail>& warnings,
+// The check takes minutes for a large key, so a request may be the retry of a client that has timed out.
+base::Result<std::optional<Circuit>> Registry::find_checked(const CircuitUpload& upload) const {
+  if (upload.sym || upload.example) return {std::nullopt};
+  ZKP_TRY(const auto versions,
+          deps_.store.circuits().circuits_of({upload.caller.project, upload.name}, 1));
+  if (versions.empty() || !has_files_of(upload, versions.back()) ||
+      versions.back().setup_kind == statement::SetupKind::insecure ||
+      versions.back().wire_count == 0)
+    return {std::nullopt};
+  auto known = deps_.store.circuits().find_circuit(versions.back().id);
+  if (known.ok()) return {*std::move(known)};
+  if (known.error().code == ErrorCode::not_found) return {std::nullopt};
+  return known.error();
+}
+
+base::Result<Circuit> Registry::check(const CircuitUpload& upload, Registration& registration,
                                       const std::stop_token& stop) const {
   ZKP_TRY(const Files files, files_of(upload));
   const std::string system = deps_.checker.proof_system_of(files.zkey.bytes());
@@ -178,39 +204,37 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
     ZKP_CHECK(check_takes_references(statement::protocol_of(system)));
   }
   const auto on_inputs = [&](const statement::InputSignals& signals) {
-    return check_references(upload, signals, system, deps_.checker, warnings);
+    return check_references(upload, signals, system, deps_.checker, registration.warnings);
   };
-  Circuit circuit{.circuit_digest = upload.r1cs ? upload.r1cs->digest() : "",
-                  .key_digest = upload.zkey->digest(),
-                  .program_digest = upload.wasm->digest()};
-  const auto label_still_fits = [&](statement::SetupKind label) {
-    if (label <= statement::SetupKind::development) return label != statement::SetupKind::insecure;
-    const auto flaws = deps_.checker.key_warnings(files.zkey.bytes());
-    return flaws.ok() && flaws->empty();
-  };
-  // The check takes minutes for a large key, so this request may be the retry of a client that has
-  // timed out. It is skipped if the latest version has the same files, and nothing is to be learnt.
-  if (!upload.sym && !upload.example) {
-    ZKP_TRY(const auto versions,
-            deps_.store.circuits().circuits_of({upload.caller.project, upload.name}, 1));
-    if (!versions.empty() && has_files_of(upload, versions.back()) &&
-        label_still_fits(versions.back().setup_kind) && versions.back().wire_count > 0) {
-      auto known = deps_.store.circuits().find_circuit(versions.back().id);
-      if (known.ok() && !upload.references.empty()) {
-        ZKP_TRY(const auto signals, deps_.checker.inputs_of(files.wasm.bytes()));
-        ZKP_CHECK(on_inputs(signals));
-      }
-      if (known.ok() || known.error().code != ErrorCode::not_found) return known;
+  ZKP_TRY(auto known, find_checked(upload));
+  if (known) {
+    if (!upload.references.empty()) {
+      ZKP_TRY(const auto signals, deps_.checker.inputs_of(files.wasm.bytes()));
+      ZKP_CHECK(on_inputs(signals));
     }
+    // Today's rules may find a flaw that those of an earlier release have missed.
+    ZKP_TRY(auto judged, deps_.checker.judge_key(files.zkey.bytes()));
+    if (judged.label != statement::SetupKind::insecure) {
+      worsen(*known, judged.label, judged.forgery_reason);
+      registration.key_warnings = std::move(judged.warnings);
+      return *std::move(known);
+    }
+    registration.warnings.clear();
   }
   ZKP_TRY(auto key, deps_.checker.check_key(
                         files.to_check(upload),
                         {.stop = stop, .evict = &MappedFile::evict, .on_inputs = on_inputs}));
-  // Earlier versions with this key lose their labels even if this request is refused.
-  ZKP_TRY(circuit.setup_kind, share_label(upload, key.verification_key_json, key.setup_kind));
-  ZKP_CHECK(check_key_policy(key, upload.allow_insecure_setup));
-  circuit.proof_system = std::move(key.proof_system);
+  Circuit circuit{.circuit_digest = upload.r1cs ? upload.r1cs->digest() : "",
+                  .key_digest = upload.zkey->digest(),
+                  .program_digest = upload.wasm->digest()};
   circuit.verification_key_json = std::move(key.verification_key_json);
+  circuit.setup_kind = key.setup_kind;
+  circuit.flaw = std::move(key.forgery_reason);
+  // Earlier versions with this key lose their labels even if this request is refused.
+  ZKP_CHECK(share_flaw(upload, circuit));
+  ZKP_CHECK(check_key_policy(key, circuit, upload.allow_insecure_setup));
+  registration.key_warnings = std::move(key.warnings);
+  circuit.proof_system = std::move(key.proof_system);
   circuit.inputs = std::move(key.inputs);
   circuit.constraint_count = key.constraint_count;
   circuit.wire_count = key.wire_count;
@@ -218,20 +242,15 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload,
   return circuit;
 }
 
-base::Result<statement::SetupKind> Registry::share_label(const CircuitUpload& upload,
-                                                         const std::string& verification_key_json,
-                                                         statement::SetupKind label) const {
-  constexpr auto kDevelopment = statement::SetupKind::development;
-  const network::store::ProjectKey key{upload.caller.project, upload.zkey->digest(),
-                                       verification_key_json};
+base::Status Registry::share_flaw(const CircuitUpload& upload, Circuit& circuit) const {
+  const network::store::ProjectKey key{upload.caller.project, circuit.key_digest,
+                                       circuit.verification_key_json};
   ZKP_TRY(const auto standing, deps_.store.circuits().standing_of(key));
-  if (upload.has_unsafe_powers || standing.worst_label <= kDevelopment) {
-    label = std::min(label, kDevelopment);
-  }
-  if (label > kDevelopment) return label;
-  ZKP_CHECK(
-      deps_.store.circuits().lower_label({key, label, upload.caller.author(), deps_.clock.now()}));
-  return label;
+  worsen(circuit, standing.worst_label, standing.flaw);
+  if (upload.has_unsafe_powers) worsen(circuit, statement::SetupKind::development, kUnsafePowers);
+  if (circuit.flaw.empty()) return {};
+  return deps_.store.circuits().lower_label(
+      {key, circuit.setup_kind, circuit.flaw, upload.caller.author(), deps_.clock.now()});
 }
 
 base::Status Registry::check_not_revoked(const CircuitUpload& upload,
@@ -240,8 +259,10 @@ base::Status Registry::check_not_revoked(const CircuitUpload& upload,
           deps_.store.circuits().standing_of(
               {upload.caller.project, upload.zkey->digest(), verification_key_json}));
   if (!standing.is_revoked) return {};
-  return Error{ErrorCode::conflict, "the project has revoked this key: register another one",
-               base::Reason::unsafe_key, base::Subject::zkey};
+  return Error{
+      ErrorCode::conflict,
+      "the project has revoked this key: register another one. The audit log names its version",
+      base::Reason::unsafe_key, base::Subject::zkey};
 }
 
 base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
@@ -249,19 +270,21 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
   ZKP_CHECK(check_removal(upload));
   ZKP_CHECK(check_not_revoked(upload, {}));  // The very file that was revoked needs no check.
   Registration registration;
-  ZKP_TRY(Circuit circuit, check(upload, registration.warnings, stop));
+  ZKP_TRY(Circuit circuit, check(upload, registration, stop));
   ZKP_CHECK(check_not_revoked(upload, circuit.verification_key_json));
   circuit.created_at = deps_.clock.now();
 
-  ZKP_TRY(const MappedFile zkey, upload.zkey->map());
-  ZKP_TRY(registration.key_warnings, deps_.checker.key_warnings(zkey.bytes()));
   ZKP_TRY(registration.circuit, store(upload, circuit, limits, stop));
   // The check may have been skipped, and another request may have brought evidence meanwhile.
-  statement::SetupKind& label = registration.circuit.setup_kind;
-  ZKP_TRY(label, share_label(upload, circuit.verification_key_json, label));
-  if (registration.key_warnings.empty()) {
-    ZKP_TRY(registration.key_warnings,
-            deps_.checker.key_warnings(circuit.verification_key_json, label));
+  Circuit& stored = registration.circuit;
+  worsen(stored, circuit.setup_kind, circuit.flaw);
+  ZKP_CHECK(share_flaw(upload, stored));
+  std::vector<std::string>& warnings = registration.key_warnings;
+  if (warnings.empty()) {
+    ZKP_TRY(warnings, deps_.checker.key_warnings(circuit.verification_key_json, stored.setup_kind,
+                                                 stored.flaw));
+  } else if (!stored.flaw.empty() && std::ranges::count(warnings, stored.flaw) == 0) {
+    warnings.insert(warnings.begin(), stored.flaw);
   }
   registration.is_new = registration.circuit.created_at == circuit.created_at;
   // A known version may now get the names of its inputs. It may also just have been deleted.
@@ -296,8 +319,8 @@ base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
       references_after(upload, circuit) != circuit.references_digest) {
     return Error{ErrorCode::not_found, "the uploads were used for another circuit"};
   }
-  ZKP_TRY(registration.key_warnings,
-          deps_.checker.key_warnings(circuit.verification_key_json, circuit.setup_kind));
+  ZKP_TRY(registration.key_warnings, deps_.checker.key_warnings(circuit.verification_key_json,
+                                                                circuit.setup_kind, circuit.flaw));
   return registration;
 }
 

@@ -89,13 +89,14 @@ class Registry {
   // Validates the files, and returns the record of their circuit, still without an id. It adds the
   // warnings about the references to `warnings`.
   base::Result<network::store::Circuit> check(const CircuitUpload& upload,
-                                              std::vector<base::ErrorDetail>& warnings,
+                                              Registration& registration,
                                               const std::stop_token& stop) const;
-  // Returns the label that the key deserves, given its own check, the request and the project's
-  // other versions with this key. If that is a bad label, those versions get it too.
-  base::Result<statement::SetupKind> share_label(const CircuitUpload& upload,
-                                                 const std::string& verification_key_json,
-                                                 statement::SetupKind label) const;
+  // Returns the latest version if it has the same files, and a full check could tell nothing new.
+  base::Result<std::optional<network::store::Circuit>> find_checked(
+      const CircuitUpload& upload) const;
+  // Gives the worst flaw that the circuit, the request or the project knows of this key to the
+  // circuit, and to all versions of the project that have the key.
+  base::Status share_flaw(const CircuitUpload& upload, network::store::Circuit& circuit) const;
   base::Status check_not_revoked(const CircuitUpload& upload,
                                  const std::string& verification_key_json) const;
   base::Status check_removal(const CircuitUpload& upload) const;

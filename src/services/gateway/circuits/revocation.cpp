@@ -10,8 +10,8 @@ namespace zkp::services::gateway {
 namespace {
 
 // A name alone is refused, because its sender may mean the current version or all of them.
-base::Result<network::store::ProjectKey> key_to_revoke(const network::http::Request& request,
-                                                       const CircuitDirectory& directory) {
+base::Result<network::store::Circuit> version_to_revoke(const network::http::Request& request,
+                                                        const CircuitDirectory& directory) {
   const std::string& name = request.parameter("type");
   if (!request.query.empty() || !(request.body.empty() || request.body == "{}")) {
     return base::Error{base::ErrorCode::invalid_argument, "want no query and no body"};
@@ -20,13 +20,12 @@ base::Result<network::store::ProjectKey> key_to_revoke(const network::http::Requ
     return base::Error{base::ErrorCode::conflict,
                        "a built-in circuit cannot be revoked, because all projects share it"};
   }
-  ZKP_TRY(const auto circuit, directory.find_for_proofs(project_of(request), name));
+  ZKP_TRY(auto circuit, directory.find_for_proofs(project_of(request), name));
   if (name == circuit.id.name().name) {
     return base::Error{base::ErrorCode::conflict,
                        fmt::format("want a version, such as {}", circuit.id.id_in_project())};
   }
-  return network::store::ProjectKey{project_of(request), circuit.key_digest,
-                                    circuit.verification_key_json};
+  return circuit;
 }
 
 }  // namespace
@@ -34,10 +33,12 @@ base::Result<network::store::ProjectKey> key_to_revoke(const network::http::Requ
 base::Result<network::http::Response> change_revocation(const network::http::Request& request,
                                                         const CircuitDirectory& directory,
                                                         network::store::Store& store) {
-  ZKP_TRY(const auto key, key_to_revoke(request, directory));
+  ZKP_TRY(const auto named, version_to_revoke(request, directory));
+  const network::store::ProjectKey key{project_of(request), named.key_digest,
+                                       named.verification_key_json};
   ZKP_TRY(const base::Time now, store.now());
-  const network::store::Revocation revocation{key, request.method == "PUT",
-                                              caller_of(request).author(), now};
+  const network::store::Revocation revocation{
+      key, request.method == "PUT", caller_of(request).author(), now, named.id.id_in_project()};
   ZKP_TRY(const auto versions, store.circuits().set_revoked(revocation));
   base::log_info("Project {}: {}", key.project.value, revocation.audit_entry().change);
   nlohmann::ordered_json reply{

@@ -405,12 +405,13 @@ Problem open_gateway() {
 
 std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base::Time now) {
   if (!restored_at || now - *restored_at > std::chrono::days(1)) return std::nullopt;
-  return Problem{
-      "database_restored", Severity::warning,
-      fmt::format("The database was restored from a dump before {}. API keys that were revoked "
-                  "after the dump work again.",
-                  base::to_rfc3339(*restored_at)),
-      "Look through `zkp keys list`, and repeat `zkp keys revoke`. This warning ends after a day."};
+  return Problem{"database_restored", Severity::warning,
+                 fmt::format("The database was restored from a dump before {}. API keys and "
+                             "circuits that were revoked "
+                             "after the dump work again.",
+                             base::to_rfc3339(*restored_at)),
+                 "Look through `zkp keys list`, and repeat `zkp keys revoke` and `zkp circuit "
+                 "revoke`. This warning ends after a day."};
 }
 
 Problems find_problems(const NetworkState& state) {

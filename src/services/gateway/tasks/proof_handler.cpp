@@ -57,7 +57,8 @@ http::Awaitable<ProofHandler::Reply> ProofHandler::accept(const Request& request
   if (wait->count() > 0) task = co_await wait_for_end(caller_of(request), task->id, *wait);
   if (!task.ok()) co_return task.error();
   base::Result<nlohmann::ordered_json> json = task_json(*task, {});
-  if (wait->count() > 0 || task->attempt.value > 0) json = co_await describe(*task);
+  if (wait->count() > 0 || task->attempt.value > 0 || is_terminal(task->status))
+    json = co_await describe(*task);
   if (!json.ok()) co_return json.error();
   for (const auto& [pointer, detail] : accepted->warnings) {
     (*json)["warnings"].push_back({{"pointer", pointer}, {"detail", detail}});
@@ -166,6 +167,13 @@ http::Awaitable<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
         auto json = task_json(task, history);
         if (const auto why = deps_.wait_reasons.find(task, history)) {
           json["waiting"] = {{"code", why->code}, {"message", why->message}};
+        }
+        const statement::CircuitId& id = task.statement.circuit;
+        if (is_terminal(task.status) && !task.failure && id.registered() != nullptr) {
+          const auto circuit = deps_.directory.find_for_proofs(task.project, id.id_in_project());
+          if (!circuit.ok() && circuit.error().code == ErrorCode::unavailable)
+            return circuit.error();
+          if (circuit.ok() && circuit->is_revoked) add_revocation(task, json);
         }
         return json;
       });

@@ -122,6 +122,20 @@ ordered_json task_json(const Task& task, const std::vector<AttemptRecord>& histo
   return json;
 }
 
+void add_revocation(const Task& task, ordered_json& json) {
+  const std::string cause = "the key of " + task.statement.circuit.id_in_project() + " is revoked";
+  json["key_revoked"] = true;
+  if (task.proof) {
+    json["warnings"].push_back(
+        {{"pointer", "/circuit_type"}, {"detail", cause + ": do not rely on this proof"}});
+    return;
+  }
+  json["error"] = {{"code", "cancelled"},
+                   {"message", cause},
+                   {"advice", "Submit the task for a version with another key."},
+                   {"reason", name_of(base::Reason::unsafe_key)}};
+}
+
 ordered_json counts_json(const network::store::Counts& counts) {
   return {{"pending", counts.pending}, {"assigned", counts.assigned},
           {"running", counts.running}, {"completed", counts.completed},

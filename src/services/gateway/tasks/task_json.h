@@ -13,6 +13,9 @@ nlohmann::ordered_json task_summary_json(const network::task::Task& task);
 nlohmann::ordered_json task_json(const network::task::Task& task,
                                  const std::vector<network::task::AttemptRecord>& history);
 
+// Adds to the JSON of a completed or cancelled task that its key is revoked.
+void add_revocation(const network::task::Task& task, nlohmann::ordered_json& json);
+
 // Returns the number of tasks in each state.
 nlohmann::ordered_json counts_json(const network::store::Counts& counts);
 

@@ -62,7 +62,7 @@ base::Result<http::Response> verify_proof(const http::Request& request, std::str
       {"curve", statement::curve_of(circuit->proof_system)},
       {"reason", verified.ok() ? "the pairing equation holds" : verified.error().message}};
   ZKP_TRY(const auto warnings,
-          checker.key_warnings(circuit->verification_key_json, circuit->setup_kind));
+          checker.key_warnings(circuit->verification_key_json, circuit->setup_kind, circuit->flaw));
   if (!warnings.empty()) verdict["key_warnings"] = warnings;
   return json_reply(200, verdict);
 }

@@ -58,30 +58,34 @@ void guess_secrets(const VerifyingKey& key, Findings& findings) {
   find_unbound_signals(key.ic, findings);
 }
 
-base::Status inspect_verification_key(const VerifyingKey& key, base::ByteView contributions,
-                                      Findings& findings) {
-  if (contributions.empty()) {
-    guess_secrets(key, findings);
-    return {};
+// Applies the rules that need no .zkey, and returns the record of the ceremony for further ones.
+base::Result<safety::CeremonyRecord> inspect_verification_key(const VerifyingKey& key,
+                                                              base::ByteView contributions,
+                                                              Findings& findings) {
+  safety::CeremonyRecord record;
+  if (!contributions.empty()) {
+    ZKP_TRY(record, safety::read_phase_2_record(contributions));
   }
-  ZKP_TRY(const auto record, safety::read_phase_2_record(contributions));
   // Commands accept the first key of a ceremony, so this key must not be mistaken for a first key.
   if (!record.contributions.empty() && key.delta2.x == curve::g2_generator().x) {
     findings.add_cancelled_contributions();
   }
   guess_secrets(key, findings);
-  findings.check_record(Phase::key, record);
-  return {};
+  return record;
 }
 
 base::Status inspect_key(const safety::Evidence& evidence, Findings& findings) {
   if (evidence.zkey.empty()) {
     ZKP_TRY(const auto key, read_verification_key_json(evidence.verification_key_json));
-    return inspect_verification_key(key, evidence.contributions, findings);
+    ZKP_TRY(const auto record, inspect_verification_key(key, evidence.contributions, findings));
+    if (!evidence.contributions.empty()) findings.check_record(Phase::key, record);
+    return {};
   }
   ZKP_TRY(const auto layout, ZkeyLayout::parse(evidence.zkey));
   ZKP_TRY(const auto header, layout.read_header(formats::PointChecks::subgroup));
-  ZKP_CHECK(inspect_verification_key(header.verifying, layout.contributions, findings));
+  ZKP_TRY(const auto record,
+          inspect_verification_key(header.verifying, layout.contributions, findings));
+  findings.check_record_of_key(record, header.delta1, header.beta1);
   // H holds Lagrange polynomials at tau. They are zero if tau is another point of their domain.
   const auto h = base::UnalignedSpan<G1Affine>::from_bytes(layout.h);
   if (h[0].is_infinity() || h[h.size() - 1].is_infinity()) findings.add_root_of_unity();
