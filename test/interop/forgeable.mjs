@@ -102,16 +102,13 @@ function checkLabelWithPowers(url) {
 async function checkInterfaces(unsafe, url, name) {
   const sees = (given) => unsafe.flaw !== undefined && FILES.indexOf(given) >= FILES.indexOf(unsafe.shownBy);
   const row = [];
-  const expect = (title, given, text, danger = DANGER) => {
-    assert.equal(sees(given) ? danger.test(text) : / can forge/.test(text), sees(given), `${title}: ${text}`);
+  const expect = (title, given, text) => {
+    assert.equal(sees(given) ? DANGER.test(text) : / can forge/.test(text), sees(given), `${title}: ${text}`);
     row.push(`${title}: ${sees(given) ? "warns" : unsafe.flaw ? `needs the .${unsafe.shownBy}` : "quiet"}`);
   };
   expect("making it", "ptau", makeKey(unsafe));
   for (const [title, given, says] of interfacesOf(unsafe)) expect(title, given, await says());
-  // The network keeps only the label of a flaw that the verification key does not show.
-  for (const [title, text] of Object.entries(await networkSays(url, name))) {
-    expect(title, "zkey", text, title === "circuit add" || sees("key") ? DANGER : /whoever made it can forge/);
-  }
+  for (const [title, text] of Object.entries(await networkSays(url, name))) expect(title, "zkey", text);
   console.log(`${unsafe.system}, ${unsafe.title}\n  ${row.join("; ")}`);
 
   const { status, stdout } = zkp("audit", "--json", zkey(), key(), contract(), r1cs, unsafe.ptau);

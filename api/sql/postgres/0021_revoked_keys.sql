@@ -85,8 +85,8 @@ BEGIN
   ids := ARRAY(SELECT v.id FROM versions_with_key(of_project, digest, verifier) v WHERE v.setup_kind NOT IN ('insecure', label));
   UPDATE circuits c SET setup_kind = label WHERE c.id = ANY (ids);
   UPDATE deleted_circuits d SET setup_kind = label WHERE d.id = ANY (ids);
-  INSERT INTO version_flaws AS f SELECT v.id, cause FROM versions_with_key(of_project, digest, verifier) v WHERE v.setup_kind = label
-  ON CONFLICT (id) DO UPDATE SET flaw = cause WHERE f.id = ANY (ids);
+  INSERT INTO version_flaws AS f SELECT v.id, cause FROM versions_with_key(of_project, digest, verifier) v
+  WHERE v.setup_kind = label AND cause <> '' ON CONFLICT (id) DO UPDATE SET flaw = cause WHERE f.id = ANY (ids);
   INSERT INTO audit_log (at, author, project, change) SELECT now, author, of_project, change WHERE cardinality(ids) > 0;
 END $$;
 

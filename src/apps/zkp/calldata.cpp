@@ -35,16 +35,24 @@ base::Result<std::optional<statement::Proof>> find_proof(std::string_view text) 
                        "there is no proof" + (status.empty() ? "" : ": the task is " + status)};
   }
   statement::Proof found{.proof_json = with_all_digits(*proof), .public_signals_json = ""};
-  for (const nlohmann::json* holder : {result, proof}) {
+  bool has_list = false;
+  bool is_ambiguous =
+      document->contains("proof") && result != &*document && document->at("proof") != *proof;
+  for (const nlohmann::json* holder : {&*document, result, proof}) {
+    is_ambiguous = is_ambiguous || (holder != proof && is_proof(*holder));
     for (const char* name : kNamesOfSignals) {
-      if (!holder->contains(name) || !holder->at(name).is_array()) continue;
+      if (!holder->contains(name)) continue;
+      has_list = has_list || holder->at(name).is_array();
       const std::string earlier =
           std::exchange(found.public_signals_json, with_all_digits(holder->at(name)));
-      if (earlier.empty() || earlier == found.public_signals_json) continue;
-      return base::Error{base::ErrorCode::invalid_argument,
-                         "it has two different lists of public signals: remove one",
-                         base::Reason::malformed, base::Subject::public_signals};
+      is_ambiguous = is_ambiguous || !(earlier.empty() || earlier == found.public_signals_json);
     }
+  }
+  if (!has_list) found.public_signals_json.clear();
+  if (has_list && is_ambiguous) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       "it has two different proofs or lists of public signals: remove one",
+                       base::Reason::malformed, base::Subject::public_signals};
   }
   return {std::move(found)};
 }

@@ -186,7 +186,9 @@ base::Result<statement::Proof> read_proof_files(const VerifyArguments& arguments
   ZKP_TRY(const auto first, UserFile::open_json(path, base::Subject::public_signals));
   ZKP_TRY_FILE(const auto both, path, find_proof(first.text()));
   if (both && !both->public_signals_json.empty()) {
-    if (arguments.proof == path) return *both;
+    std::error_code missing;
+    if (arguments.proof == path || std::filesystem::equivalent(arguments.proof, path, missing))
+      return *both;
     say_verdict(arguments.system, ProofVerdict::bad_signals);
     return about_file(path, {base::ErrorCode::invalid_argument,
                              "want a list, got a proof with its signals. To verify these, name "

@@ -43,7 +43,7 @@ struct Revocation {
 struct LabelChange {
   ProjectKey key;
   SetupKind label = SetupKind::development;  // REQUIRES: It is `development` or `insecure`.
-  std::string flaw;
+  std::string flaw;  // It is empty if the file only fails to show that the key is safe.
   Author author = {};
   base::Time at{};
 

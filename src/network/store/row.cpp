@@ -142,7 +142,10 @@ base::Result<CircuitId> read_circuit_id(const Row& row) { return CircuitId::pars
 base::Result<KeyStanding> read_key_standing(const Row& row) {
   if (row.text(0) == "revoked") return KeyStanding{.is_revoked = true};
   ZKP_TRY(const SetupKind label, statement::parse_setup_kind(row.text(0)));
-  return KeyStanding{.worst_label = label, .flaw = row.text(1)};
+  if (!row.text(1).empty()) return KeyStanding{.worst_label = label, .flaw = row.text(1)};
+  if (label != SetupKind::insecure) return KeyStanding{};
+  return KeyStanding{.worst_label = label,
+                     .flaw = "anyone can forge proofs"};  // Release 4 stored no flaws.
 }
 
 KeyStanding worst_of(const std::vector<KeyStanding>& standings) {

@@ -41,8 +41,10 @@ KeyJudgement judgement_of(const safety::Flaws& flaws) {
   if (const auto worst = std::ranges::find_if(flaws, makes_insecure); worst != flaws.end()) {
     return {SetupKind::insecure, worst->text, safety::texts_of(flaws)};
   }
-  const safety::Flaws shown = safety::public_flaws(flaws);
-  return {SetupKind::development, shown.empty() ? "" : shown.front().text, safety::texts_of(flaws)};
+  const auto beacons =
+      std::ranges::find(flaws, safety::Flaw::Kind::only_beacons, &safety::Flaw::kind);
+  return {SetupKind::development, beacons == flaws.end() ? "" : beacons->text,
+          safety::texts_of(flaws)};
 }
 
 struct ProgramFacts {

@@ -66,7 +66,9 @@ Flaw development_flaw() {
 }
 
 Flaws after_contribution(Flaws before, Phase phase, bool is_beacon) {
-  const auto belongs_to_phase = [phase](const Flaw& flaw) { return flaw.repaired_in == phase; };
+  const auto belongs_to_phase = [phase](const Flaw& flaw) {
+    return flaw.repaired_in == phase && flaw.kind != Kind::unjudged;
+  };
   Flaws phase_flaws;
   std::ranges::copy_if(before, std::back_inserter(phase_flaws), belongs_to_phase);
   if (is_beacon && public_flaws(phase_flaws).empty()) return before;

@@ -59,7 +59,7 @@ TEST_P(StoreConformance, ALabelOnlyGetsWorse) {
     ok(add_version(name, good));
   ok(circuits.delete_circuits({{kVote.project, "copy"}, {{1, 0}}}));
   EXPECT_EQ(ok(circuits.standing_of(key)).flaw, "");
-  for (const char* flaw : {"beacon", "later"})
+  for (const char* flaw : {"", "beacon", "later"})
     ok(circuits.lower_label({key, SetupKind::development, flaw, kAnn, now_}));
   const Circuit deleted = ok(circuits.deleted_circuit(key.project, key.digest));
   EXPECT_EQ(deleted.setup_kind, SetupKind::development);
@@ -69,6 +69,9 @@ TEST_P(StoreConformance, ALabelOnlyGetsWorse) {
   EXPECT_EQ(ok(circuits.standing_of(key)).worst_label, SetupKind::insecure);
   EXPECT_EQ(ok(circuits.current_circuit(kVote)).flaw, "guessed");
   EXPECT_EQ(ok(circuits.find_circuit({"shop:vote@1"})).setup_kind, SetupKind::contributed);
+  good.setup_kind = SetupKind::insecure;
+  ok(add_version({{"shop"}, "without_flaw"}, good));
+  EXPECT_EQ(ok(circuits.standing_of({{"shop"}, key.digest})).flaw, "anyone can forge proofs");
 }
 
 }  // namespace zkp::network::store

@@ -34,6 +34,10 @@ function checkEnvelopes() {
     for (const more of [[], [proofPath]]) assert.match(reportOf("groth16", "verify", key, path, ...more).error.message, /name this file twice/);
     for (const other of [path, signalsPath]) assert.match(zkp("audit", key, other).stderr, /leave it out/);
   }
+  const result = { proof, pub_signals: signals };
+  for (const two of [{ result, publicSignals: ["1"] }, { ...result, publicSignals: "1" }, { result, proof: {} }, { ...result, pi_a: [] }]) {
+    assert.match(zkp("groth16", "verify", key, saved("two.json", two), file("two.json")).stderr, /two different/);
+  }
   const wrong = saved("wrong.json", { proof, publicSignals: ["1"], vk: jsonIn(key) });
   assert.equal(reportOf("groth16", "verify", key, wrong, wrong).error.reason, "invalid_proof");
   assert.match(zkp("export", "--for=stellar", wrong).stderr, /its key is ignored/);

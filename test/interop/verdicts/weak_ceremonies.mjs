@@ -70,7 +70,12 @@ async function checkLabels(curve) {
     }
     add("weak", weak, "--allow-insecure-setup");
     assert.match(circuit("show", "weak@1", "--json").stdout, /can be guessed/);
-    assert.match(add("stripped", withRecordOf(weak, first)).stderr, /can be guessed.*allow_insecure_setup/);
+    assert.match(add("stripped", withRecordOf(weak, first), "--json").stdout, /another file.*can be guessed/);
+    // A copy whose first contribution is made to look weak must not lock out the original.
+    const edited = readFileSync(good);
+    sectionsOf(edited).get(10).set(sectionsOf(readFileSync(weak)).get(10).subarray(0, 68 + 2 * curve.G1.F.n8));
+    assert.match(add("edited", saved("edited.zkey", edited)).stderr, /allow_insecure_setup/);
+    assert.match(add("good", good, "--json").stdout, /"development".*another file/s);
   } finally {
     child.kill();
     await once(child, "close");

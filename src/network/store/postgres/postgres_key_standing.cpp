@@ -3,10 +3,11 @@
 namespace zkp::network::store::postgres {
 namespace {
 
-constexpr Query kKeyStanding{"key_standing",
-                             "SELECT setup_kind, flaw FROM versions_with_key($1, $2, $3) v, "
-                             "LATERAL (SELECT flaw FROM version_flaws WHERE id = v.id OFFSET 0) f "
-                             "UNION SELECT 'revoked', '' FROM revocations_of($1, $2, $3)"};
+constexpr Query kKeyStanding{
+    "key_standing",
+    "SELECT setup_kind, coalesce((SELECT flaw FROM version_flaws WHERE id = v.id), '') "
+    "FROM versions_with_key($1, $2, $3) v "
+    "UNION SELECT 'revoked', '' FROM revocations_of($1, $2, $3)"};
 constexpr Query kLowerLabel{"lower_label", "SELECT lower_label($1, $2, $3, $4, $5, $6, $7, $8)"};
 constexpr Query kSetRevoked{"set_revoked", "SELECT set_revoked($1, $2, $3, $4, $5, $6, $7)"};
 constexpr Query kVersionsWithKey{

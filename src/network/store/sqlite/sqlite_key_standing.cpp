@@ -13,8 +13,8 @@ namespace zkp::network::store::sqlite {
 
 base::Result<KeyStanding> read_standing(Database& database, const ProjectKey& key) {
   constexpr const char* kSql =
-      "SELECT setup_kind, flaw FROM circuits CROSS JOIN version_flaws USING (id)" ZKP_WITH_KEY
-      "UNION SELECT 'revoked', '' FROM" ZKP_REVOCATIONS;
+      "SELECT setup_kind, coalesce(flaw, '') FROM circuits LEFT JOIN version_flaws USING "
+      "(id)" ZKP_WITH_KEY "UNION SELECT 'revoked', '' FROM" ZKP_REVOCATIONS;
   ZKP_TRY(const auto all, database.all<KeyStanding>(read_key_standing, kSql, key.project,
                                                     key.digest, key.verification_key_json));
   return worst_of(all);
@@ -24,7 +24,7 @@ base::Status write_lower_label(Database& database, const LabelChange& change) {
   return database.write([&](Connection& c, Notifications&) -> base::Status {
     const auto& [project, digest, json] = change.key;
     ZKP_CHECK(c.run("REPLACE INTO version_flaws SELECT id, ?5 FROM circuits c" ZKP_WITH_KEY
-                    "AND (setup_kind NOT IN ('insecure', ?4) OR setup_kind = ?4 "
+                    "AND ?5 <> '' AND (setup_kind NOT IN ('insecure', ?4) OR setup_kind = ?4 "
                     "AND NOT EXISTS (SELECT 1 FROM version_flaws f WHERE f.id = c.id))",
                     project, digest, json, name_of(change.label), change.flaw));
     ZKP_CHECK(c.run("UPDATE circuits SET setup_kind = ?4" ZKP_WITH_KEY

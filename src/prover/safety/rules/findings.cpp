@@ -129,8 +129,10 @@ void Findings::check_record(Phase phase, const CeremonyRecord& record, bool need
       add_known_secret(weak_contributions_flaw(phase));
     } else if (secrecy.is_unfinished) {
       add({Kind::unjudged,
-           "the ceremony has so many weak contributions that only `zkp audit` can tell whether "
-           "anyone can forge proofs. Run that"});
+           fmt::format("phase {} has so many weak contributions that only `zkp audit` can tell "
+                       "whether anyone can forge proofs. Run that",
+                       phase == Phase::key ? 2 : 1),
+           phase});
     }
   } else if (record.beacon_count > 0) {
     add_known_secret(only_beacons_flaw(phase));

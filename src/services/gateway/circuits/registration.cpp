@@ -8,6 +8,7 @@
 #include "base/input_errors.h"
 #include "base/log/log.h"
 #include "base/os/eviction.h"
+#include "services/gateway/circuits/labels.h"
 #include "services/gateway/circuits/unused_files.h"
 #include "services/gateway/requests/body_reader.h"
 
@@ -58,24 +59,12 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
   return files;
 }
 
-constexpr const char* kUnsafePowers =
-    "a registration has reported unsafe powers of tau, so perhaps anyone can forge proofs. Make "
-    "the key from the powers of tau of a public ceremony";
-
-// Applies a flaw, unless it is empty or the circuit has one that is at least as bad.
-void worsen(Circuit& circuit, statement::SetupKind label, const std::string& flaw) {
-  if (flaw.empty() || label > circuit.setup_kind) return;
-  if (label < circuit.setup_kind || circuit.flaw.empty()) circuit.flaw = flaw;
-  circuit.setup_kind = label;
-}
-
 // Makes the checks of a key that are specific to the network, and not to the proof system.
-base::Status check_key_policy(const prover::CheckedKey& key, const Circuit& circuit,
-                              bool allow_insecure) {
+base::Status check_key_policy(const prover::CheckedKey& key, bool allow_insecure) {
   std::string problem;
-  const bool is_unsafe = circuit.setup_kind == statement::SetupKind::insecure && !allow_insecure;
+  const bool is_unsafe = key.setup_kind == statement::SetupKind::insecure && !allow_insecure;
   if (is_unsafe) {
-    problem = circuit.flaw +
+    problem = key.forgery_reason +
               ". For tests, allow_insecure_setup=true accepts such a key (in `zkp circuit add`, "
               "--allow-insecure-setup)";
   } else if (key.public_signal_count > statement::kMaxPublicSignals) {
@@ -229,10 +218,10 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload, Registration&
                   .program_digest = upload.wasm->digest()};
   circuit.verification_key_json = std::move(key.verification_key_json);
   circuit.setup_kind = key.setup_kind;
-  circuit.flaw = std::move(key.forgery_reason);
+  circuit.flaw = key.forgery_reason;
   // Earlier versions with this key lose their labels even if this request is refused.
-  ZKP_CHECK(share_flaw(upload, circuit));
-  ZKP_CHECK(check_key_policy(key, circuit, upload.allow_insecure_setup));
+  ZKP_CHECK(share_flaw(upload, circuit, deps_.store.circuits(), deps_.clock.now()));
+  ZKP_CHECK(check_key_policy(key, upload.allow_insecure_setup));
   registration.key_warnings = std::move(key.warnings);
   circuit.proof_system = std::move(key.proof_system);
   circuit.inputs = std::move(key.inputs);
@@ -240,17 +229,6 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload, Registration&
   circuit.wire_count = key.wire_count;
   circuit.memory_bytes = key.proof_memory_bytes;
   return circuit;
-}
-
-base::Status Registry::share_flaw(const CircuitUpload& upload, Circuit& circuit) const {
-  const network::store::ProjectKey key{upload.caller.project, circuit.key_digest,
-                                       circuit.verification_key_json};
-  ZKP_TRY(const auto standing, deps_.store.circuits().standing_of(key));
-  worsen(circuit, standing.worst_label, standing.flaw);
-  if (upload.has_unsafe_powers) worsen(circuit, statement::SetupKind::development, kUnsafePowers);
-  if (circuit.flaw.empty()) return {};
-  return deps_.store.circuits().lower_label(
-      {key, circuit.setup_kind, circuit.flaw, upload.caller.author(), deps_.clock.now()});
 }
 
 base::Status Registry::check_not_revoked(const CircuitUpload& upload,
@@ -278,7 +256,7 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
   // The check may have been skipped, and another request may have brought evidence meanwhile.
   Circuit& stored = registration.circuit;
   worsen(stored, circuit.setup_kind, circuit.flaw);
-  ZKP_CHECK(share_flaw(upload, stored));
+  ZKP_CHECK(share_flaw(upload, stored, deps_.store.circuits(), deps_.clock.now()));
   std::vector<std::string>& warnings = registration.key_warnings;
   if (warnings.empty()) {
     ZKP_TRY(warnings, deps_.checker.key_warnings(circuit.verification_key_json, stored.setup_kind,

@@ -94,9 +94,6 @@ class Registry {
   // Returns the latest version if it has the same files, and a full check could tell nothing new.
   base::Result<std::optional<network::store::Circuit>> find_checked(
       const CircuitUpload& upload) const;
-  // Gives the worst flaw that the circuit, the request or the project knows of this key to the
-  // circuit, and to all versions of the project that have the key.
-  base::Status share_flaw(const CircuitUpload& upload, network::store::Circuit& circuit) const;
   base::Status check_not_revoked(const CircuitUpload& upload,
                                  const std::string& verification_key_json) const;
   base::Status check_removal(const CircuitUpload& upload) const;

@@ -131,7 +131,7 @@ void add_revocation(const Task& task, ordered_json& json) {
     return;
   }
   json["error"] = {{"code", "cancelled"},
-                   {"message", cause},
+                   {"message", "the task was cancelled, and " + cause},
                    {"advice", "Submit the task for a version with another key."},
                    {"reason", name_of(base::Reason::unsafe_key)}};
 }

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "services/gateway/circuits/registration.h"
+
+// Lets the label of a key get worse when a registration brings new evidence.
+namespace zkp::services::gateway {
+
+// Applies a bad label and its flaw, unless the circuit has ones that are at least as bad.
+void worsen(network::store::Circuit& circuit, statement::SetupKind label, const std::string& flaw);
+
+// Worsens the circuit by what the request and the project know of its key. Then passes a bad label
+// on to the versions with the same file, and a flaw to all with the same verification key.
+base::Status share_flaw(const CircuitUpload& upload, network::store::Circuit& circuit,
+                        network::store::CircuitStore& store, base::Time now);
+
+}  // namespace zkp::services::gateway
