@@ -23,7 +23,7 @@ function foreignContents(curve, arkworksKey) {
     rustGraph: [[Buffer.from("d5ab01022001", "hex"), Buffer.alloc(31), Buffer.from([0, 1, 0, 2]), seededBytes(99)], /witness graph/],
     noise: [[Buffer.from("{"), seededBytes(998)], /unknown kind|has 999 bytes|not in the format/],
     prose: ["zkey files are in the folder build.\n", /unknown kind|line 1|has 36 bytes/],
-    source: ['#include "stdlib.fc";\nint f() { return 1; }\n', /unknown kind|line 1(?!.*comment)|has 43 bytes/],
+    source: ['#include "stdlib.fc";\nint f() { return 1; }\n', /unknown kind|line 1(?!.*comment)|has 44 bytes/],
     empty: ["", /empty/],
     gnarkKeyJson: [{ G1: { K: [] }, G2: { Gamma: {} } }, /got JSON|key in gnark's JSON/],
     gnarkProofJson: [{ Ar: {}, Bs: {}, Krs: {} }, /got JSON|proof in gnark's JSON/],

@@ -62,7 +62,8 @@ std::string guess_kind(base::ByteView file) {
       if (file.size() == size) return fmt::format("that is a {} of power {}", kind, power);
     }
   }
-  return fmt::format("it is incomplete, or of another curve than {}", curve_constants::kTitle);
+  return fmt::format("it is incomplete, of another curve than {}, or of an unknown kind",
+                     curve_constants::kTitle);
 }
 
 }  // namespace

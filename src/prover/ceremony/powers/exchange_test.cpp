@@ -47,7 +47,10 @@ TEST(Exchange, NamesTheWrongPoint) {
 TEST(Exchange, TellsThePowerFromTheSize) {
   EXPECT_EQ(Challenge::parse(Bytes(384 * 8 + 128))->power, 3U);
   for (const std::size_t size : {0U, 384U + 128, 384U * 8 + 127, 384U * 6 + 128}) {
-    EXPECT_TRUE(Challenge::parse(Bytes(size)).error().message.ends_with("than BN254")) << size;
+    EXPECT_TRUE(Challenge::parse(Bytes(size))
+                    .error()
+                    .message.ends_with("than BN254, or of an unknown kind"))
+        << size;
   }
   EXPECT_EQ(
       Response::parse(Bytes(192 * 8 + 864), 2, fast_job()).error().message,
