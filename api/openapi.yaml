@@ -1636,7 +1636,7 @@ components:
           description: >-
             Only in the answer to a submission: the first 20 inputs that may not be what was meant,
             such as reduced ones.
-            If the circuit's key is insecure, the first one says so. Each answer with a proof warns of a revoked key
+            If the circuit's key is insecure, the first one says so. See key_revoked for the one exception
           type: array
           items: {$ref: "#/components/schemas/Detail"}
         history:
