@@ -13,6 +13,7 @@
 #include "files/user_file.h"
 #include "network/http/server.h"
 #include "network/rpc/channel.h"
+#include "network/store/network_clock.h"
 #include "network/store/postgres/postgres_artifacts.h"
 #include "network/store/postgres/unconverted.h"
 #include "prover/backend/kernels.h"
@@ -192,7 +193,6 @@ base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const auto https, https_files(settings));
   ZKP_TRY(const auto* kernels, prover::backend::choose_kernels());
   base::SystemRandom random;
-  base::SystemClock clock;
   ZKP_TRY(auto shared, read_shared_key(settings.inputs_key));
   ZKP_TRY(const auto seal, read_seal(settings, shared));
   ZKP_TRY(auto fingerprints, read_fingerprints(settings, shared));
@@ -202,6 +202,9 @@ base::Status run(const Settings& settings, SignalStop& signals) {
             return network::store::open_postgres_artifacts(
                 {.connection = settings.database},
                 {.bucket = bucket, .program = "the gateway on " + host_name()});
+          }));
+  ZKP_TRY(const auto clock, from_database(signals.token(), [&] {
+            return network::store::FollowedClock::start(store->clock());
           }));
   std::optional<files::UserFile> powers;
   if (!settings.trusted_powers.empty()) {
@@ -258,7 +261,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                .fingerprints = fingerprints,
                .cluster = cluster,
                .checker = checker,
-               .clock = clock,
+               .clock = *clock,
                .random = random}));
   base::log_info("API and dashboard: {}://{}/; inputs are encrypted with the key {}",
                  https ? "https" : "http", gateway->address(), seal.key_id());

@@ -14,6 +14,7 @@
 #include "network/certificates/authority.h"
 #include "network/consensus/solo/solo.h"
 #include "network/rpc/coordinator_server.h"
+#include "network/store/network_clock.h"
 #include "network/store/sqlite/file_artifacts.h"
 #include "network/store/sqlite/sqlite_store.h"
 #include "network/store/sqlite/unconverted.h"
@@ -118,7 +119,6 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   const bool needs_keys = !is_private && !options.api.is_without_keys();
   const std::filesystem::path folder = options.data_dir;
   base::Random& random = environment.random;
-  base::SystemClock clock;
   const prover::CircomChecker checker({.kernels = environment.kernels, .random = random});
   prover::parallel::limit_total_threads(core_count());
   const prover::CircomProver prover(
@@ -133,6 +133,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   ZKP_TRY(const auto store, network::store::open_sqlite_store(folder));
   ZKP_TRY(const auto artifacts,
           network::store::open_file_artifacts(folder / network::store::kArtifactsFolder));
+  ZKP_TRY(const auto clock, network::store::FollowedClock::start(store->clock()));
   ZKP_TRY(const auto keys, services::InputKeys::from_file(folder / kInputsPrivateFile, random));
   const services::InputSeal seal = keys.seal();
   ZKP_TRY(const auto receipts, open_receipts(folder));
@@ -190,7 +191,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
                                              .fingerprints = fingerprints,
                                              .cluster = cluster,
                                              .checker = checker,
-                                             .clock = clock,
+                                             .clock = *clock,
                                              .random = random}));
 
   fmt::print("zkp dev: API and dashboard at http://{}/\n", gateway->address());

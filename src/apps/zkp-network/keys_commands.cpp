@@ -6,6 +6,7 @@
 #include "cli/command/network_commands.h"
 #include "cli/output/page.h"
 #include "cli/views/views.h"
+#include "network/store/network_clock.h"
 #include "services/gateway/access/api_key_handler.h"
 
 namespace zkp::apps {
@@ -42,7 +43,7 @@ base::Status create_key(const KeysOptions& options, const Environment& environme
   key.sees_all_metrics = options.all_metrics;
   key.max_pending_tasks = options.max_pending_tasks;
   ZKP_TRY(const auto store, open_store(options, environment));
-  ZKP_TRY(key.created_at, store->now());
+  ZKP_TRY(key.created_at, network::store::read_network_time(store->clock()));
   const std::string text = issue_api_key(key, environment.random);
   ZKP_CHECK(store->accounts().add_api_key(key, author()));
   Json answer = key_json(key);
@@ -65,7 +66,7 @@ base::Status list_keys(const KeysOptions& options, const Environment& environmen
 
 base::Status revoke_key(const KeysOptions& options, const Environment& environment) {
   ZKP_TRY(const auto store, open_store(options, environment));
-  ZKP_TRY(const base::Time now, store->now());
+  ZKP_TRY(const base::Time now, network::store::read_network_time(store->clock()));
   ZKP_CHECK(store->accounts().revoke_api_key(options.id, author(), now));
   fmt::print("API key {} is revoked. Gateways notice it within seconds.\n", options.id);
   return {};

@@ -8,6 +8,7 @@
 #include "cli/command/network_commands.h"
 #include "cli/output/page.h"
 #include "cli/views/views.h"
+#include "network/store/network_clock.h"
 
 namespace zkp::apps {
 namespace {
@@ -59,7 +60,7 @@ base::Status set_project(const ProjectsOptions& options, const Environment& envi
   }
   const Allowance allowance{options.weight.value_or(projects[project].weight),
                             options.max_slots.value_or(projects[project].max_slots)};
-  ZKP_TRY(const base::Time now, store->now());
+  ZKP_TRY(const base::Time now, network::store::read_network_time(store->clock()));
   ZKP_CHECK(store->accounts().set_allowance(project, allowance, author(), now));
   print_projects({{project, allowance}}, options.format);
   return {};

@@ -55,7 +55,7 @@ struct Describe {
     return fmt::format("fail-circuit {} {}", e.circuit.to_string(), text(e.failure));
   }
   std::string operator()(const RemoveFinished& e) const {
-    return fmt::format("remove-finished {} {}", base::to_unix_ms(e.before), e.limit);
+    return fmt::format("remove-finished {} {}", e.retention, e.limit);
   }
   std::string operator()(const Welcome& e) const { return "welcome " + e.worker.value; }
   std::string operator()(const SendAssign& e) const {

@@ -66,7 +66,7 @@ struct FailCircuit {  // Gives up making a key for the circuit. CircuitFailed an
   task::Failure failure;
 };
 struct RemoveFinished {  // Deletes old finished tasks. FinishedRemoved answers.
-  base::Time before{};
+  base::Duration retention{};
   std::size_t limit = 0;
 };
 

@@ -109,7 +109,7 @@ void Scheduler::run_timers() {
   if (now_ >= compare_at_ && !compared_) compare();
   if (now_ >= remove_at_) {
     remove_at_ = now_ + kRemoveInterval;
-    if (!removing_) emit(RemoveFinished{now_ - options_.retention, kMaxRemoved});
+    if (!removing_) emit(RemoveFinished{options_.retention, kMaxRemoved});
     removing_ = true;
   }
 }

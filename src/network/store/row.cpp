@@ -217,4 +217,8 @@ base::Result<Upload> read_upload(const Row& row) {
   return upload;
 }
 
+ClockMark read_clock_mark(const Row& row) { return {row.time(0), row.time(1), row.time(2)}; }
+
+ClockGap read_clock_gap(const Row& row) { return {row.time(0), row.time(1)}; }
+
 }  // namespace zkp::network::store

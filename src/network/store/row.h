@@ -96,5 +96,7 @@ std::pair<ProjectId, Allowance> read_allowance(const Row& row);
 AuditEntry read_audit_entry(const Row& row);
 std::pair<UsageKey, Usage> read_usage_row(const Row& row);
 UsageTotal read_usage_total(const Row& row);
+ClockMark read_clock_mark(const Row& row);
+ClockGap read_clock_gap(const Row& row);
 
 }  // namespace zkp::network::store

@@ -6,6 +6,7 @@
 
 #include "network/store/accounts.h"
 #include "network/store/circuits.h"
+#include "network/store/clock_store.h"
 #include "network/store/page.h"
 #include "network/store/tasks.h"
 #include "network/store/upload_store.h"
@@ -44,6 +45,7 @@ class Store {
   virtual CircuitStore& circuits() = 0;
   virtual AccountStore& accounts() = 0;
   virtual UploadStore& uploads() = 0;
+  virtual ClockStore& clock() = 0;
 
   // Checks that the database is reachable, takes writes and has the expected schema.
   virtual base::Status check() = 0;
@@ -52,8 +54,6 @@ class Store {
   virtual base::Result<std::optional<base::Time>> restored_at() {
     return std::optional<base::Time>();
   }
-  // Reads the database's clock. All coordinators schedule by it, as their own clocks can differ.
-  virtual base::Result<base::Time> now() = 0;
 
   // Calls `listener` after commits, on a thread of the driver. The listener must be fast and must
   // not call the store. The subscription ends when the returned object is destroyed; the destructor

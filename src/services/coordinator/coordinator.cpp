@@ -37,6 +37,12 @@ struct Overloaded : Lambdas... {
   using Lambdas::operator()...;
 };
 
+store::NetworkClock::Machine clocks_of(const EventLoop& loop, const base::Clock* system) {
+  store::NetworkClock::Machine machine{.monotonic = [&loop] { return loop.now(); }};
+  if (system != nullptr) machine.system = [system] { return system->now(); };
+  return machine;
+}
+
 // The event loop owns all state. Only cluster() reads it from other threads, under mutex_.
 class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationHandler {
  public:
@@ -44,7 +50,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
       : options_(options),
         deps_(deps),
         loop_(std::move(loop)),
-        clock_(deps.store, *loop_),
+        clock_(deps.store.clock(), clocks_of(*loop_, deps.system_clock)),
         work_(deps.store, deps.artifacts, deps.checker, clock_),
         watch_(options.watch, clock_, deps.consensus, *loop_),
         membership_(options.watch, deps.consensus, *loop_) {}
@@ -87,7 +93,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     state.proofs = deps_.checker.counts();
     state.store_retries = retries_;
     state.measured = work_.measured();
-    std::ranges::move(clock_.latency().collect(), std::back_inserter(state.measured));
+    std::ranges::move(watch_.latency().collect(), std::back_inserter(state.measured));
     return state;
   }
 
@@ -189,6 +195,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
         TermWork::start(term, {.work = work_,
                                .loop = *loop_,
                                .retries = retries_,
+                               .mark_time = [this, term] { return clock_.mark(term); },
                                .take_over = [this, term] { return take_over_in_store(term); },
                                .on_taken_over = std::bind_front(&Node::on_taken_over, this),
                                .on_answer = std::bind_front(&Node::feed, this),
@@ -210,6 +217,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
 
   base::Result<scheduler::TookOver> take_over_in_store(Term term) {
     base::Status status = clock_.read();
+    if (status.ok()) status = clock_.mark(term);
     base::Result<scheduler::TookOver> taken = status.ok() ? work_.take_over(term) : status.error();
     watch_.on_take_over(taken.ok() ? base::Status() : taken.error());
     return taken;
@@ -482,7 +490,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   const CoordinatorOptions options_;
   const CoordinatorPorts deps_;
   const std::unique_ptr<EventLoop> loop_;
-  StoreClock clock_;
+  store::NetworkClock clock_;
   LeaderWork work_;
   LeadershipWatch watch_;
   MembershipWatch membership_;

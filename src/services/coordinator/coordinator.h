@@ -40,6 +40,7 @@ struct CoordinatorPorts {
   network::consensus::Consensus& consensus;
   const prover::Checker& checker;
   base::Random& random;
+  const base::Clock* system_clock = nullptr;  // A simulation replaces this machine's clock.
 };
 
 // What this coordinator knows about the cluster. Only the leader knows the capacity, the counters

@@ -59,6 +59,17 @@ std::shared_ptr<v1::Instruction> write_assign(const scheduler::Claim& effect,
   return instruction;
 }
 
+// Files have the times of the database's clock, so none is removed for a day after it has jumped.
+Result<std::size_t> remove_old_files(store::Store& store, store::ArtifactStore& artifacts) {
+  ZKP_TRY(const auto used, store.circuits().files_of_circuits());
+  ZKP_TRY(const store::ClockReading clock, store.clock().read());
+  if (!clock.mark || clock.mark->time - clock.mark->steady_since < kUnusedFileRetention) {
+    return std::size_t{0};
+  }
+  const base::Time now = std::min(clock.mark->database_time, clock.database_time);
+  return artifacts.remove_unused(used, now - kUnusedFileRetention);
+}
+
 }  // namespace
 
 Result<scheduler::TookOver> LeaderWork::take_over(Term term) {
@@ -190,10 +201,7 @@ Result<scheduler::ProofVerified::Verdict> LeaderWork::verdict_on(const CheckedPr
 }
 
 void LeaderWork::remove_unused_files() {
-  const auto used = store_.circuits().files_of_circuits();
-  const Result<std::size_t> removed =
-      used.ok() ? artifacts_.remove_unused(*used, clock_.now() - kUnusedFileRetention)
-                : used.error();
+  const Result<std::size_t> removed = remove_old_files(store_, artifacts_);
   if (!removed.ok()) {
     base::log_warning("unused files could not be removed: {}", removed.error().message);
   } else if (*removed > 0) {
@@ -287,7 +295,16 @@ struct LeaderWork::EffectVisitor {
   }
 
   Result<Answers> operator()(const scheduler::RemoveFinished& e) const {
-    ZKP_TRY(const std::size_t count, store().tasks().remove_finished(term, e.before, e.limit));
+    // The mark is read first, so that every gap before it is known.
+    ZKP_TRY(const store::ClockReading clock, store().clock().read());
+    if (!clock.mark) return answer(scheduler::FinishedRemoved{0});
+    ZKP_TRY(const auto gaps, store().clock().gaps());
+    const base::Time before =
+        store::subtract_running_time(std::min(clock.mark->time, now()), e.retention, gaps);
+    ZKP_TRY(const std::size_t count, store().tasks().remove_finished(term, before, e.limit));
+    if (count > 0) {
+      base::log_info("Removed {} tasks that ended before {}", count, base::to_rfc3339(before));
+    }
     return answer(scheduler::FinishedRemoved{count});
   }
 

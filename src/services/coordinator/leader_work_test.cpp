@@ -9,28 +9,47 @@ namespace {
 
 // Tests LeaderWork directly, without an event loop.
 
-class ClockOfTomorrow final : public base::Clock {
- public:
-  [[nodiscard]] base::Time now() const override {
-    return base::SystemClock().now() + std::chrono::hours(25);
-  }
-};
-
-TEST_F(CoordinatorTest, FilesWithoutACircuitAreRemovedAfterADay) {
+TEST_F(CoordinatorTest, FilesWithoutACircuitAreRemovedAfterADayWithoutAJumpOfTheClock) {
+  using std::chrono::hours;
   publish_key();
   const auto used = store_->circuits().files_of_circuits().value();
   ASSERT_EQ(used.size(), 2U);
   const std::string unused = upload({1, 2, 3});
-
-  LeaderWork today(*store_, *artifacts_, checker_, clock_);
-  today.remove_unused_files();
-  EXPECT_TRUE(artifacts_->size_bytes(unused).ok());
-
-  const ClockOfTomorrow tomorrow;
-  LeaderWork later(*store_, *artifacts_, checker_, tomorrow);
-  later.remove_unused_files();
-  EXPECT_EQ(artifacts_->size_bytes(unused).error().code, base::ErrorCode::not_found);
+  connection_.heal();
+  LeaderWork work(connection_, *artifacts_, checker_, clock_);
+  const auto stays = [&](hours age, hours steady_for) {
+    const base::Time now = clock_.now() + age;
+    connection_.set_clock_ahead(age);
+    EXPECT_TRUE(store_->clock()
+                    .write(store_->last_term().value(), {now, now, now - steady_for},
+                           network::store::ClockStore::Condition::always)
+                    .ok());
+    work.remove_unused_files();
+    return artifacts_->size_bytes(unused).ok();
+  };
+  EXPECT_TRUE(stays(hours(23), hours(100)));
+  EXPECT_TRUE(stays(hours(25), hours(23)));
+  EXPECT_FALSE(stays(hours(25), hours(25)));
   for (const std::string& digest : used) EXPECT_TRUE(artifacts_->size_bytes(digest).ok());
+}
+
+TEST_F(CoordinatorTest, FinishedTasksDoNotAgeInAGapOfTheTime) {
+  using std::chrono::days;
+  publish_key();
+  const auto id = submit("7");
+  const base::Time now = clock_.now();
+  ASSERT_TRUE(store_->tasks().cancel(id, now - days(365)).ok());
+  const auto term = store_->last_term().value();
+  LeaderWork work(*store_, *artifacts_, checker_, clock_);
+  const auto stays = [&](base::Time marked, base::Duration retention) {
+    const auto always = network::store::ClockStore::Condition::always;
+    EXPECT_TRUE(store_->clock().write(term, {marked, marked, {}}, always).ok());
+    EXPECT_TRUE(work.carry_out(term, network::scheduler::RemoveFinished{retention, 10}).ok());
+    return store_->tasks().find(id).ok();
+  };
+  EXPECT_TRUE(stays(now - std::chrono::seconds(40), std::chrono::seconds(30)));
+  EXPECT_TRUE(stays(now - std::chrono::seconds(20), std::chrono::seconds(30)));
+  EXPECT_FALSE(stays(now, std::chrono::seconds(30)));
 }
 
 TEST_F(CoordinatorTest, MeasuresTheStagesOfATaskAndPassesItsTraceOn) {

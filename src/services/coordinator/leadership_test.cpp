@@ -181,7 +181,7 @@ TEST_F(LeadershipTest, TasksEndByTheStoresClock) {
   connection_.set_clock_ahead(-std::chrono::hours(1));
   publish_key();
   network::store::Submission submission;
-  submission.now = connection_.now().value();
+  submission.now = connection_.clock().read()->database_time;
   submission.id = network::task::TaskId::make(submission.now, random_);
   submission.statement.circuit = "test/1";
   submission.expected = expected_of("7");

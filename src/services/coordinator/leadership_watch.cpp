@@ -14,7 +14,7 @@ constexpr std::chrono::minutes kRefusalLifetime{1};
 
 }  // namespace
 
-LeadershipWatch::LeadershipWatch(const Options& options, StoreClock& clock,
+LeadershipWatch::LeadershipWatch(const Options& options, network::store::NetworkClock& clock,
                                  network::consensus::Consensus& consensus, EventLoop& loop)
     : options_(options),
       clock_(clock),
@@ -64,7 +64,9 @@ std::optional<LeadershipWatch::Problem> LeadershipWatch::find_problem() const {
 
 void LeadershipWatch::poll_store() {
   loop_.run_blocking(EventLoop::Lane::watch, [this] {
+    const Moment asked_at = loop_.now();
     const base::Status answer = clock_.read();
+    if (answer.ok()) latency_.observe(loop_.now() - asked_at);
     {
       const std::lock_guard lock(mutex_);
       if (answer.ok()) answered_at_ = loop_.now();

@@ -10,8 +10,9 @@
 #include "base/result.h"
 #include "network/consensus/consensus.h"
 #include "network/rpc/tls.h"
+#include "network/store/network_clock.h"
 #include "services/coordinator/event_loop.h"
-#include "services/coordinator/store_clock.h"
+#include "services/status/durations.h"
 #include "zkp/v1/administration.pb.h"
 
 namespace zkp::services::coordinator {
@@ -40,13 +41,15 @@ class LeadershipWatch {
   static AskCoordinators ask_by_grpc(const network::rpc::Certificates& certificates);
 
   // REQUIRES: the arguments outlive this object, and the loop is stopped before it is destroyed.
-  LeadershipWatch(const Options& options, StoreClock& clock,
+  LeadershipWatch(const Options& options, network::store::NetworkClock& clock,
                   network::consensus::Consensus& consensus, EventLoop& loop);
 
   // Reports the result of an attempt to take over in the store.
   void on_take_over(const base::Status& status);
   // Returns why this coordinator cannot act, or an empty string if it can. Does not block.
   [[nodiscard]] std::string problem() const;
+  // Returns a histogram of the times in which the store has answered the polls.
+  [[nodiscard]] const status::Durations& latency() const { return latency_; }
 
  private:
   using Moment = EventLoop::Moment;
@@ -60,9 +63,11 @@ class LeadershipWatch {
   void hand_over(const std::string& problem);
 
   const Options options_;
-  StoreClock& clock_;
+  network::store::NetworkClock& clock_;
   network::consensus::Consensus& consensus_;
   EventLoop& loop_;
+  status::Durations latency_{"zkp_store_latency_seconds",
+                             "Time until the database answers a small query"};
   mutable std::mutex mutex_;
   Moment answered_at_;              // The store last answered at this moment.
   std::string error_;               // The last poll failed with this error, unless it is empty.

@@ -21,6 +21,7 @@ constexpr std::size_t kMaxInBatch = 256;
 constexpr std::uint64_t kMaxBatchedBytes = 64 << 10;
 // Progress is delayed to form larger batches: it is not urgent, and every heartbeat reports some.
 constexpr base::Duration kProgressDelay{100};
+constexpr base::Duration kMarkTimeEvery{500};
 constexpr base::Duration kRemoveFilesEvery = std::chrono::hours(1);
 
 std::uint64_t bytes_of(const statement::Proof& proof) {
@@ -193,8 +194,17 @@ class BatchedWork final : public TermWork {
         return;
       }
       deps_.on_taken_over(*std::move(taken));
+      mark_time();
       remove_files();
     });
+  }
+
+  // An error needs no handling: the next call repeats the mark, and other calls notice a new leader.
+  void mark_time() {
+    deps_.loop.after(kMarkTimeEvery, in_term([this] {
+                       run<base::Status>(EventLoop::Lane::work, deps_.mark_time,
+                                         [this](const base::Status&) { mark_time(); });
+                     }));
   }
 
   void remove_files() {

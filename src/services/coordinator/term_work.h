@@ -25,14 +25,16 @@ class TermWork {
   struct Dependencies {
     LeaderWork& work;
     EventLoop& loop;
-    std::atomic<std::uint64_t>& retries;  // The number of calls that were retried.
+    std::atomic<std::uint64_t>& retries;      // The number of calls that were retried.
+    std::function<base::Status()> mark_time;  // It calls NetworkClock::mark(), in a lane.
     // Records the term in the store, and returns the scheduler's first event. It runs in a lane.
     std::function<base::Result<network::scheduler::TookOver>()> take_over;
     std::function<void(network::scheduler::TookOver)> on_taken_over;
     std::function<void(network::scheduler::Event)> on_answer;
     std::function<void()> on_fenced;  // The store has refused a call because of a newer term.
   };
-  // Takes over in the store. From then on, it also removes unused files every hour.
+  // Takes over in the store. From then on, it also marks the network's time, and removes
+  // unused files every hour.
   [[nodiscard]] static std::unique_ptr<TermWork> start(network::task::Term term, Dependencies deps);
   virtual ~TermWork() = default;
 

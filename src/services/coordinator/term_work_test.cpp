@@ -89,6 +89,7 @@ TEST_F(CoordinatorTest, ARemovalOfFilesThatHangsDelaysNeitherTasksNorTheirRemova
   publish_key();
   const TaskId old = submit();
   ASSERT_TRUE(store_->tasks().cancel(old, clock_.now() - std::chrono::days(31)).ok());
+  ASSERT_TRUE(store_->tasks().cancel(submit(), clock_.now()).ok());  // The network has run since.
   const auto coordinator = lead();
   ASSERT_EQ(hangs.get_future().wait_for(base::kTestTimeout), std::future_status::ready);
 

@@ -88,13 +88,16 @@ TEST_F(ClusterTest, PoolsNeedAWorkerOnlyWhileThereAreTasks) {
                                HasSubstr("zkp_pool_tasks{pool=\"large\"} 0")));
 }
 
-// The test's clock differs from the store's.
-TEST_F(ClusterTest, ComparesItsClockWithTheDatabase) {
-  EXPECT_THAT(problems(), Contains(HasSubstr("clock_differs: The clock of the database")));
+// The test's clock, which gives the network's time, is years behind this machine's.
+TEST_F(ClusterTest, ComparesItsClockWithTheNetworkAndTheDatabase) {
+  EXPECT_THAT(problems(), Contains(HasSubstr("clock_differs: The network's time is")));
+  clock_.advance(base::SystemClock().now() - clock_.now());
+  EXPECT_THAT(problems(), Not(Contains(HasSubstr("clock_differs"))));
+  clock_.advance(std::chrono::hours(1));
   gateway_.reset();
   store_ = network::store::make_memory_store({.clock = &clock_});
   start();
-  EXPECT_THAT(problems(), Not(Contains(HasSubstr("clock_differs"))));
+  EXPECT_THAT(problems(), Contains(HasSubstr("clock_differs: The clock of the database")));
 }
 
 }  // namespace

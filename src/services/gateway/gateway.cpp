@@ -92,16 +92,16 @@ class HttpGateway final : public Gateway {
         probe_pool_(2),
         access_(options.access, {deps.store.accounts(), deps.fingerprints, deps.clock}),
         tokens_(access_.tokens(), deps.clock, deps.random, options.cors_origins),
-        keys_(deps.store, deps.random),
+        keys_(deps.store, deps.clock, deps.random),
         watch_(deps.store),
         wait_reasons_(deps.store, deps.cluster, deps.clock),
         submissions_({options.max_pending, options.max_project_bytes},
                      {deps.store, deps.checker, deps.seal, deps.clock, deps.random}),
         directory_(deps.store.circuits(), deps.checker),
-        uploads_(
-            {options.upload_part_bytes, options.max_witness_bytes, options.max_circuit_bytes,
-             options.max_project_bytes},
-            {deps.store, deps.artifacts, deps.checker, deps.seal, deps.fingerprints, deps.random}),
+        uploads_({options.upload_part_bytes, options.max_witness_bytes, options.max_circuit_bytes,
+                  options.max_project_bytes},
+                 {deps.store, deps.artifacts, deps.checker, deps.seal, deps.fingerprints,
+                  deps.clock, deps.random}),
         upload_requests_(
             {uploads_, std::bind_front(&HttpGateway::circuit_of_upload, this), lanes_}),
         witnesses_({options.max_witness_bytes, max_small_witness_bytes(options, deps)},
@@ -117,7 +117,7 @@ class HttpGateway final : public Gateway {
                  options.max_batch_time),
         circuits_(directory_, deps.store, deps.checker, options.compatibility),
         file_sizes_(deps.artifacts),
-        deletions_({deps.store, deps.artifacts, directory_, file_sizes_, pins_}),
+        deletions_({deps.store, deps.artifacts, directory_, file_sizes_, pins_, deps.clock}),
         usage_({deps.store.accounts(), file_sizes_, deps.clock}, options.max_project_bytes),
         cluster_({options.max_pending, options.version,
                   options.certificate ? options.certificate->certificate : "",
@@ -156,7 +156,7 @@ class HttpGateway final : public Gateway {
       request_metrics_.count(exchange);
     };
     ZKP_TRY(server_, http::Server::start(std::move(options), std::move(router), deps_.random));
-    sweeper_.emplace(deps_.store, deps_.artifacts, options_.sweep);
+    sweeper_.emplace(deps_.store, deps_.artifacts, deps_.clock, options_.sweep);
     return {};
   }
 
@@ -241,14 +241,14 @@ class HttpGateway final : public Gateway {
     add_blocking(router, Lane::quick, "PUT", "/api/v1/circuits/{type}/current",
                  [this](const Request& request) {
                    return change_current_version(request, directory_, deps_.store,
-                                                 options_.compatibility);
+                                                 deps_.clock.now(), options_.compatibility);
                  });
     add_blocking(router, Lane::heavy, "DELETE", "/api/v1/circuits/{type}",
                  [this](const Request& request) { return deletions_.remove(request); });
     for (const char* method : {"PUT", "DELETE"}) {
       add_blocking(router, Lane::heavy, method, "/api/v1/circuits/{type}/revocation",
                    [this](const Request& request) {
-                     return change_revocation(request, directory_, deps_.store);
+                     return change_revocation(request, directory_, deps_.store, deps_.clock.now());
                    });
     }
     add_blocking(router, Lane::heavy, "GET", "/api/v1/usage",

@@ -88,7 +88,7 @@ class Gateway {
     const Fingerprints& fingerprints;
     const ClusterView& cluster;
     const prover::Checker& checker;
-    const base::Clock& clock;
+    const base::Clock& clock;  // The network's time (network/store/network_clock.h).
     base::Random& random;
   };
 

@@ -109,7 +109,7 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
   }
   if (slots >= SimulatedWorker::kSlots) return false;
   bool could = false;
-  const auto heads = store_->tasks().queue_heads(1, store_time_.now()).value();
+  const auto heads = store_->tasks().queue_heads(1, true_time_.now()).value();
   for (const task::QueuedTask& head : heads) {
     const std::uint64_t limit = head.allowance.max_slots, max = worker.traits().memory_bytes;
     if (!head.has_key || head.memory_bytes > max) continue;
@@ -126,6 +126,14 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
 
 void Simulation::check_end(const task::Task& task) {
   const auto attempts = store_->tasks().attempts_of(task.id).value();
+  std::vector<base::Time> times{task.finished_at.value_or(began_at_)};
+  for (const auto& attempt : attempts) {
+    times.insert(times.end(), {attempt.assigned_at, attempt.started_at.value_or(began_at_),
+                               attempt.ended_at.value_or(began_at_)});
+  }
+  if (std::ranges::min(times) < began_at_ - 1s || std::ranges::max(times) > true_time_.now() + 1s) {
+    report_violation(task.id.to_string() + " has the time of a wrong clock");  // (8)
+  }
   const auto proofs = std::ranges::count(attempts, "completed", &task::AttemptRecord::outcome);
   // A proof can come from an attempt that the backup does not have.
   const bool has_its_proof = proofs == 1 || (proofs == 0 && was_restored_ && task.proof);

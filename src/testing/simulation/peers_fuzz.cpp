@@ -130,7 +130,7 @@ class Network {
 
   Schedule schedule_{1};
   const Faults faults_{};
-  StoreTime time_{schedule_};
+  MachineClock time_{schedule_};
   base::SeededRandom random_{1};
   const SquareChecker checker_;
   const std::unique_ptr<store::Store> store_ = store::make_memory_store(
@@ -144,7 +144,8 @@ class Network {
                                        .artifacts = *artifacts_,
                                        .consensus = *consensus_,
                                        .checker = checker_,
-                                       .random = random_},
+                                       .random = random_,
+                                       .system_clock = &time_},
                                       std::make_unique<SimulatedLoop>(schedule_, faults_))
           .value();
   std::array<std::shared_ptr<Connected>, 3> workers_;

@@ -7,15 +7,15 @@
 #include "testing/simulation/schedule.h"
 #include "testing/store/faulty_store.h"
 
-// The store's clock, and the faulty connections of simulated coordinators to the store.
+// The machines' clocks, and the faulty connections of simulated coordinators to the store.
 namespace zkp::services::simulation {
 
 namespace store = network::store;
 
-// The clock of the store's machine, which can differ from the simulation's.
-class StoreTime final : public base::Clock {
+// The clock of a machine, which can differ from the simulation's.
+class MachineClock final : public base::Clock {
  public:
-  explicit StoreTime(const Schedule& schedule) : schedule_(schedule) {}
+  explicit MachineClock(const Schedule& schedule) : schedule_(schedule) {}
   [[nodiscard]] base::Time now() const override {
     return base::Time(
         std::chrono::floor<base::Duration>(schedule_.now().time_since_epoch() + ahead));

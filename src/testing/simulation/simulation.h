@@ -28,6 +28,7 @@ namespace zkp::services::simulation {
 //  5. Without faults, each task is proved once, even if leadership is transferred meanwhile.
 //  6. A task gets the next free slot even if another project has a backlog.
 //  7. A task is assigned only to a worker that knows its proof system.
+//  8. While one clock at a time is wrong, all times of attempts and of ends are right.
 // Properties 2, 3, 4 and 7 are checked while a leader is able to act and no faults happen.
 class Simulation {
  public:
@@ -44,6 +45,7 @@ class Simulation {
  private:
   struct Machine {  // A machine runs one coordinator.
     std::string id;
+    std::unique_ptr<MachineClock> clock;
     std::unique_ptr<Connection> store;
     std::unique_ptr<network::consensus::Consensus> consensus;
     std::shared_ptr<Port> port;
@@ -68,6 +70,7 @@ class Simulation {
   void disturb_coordinator(Machine& machine);
   void disturb_worker(SimulatedWorker& worker);
   void disturb_store();
+  void disturb_clock();
   void end_faults();
 
   void run_without_faults();
@@ -90,7 +93,9 @@ class Simulation {
   double large_inputs_ = 0.03;  // The fraction of the tasks that have large inputs.
   std::string violation_;
 
-  StoreTime store_time_{schedule_};
+  const MachineClock true_time_{schedule_};
+  const base::Time began_at_ = true_time_.now();
+  MachineClock store_time_{schedule_};
   base::SeededRandom random_;
   const InputKeys keys_ = test_input_keys();
   const SquareChecker checker_;

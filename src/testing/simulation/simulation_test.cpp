@@ -62,6 +62,7 @@ Simulation::Simulation(std::uint64_t seed)
   for (const std::string& id : kIds) {
     Machine& machine = machines_.emplace_back();
     machine.id = id;
+    machine.clock = std::make_unique<MachineClock>(schedule_);
     machine.store = std::make_unique<Connection>(*store_, schedule_, faults_);
     start(machine);
   }
@@ -76,7 +77,7 @@ Simulation::Simulation(std::uint64_t seed)
   for (const char* project : kProjects) {
     const task::Allowance allowance{.weight = 1 + schedule_.draw(4),
                                     .max_slots = schedule_.chance(0.7) ? 0 : 1 + schedule_.draw(3)};
-    (void)store_->accounts().set_allowance({project}, allowance, {}, store_time_.now());
+    (void)store_->accounts().set_allowance({project}, allowance, {}, true_time_.now());
   }
 }
 
@@ -107,7 +108,8 @@ void Simulation::start(Machine& machine) {
                                        .artifacts = *artifacts_,
                                        .consensus = *machine.consensus,
                                        .checker = checker_,
-                                       .random = random_},
+                                       .random = random_,
+                                       .system_clock = machine.clock.get()},
                                       std::make_unique<SimulatedLoop>(schedule_, faults_))
           .value();
   machine.port = std::make_shared<Port>(Port{&machine.coordinator->sessions()});
@@ -155,7 +157,7 @@ task::TaskId Simulation::submit(const statement::CircuitName& name) {
         current.ok() ? *current : store_->circuits().find_circuit(register_circuit(name)).value();
   }
   store::Submission submission{
-      .project = name.project, .statement = {circuit.id}, .now = store_time_.now()};
+      .project = name.project, .statement = {circuit.id}, .now = true_time_.now()};
   submission.id = task::TaskId::make(submission.now, random_);
   std::string inputs = fmt::format(R"({{"root": {}}})", schedule_.draw(100));
   submission.expected = {prove_square(inputs)->public_signals_json};
@@ -183,7 +185,7 @@ void Simulation::cancel_one() {
       store_->tasks().list({.project = {kProjects[schedule_.draw(kProjects.size())]}}).value();
   if (tasks.empty()) return;
   const task::TaskId id = tasks[schedule_.draw(tasks.size())].id;
-  if (store_->tasks().cancel(id, store_time_.now()).ok()) {
+  if (store_->tasks().cancel(id, true_time_.now()).ok()) {
     promises_.cancelled.insert(id);
     schedule_.note("cancel {}", id.to_string());
   }
@@ -234,6 +236,19 @@ void Simulation::disturb_worker(SimulatedWorker& worker) {
   }
 }
 
+// Corrects all clocks, and makes one of them jump. Before the first mark, nobody could tell which.
+void Simulation::disturb_clock() {
+  if (!store_->clock().read()->mark) return;
+  std::vector<MachineClock*> clocks(machines_.size(), &store_time_);
+  for (const Machine& machine : machines_) clocks.push_back(machine.clock.get());
+  for (MachineClock* clock : clocks) clock->ahead = 0us;
+  constexpr std::array<std::chrono::minutes, 4> kJumps{5min, 1h, 31 * 24h, 365 * 24h};
+  MachineClock& wrong = *clocks[schedule_.draw(clocks.size())];
+  wrong.ahead = kJumps[schedule_.draw(kJumps.size())] * (schedule_.chance(0.5) ? 1 : -1);
+  schedule_.note("the clock of {} is {} s ahead",
+                 &wrong == &store_time_ ? "the store" : "a coordinator", wrong.ahead / 1s);
+}
+
 void Simulation::disturb_store() {
   const std::size_t kind = schedule_.draw(4);
   if (kind == 0) {
@@ -243,8 +258,7 @@ void Simulation::disturb_store() {
       schedule_.after(schedule_.draw(1s, 5s), [&machine] { machine.store->connected = true; });
     }
   } else if (kind == 1) {
-    store_time_.ahead = schedule_.draw(-1min, 1min);
-    schedule_.note("the store's clock is {} s ahead", store_time_.ahead / 1s);
+    disturb_clock();
   } else if (kind == 2 || backup_ == nullptr) {
     schedule_.note("backup");
     backup_ = store::make_memory_store({.notifications = store::Notifier::Delivery::at_once});

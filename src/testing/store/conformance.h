@@ -12,6 +12,7 @@
 #include "testing/store/conformance_activity.h"      // IWYU pragma: export
 #include "testing/store/conformance_artifacts.h"     // IWYU pragma: export
 #include "testing/store/conformance_circuits.h"      // IWYU pragma: export
+#include "testing/store/conformance_clock.h"         // IWYU pragma: export
 #include "testing/store/conformance_histories.h"     // IWYU pragma: export
 #include "testing/store/conformance_key_standing.h"  // IWYU pragma: export
 #include "testing/store/conformance_queue.h"         // IWYU pragma: export

@@ -408,7 +408,7 @@ TEST_P(StoreConformance, CheckSucceeds) { EXPECT_TRUE(store_->check().ok()); }
 
 TEST_P(StoreConformance, NowReturnsTheTime) {
   const base::Time before = base::SystemClock().now();
-  const base::Time now = ok(store_->now());
+  const base::Time now = ok(store_->clock().read()).database_time;
   EXPECT_GE(now, before - 1ms) << "the server uses the same clock, and rounds to milliseconds";
   EXPECT_LE(now, base::SystemClock().now() + 1ms);
 }

@@ -255,13 +255,34 @@ class FaultyStore::Accounts final : public AccountStore {
   AccountStore& inner_;
 };
 
+class FaultyStore::Clock final : public ClockStore {
+ public:
+  explicit Clock(FaultyStore& owner) : owner_(owner), inner_(owner.store_.clock()) {}
+
+  base::Result<ClockReading> read() override {
+    ZKP_TRY(ClockReading reading, owner_.with_fault("now", [&] { return inner_.read(); }));
+    const std::lock_guard lock(owner_.mutex_);
+    reading.database_time += owner_.ahead_;
+    return reading;
+  }
+  base::Result<std::vector<ClockGap>> gaps() override { return FORWARD(gaps()); }
+  base::Result<bool> write(Term term, const ClockMark& mark, Condition condition) override {
+    return owner_.with_fault("mark_clock", [&] { return inner_.write(term, mark, condition); });
+  }
+
+ private:
+  FaultyStore& owner_;
+  ClockStore& inner_;
+};
+
 #undef FORWARD
 
 FaultyStore::FaultyStore(Store& store)
     : store_(store),
       tasks_(std::make_unique<Tasks>(*this)),
       circuits_(std::make_unique<Circuits>(*this)),
-      accounts_(std::make_unique<Accounts>(*this)) {}
+      accounts_(std::make_unique<Accounts>(*this)),
+      clock_(std::make_unique<Clock>(*this)) {}
 
 void FaultyStore::set(Rule rule) {
   const std::lock_guard lock(mutex_);
@@ -275,12 +296,6 @@ void FaultyStore::set_clock_ahead(base::Duration ahead) {
 
 base::Status FaultyStore::check() {
   return with_fault("check", [&] { return store_.check(); });
-}
-
-base::Result<base::Time> FaultyStore::now() {
-  ZKP_TRY(const base::Time now, with_fault("now", [&] { return store_.now(); }));
-  const std::lock_guard lock(mutex_);
-  return now + ahead_;
 }
 
 std::unique_ptr<Store::Subscription> FaultyStore::subscribe(Listener listener) {

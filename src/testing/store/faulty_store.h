@@ -33,15 +33,15 @@ class FaultyStore : public Store {
     set([](std::string_view) { return Fault::not_sent; });
   }
   void heal() { set(nullptr); }
-  // Sets the time that now() adds to the clock of the real store.
+  // Sets the time that is added to the clock of the real store.
   void set_clock_ahead(base::Duration ahead);
 
   TaskStore& tasks() override { return *tasks_; }
   CircuitStore& circuits() override { return *circuits_; }
   AccountStore& accounts() override { return *accounts_; }
   UploadStore& uploads() override { return store_.uploads(); }
+  ClockStore& clock() override { return *clock_; }
   base::Status check() override;
-  base::Result<base::Time> now() override;
   std::unique_ptr<Subscription> subscribe(Listener listener) override;
   base::Status take_leadership(Term term) override;
   base::Result<Term> last_term() override;
@@ -56,6 +56,7 @@ class FaultyStore : public Store {
   class Tasks;
   class Circuits;
   class Accounts;
+  class Clock;
 
   template <class Call>
   std::invoke_result_t<Call> with_fault(std::string_view name, Call call);
@@ -64,6 +65,7 @@ class FaultyStore : public Store {
   const std::unique_ptr<TaskStore> tasks_;
   const std::unique_ptr<CircuitStore> circuits_;
   const std::unique_ptr<AccountStore> accounts_;
+  const std::unique_ptr<ClockStore> clock_;
   std::mutex mutex_;
   Rule rule_;
   base::Duration ahead_{0};

@@ -3,6 +3,7 @@
 #include "network/store/postgres/migrations.h"
 #include "network/store/postgres/postgres_accounts.h"
 #include "network/store/postgres/postgres_circuits.h"
+#include "network/store/postgres/postgres_clock.h"
 #include "network/store/postgres/postgres_tasks.h"
 #include "network/store/postgres/postgres_uploads.h"
 
@@ -17,7 +18,6 @@ constexpr Query kTakeLeadership{"start_term", "SELECT start_term($1)"};
 constexpr Query kEvictLeaders{"evict_leaders", "SELECT evict_leaders()"};
 constexpr Query kLastTerm{"last_term", "SELECT term FROM leadership"};
 constexpr Query kNoteRestore{"note_restore", "SELECT note_restore()"};
-constexpr Query kServerTime{"server_time", "SELECT clock_timestamp()"};
 
 class PostgresStore final : public Store {
  public:
@@ -27,15 +27,12 @@ class PostgresStore final : public Store {
   CircuitStore& circuits() override { return *circuits_; }
   AccountStore& accounts() override { return *accounts_; }
   UploadStore& uploads() override { return *uploads_; }
+  ClockStore& clock() override { return *clock_; }
 
   base::Status check() override { return database_.pool.write(check_version); }
   base::Result<std::optional<base::Time>> restored_at() override {
     ZKP_TRY(const Rows rows, database_.pool.write(kNoteRestore));
     return rows[0].optional_time(0);
-  }
-  base::Result<base::Time> now() override {
-    ZKP_TRY(const Rows rows, database_.pool.read(kServerTime));
-    return rows.time(0, 0);
   }
   std::unique_ptr<Subscription> subscribe(Listener listener) override {
     auto subscription = database_.notifier.subscribe(std::move(listener));
@@ -67,6 +64,7 @@ class PostgresStore final : public Store {
   const std::unique_ptr<CircuitStore> circuits_ = make_circuits(database_);
   const std::unique_ptr<AccountStore> accounts_ = make_accounts(database_);
   const std::unique_ptr<UploadStore> uploads_ = make_uploads(database_);
+  const std::unique_ptr<ClockStore> clock_ = make_clock(database_);
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "network/store/sqlite/migrations.h"
 #include "network/store/sqlite/sqlite_accounts.h"
 #include "network/store/sqlite/sqlite_circuits.h"
+#include "network/store/sqlite/sqlite_clock.h"
 #include "network/store/sqlite/sqlite_tasks.h"
 #include "network/store/sqlite/sqlite_uploads.h"
 
@@ -19,9 +20,9 @@ class SqliteStore final : public Store {
   CircuitStore& circuits() override { return *circuits_; }
   AccountStore& accounts() override { return *accounts_; }
   UploadStore& uploads() override { return *uploads_; }
+  ClockStore& clock() override { return *clock_; }
 
   base::Status check() override { return database_->read(check_version); }
-  base::Result<base::Time> now() override { return database_->now(); }
   std::unique_ptr<Subscription> subscribe(Listener listener) override {
     return database_->notifier().subscribe(std::move(listener));
   }
@@ -41,6 +42,7 @@ class SqliteStore final : public Store {
   const std::unique_ptr<CircuitStore> circuits_ = make_circuits(*database_);
   const std::unique_ptr<AccountStore> accounts_ = make_accounts(*database_);
   const std::unique_ptr<UploadStore> uploads_ = make_uploads(*database_);
+  const std::unique_ptr<ClockStore> clock_ = make_clock(*database_);
 };
 
 }  // namespace

@@ -106,7 +106,7 @@ ApiKeyHandler::Reply ApiKeyHandler::create(const Request& request) const {
                     "can create more, with `zkp keys create`",
                     keys.size())};
   }
-  ZKP_TRY(key.created_at, store_.now());
+  key.created_at = clock_.now();
   const std::string text = issue_api_key(key, random_);
   ZKP_CHECK(store_.accounts().add_api_key(key, caller.author()));
   ordered_json body = api_key_json(key);
@@ -127,7 +127,7 @@ ApiKeyHandler::Reply ApiKeyHandler::revoke(const Request& request) const {
                  "a key cannot revoke itself, so that the project keeps an administrator. Create "
                  "another admin key, and revoke this one with it"};
   }
-  ZKP_TRY(const base::Time now, store_.now());
+  const base::Time now = clock_.now();
   ZKP_CHECK(store_.accounts().revoke_api_key(id, caller.author(), now));
   if (!key->revoked_at) key->revoked_at = now;
   return json_reply(200, api_key_json(*key));

@@ -18,8 +18,8 @@ nlohmann::ordered_json api_key_json(const network::store::ApiKey& key);
 class ApiKeyHandler {
  public:
   // REQUIRES: the references outlive the handler.
-  ApiKeyHandler(network::store::Store& store, base::Random& random)
-      : store_(store), random_(random) {}
+  ApiKeyHandler(network::store::Store& store, const base::Clock& clock, base::Random& random)
+      : store_(store), clock_(clock), random_(random) {}
 
   using Request = network::http::Request;
   using Reply = base::Result<network::http::Response>;
@@ -35,6 +35,7 @@ class ApiKeyHandler {
       const Caller& caller) const;
 
   network::store::Store& store_;
+  const base::Clock& clock_;
   base::Random& random_;
 };
 

@@ -72,7 +72,7 @@ std::string notice(const Circuit& previous, const Circuit& current) {
 
 base::Result<http::Response> change_current_version(const http::Request& request,
                                                     const CircuitDirectory& directory,
-                                                    network::store::Store& store,
+                                                    network::store::Store& store, base::Time now,
                                                     Compatibility compatibility) {
   if (!has_json_body(request)) return unsupported_media_type(request);
   ZKP_TRY(const Change change, read_change(request.body));
@@ -91,7 +91,6 @@ base::Result<http::Response> change_current_version(const http::Request& request
                     "key; set `force` to change the version anyway",
                     next.id.id_in_project(), previous.id.id_in_project())};
   }
-  ZKP_TRY(const base::Time now, store.now());
   ZKP_TRY(const auto outcome,
           store.circuits().set_current(
               from.name,

@@ -11,6 +11,7 @@ namespace zkp::services::gateway {
 base::Result<network::http::Response> change_current_version(const network::http::Request& request,
                                                              const CircuitDirectory& directory,
                                                              network::store::Store& store,
+                                                             base::Time now,
                                                              Compatibility compatibility);
 
 }  // namespace zkp::services::gateway

@@ -48,7 +48,7 @@ base::Result<DeletionHandler::Circuits> DeletionHandler::find(
 
 base::Result<network::http::Response> DeletionHandler::remove(const Caller& caller,
                                                               const Circuits& versions) const {
-  ZKP_TRY(const base::Time now, deps_.store.now());
+  const base::Time now = deps_.clock.now();
   network::store::Deletion deletion{versions.front().id.name(), {}, caller.author(), now};
   nlohmann::ordered_json reply;
   std::multiset<std::string> uses;  // A digest occurs once per version that uses the file.

@@ -22,6 +22,7 @@ class DeletionHandler {
     const CircuitDirectory& directory;
     FileSizes& sizes;
     const FilePins& pins;
+    const base::Clock& clock;
   };
   explicit DeletionHandler(const Dependencies& deps) : deps_(deps) {}
 

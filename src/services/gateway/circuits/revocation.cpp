@@ -32,11 +32,11 @@ base::Result<network::store::Circuit> version_to_revoke(const network::http::Req
 
 base::Result<network::http::Response> change_revocation(const network::http::Request& request,
                                                         const CircuitDirectory& directory,
-                                                        network::store::Store& store) {
+                                                        network::store::Store& store,
+                                                        base::Time now) {
   ZKP_TRY(const auto named, version_to_revoke(request, directory));
   const network::store::ProjectKey key{project_of(request), named.key_digest,
                                        named.verification_key_json};
-  ZKP_TRY(const base::Time now, store.now());
   const network::store::Revocation revocation{
       key, request.method == "PUT", caller_of(request).author(), now, named.id.id_in_project()};
   ZKP_TRY(const auto versions, store.circuits().set_revoked(revocation));

@@ -9,6 +9,7 @@ namespace zkp::services::gateway {
 // undo that. If a request fails halfway, repeating it completes the work. The call blocks.
 base::Result<network::http::Response> change_revocation(const network::http::Request& request,
                                                         const CircuitDirectory& directory,
-                                                        network::store::Store& store);
+                                                        network::store::Store& store,
+                                                        base::Time now);
 
 }  // namespace zkp::services::gateway

@@ -8,11 +8,11 @@ namespace zkp::services::gateway {
 base::Status remove_if_unused(network::store::Store& store,
                               network::store::ArtifactStore& artifacts, const FilePins& pins,
                               const statement::ProjectId& project, std::set<std::string> digests) {
-  ZKP_TRY(const base::Time now, store.now());
+  ZKP_TRY(const auto clock, store.clock().read());  // The database's clock marks files as used.
   std::erase_if(digests, [&](const std::string& digest) { return pins.has(digest); });
   ZKP_TRY(const auto inventory, store.circuits().inventory(project, digests));
   for (const auto& [digest, file] : inventory.files) {
-    if (!file.is_used) ZKP_CHECK(artifacts.remove(digest, now));
+    if (!file.is_used) ZKP_CHECK(artifacts.remove(digest, clock.database_time));
   }
   return {};
 }

@@ -112,19 +112,21 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
                      .store_problem = deps_.submissions.store_problem(),
                      .version = options_.version,
                      .https_certificate = read_certificate(options_.https_certificate)};
-  const auto now = [&] { return deps_.clock.now(); };
+  const auto now = [] { return base::SystemClock().now(); };
   base::Time before = now();
   state.cluster = deps_.cluster.cluster();
   for (const auto& node : state.cluster.coordinators) {
     if (node.time) state.clocks.push_back({node.id, clock_offset(*node.time, before, now())});
   }
   before = now();
-  ZKP_TRY(const base::Time database, deps_.store.now());
+  ZKP_TRY(const auto reading, deps_.store.clock().read());
   state.now = now();
-  state.clocks.push_back({"the database", clock_offset(database, before, state.now)});
+  state.clocks.push_back({"the database", clock_offset(reading.database_time, before, state.now)});
+  const base::Time network_time = deps_.clock.now();
+  state.network_ahead = network_time - state.now;
 
   ZKP_TRY(state.tasks, deps_.store.tasks().counts());
-  ZKP_TRY(const auto heads, deps_.store.tasks().queue_heads(1, database));
+  ZKP_TRY(const auto heads, deps_.store.tasks().queue_heads(1, network_time));
   for (const auto& head : heads) {
     std::uint64_t& wanted = state.wanted_memory_bytes[head.proof_system];
     wanted = std::max(

@@ -316,9 +316,26 @@ void check_clocks(const NetworkState& state, Problems& problems) {
                      std::chrono::duration<double>(std::chrono::abs(clock.ahead)).count(),
                      clock.ahead > base::Duration(0) ? "ahead of" : "behind"),
          "Compare both with the right time, and start the time service where it does not run: "
-         "`timedatectl set-ntp true`. Wrong clocks delay tasks, and make valid certificates "
-         "fail."});
+         "`timedatectl set-ntp true`. Wrong clocks make valid certificates fail."});
   }
+}
+
+// Reports that the network has not followed a jump on which all clocks agree.
+void check_network_time(const NetworkState& state, Problems& problems) {
+  const auto differs = [](base::Duration ahead) {
+    return std::chrono::abs(ahead) > kMaxClockDifference;
+  };
+  if (!differs(state.network_ahead) ||
+      std::ranges::any_of(state.clocks, differs, &NetworkState::OtherClock::ahead)) {
+    return;
+  }
+  problems.push_back(
+      {"clock_differs", Severity::warning,
+       fmt::format("The network's time is {:.0f} s {} all clocks.",
+                   std::chrono::duration<double>(std::chrono::abs(state.network_ahead)).count(),
+                   state.network_ahead > base::Duration(0) ? "ahead of" : "behind"),
+       "The clocks have jumped. If they are wrong, correct them. Otherwise the network follows "
+       "them after five minutes, at a moment when no task runs or has a deadline."});
 }
 
 void check_certificate(const ClusterState::Certificate& certificate, base::Time now,
@@ -430,6 +447,7 @@ Problems find_problems(const NetworkState& state) {
   check_votes(state.cluster, problems);
   check_versions(state, problems);
   check_clocks(state, problems);
+  check_network_time(state, problems);
   Problems sorted;
   for (const Severity severity : {Severity::error, Severity::warning}) {
     std::ranges::copy_if(problems, std::back_inserter(sorted),

@@ -44,6 +44,7 @@ struct NetworkState {
     base::Duration ahead;
   };
   std::vector<OtherClock> clocks;
+  base::Duration network_ahead{0};  // The offset of the network's time from this gateway's clock.
   // This gateway's version, and the certificate that it shows to its clients.
   std::string version;
   std::optional<ClusterState::Certificate> https_certificate;

@@ -1,5 +1,6 @@
 #include "services/gateway/uploads/sweeper.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/log/log.h"
@@ -15,9 +16,10 @@ constexpr unsigned kRoundsBetweenSearches = 12;
 }  // namespace
 
 Sweeper::Sweeper(network::store::Store& store, network::store::ArtifactStore& artifacts,
-                 std::chrono::milliseconds period)
+                 const base::Clock& clock, std::chrono::milliseconds period)
     : store_(store),
       artifacts_(artifacts),
+      clock_(clock),
       thread_([this, period](const std::stop_token& stop) { run(stop, period); }) {}
 
 void Sweeper::run(const std::stop_token& stop, std::chrono::milliseconds period) {
@@ -31,8 +33,11 @@ void Sweeper::run(const std::stop_token& stop, std::chrono::milliseconds period)
   }
 }
 
+// Nothing expires after the leader's latest mark, because the time since then may be a gap.
 base::Status Sweeper::remove_ended() {
-  ZKP_TRY(const base::Time now, store_.now());
+  ZKP_TRY(const auto reading, store_.clock().read());
+  const base::Time now =
+      std::min(clock_.now(), reading.mark ? reading.mark->time : base::Time::max());
   ZKP_TRY(const auto ended, store_.uploads().remove_ended(now));
   for (const network::task::TaskId& id : ended) ZKP_CHECK(artifacts_.remove_parts(id));
   return {};

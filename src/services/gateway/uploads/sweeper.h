@@ -12,9 +12,9 @@ namespace zkp::services::gateway {
 // idempotent, so all gateways run it, and any of them finishes what a crash has interrupted.
 class Sweeper {
  public:
-  // REQUIRES: both stores outlive this object.
+  // REQUIRES: the references outlive this object.
   Sweeper(network::store::Store& store, network::store::ArtifactStore& artifacts,
-          std::chrono::milliseconds period);
+          const base::Clock& clock, std::chrono::milliseconds period);
 
  private:
   void run(const std::stop_token& stop, std::chrono::milliseconds period);
@@ -23,6 +23,7 @@ class Sweeper {
 
   network::store::Store& store_;
   network::store::ArtifactStore& artifacts_;
+  const base::Clock& clock_;
   std::jthread thread_;  // The thread uses the other members, so it comes last.
 };
 

@@ -75,7 +75,7 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
                  "the files of circuits need an API key with the role register"};
   }
   ZKP_CHECK(check_size(caller, file));
-  ZKP_TRY(const base::Time now, deps_.store.now());
+  const base::Time now = deps_.clock.now();
   Upload upload{.id = network::task::TaskId::make(now, deps_.random),
                 .project = caller.project,
                 .visitor = caller.visitor,
@@ -101,7 +101,7 @@ base::Result<Uploads::Begun> Uploads::begin(const Caller& caller, const File& fi
 }
 
 base::Status Uploads::extend_lifetime(Upload& upload, std::uint64_t max_bytes) {
-  ZKP_TRY(const base::Time now, deps_.store.now());
+  const base::Time now = deps_.clock.now();
   upload.expires_at = now + lifetime_of(upload);
   return deps_.store.uploads().extend(upload, max_bytes);
 }

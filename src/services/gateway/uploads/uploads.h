@@ -35,6 +35,7 @@ class Uploads {
     const prover::Checker& checker;
     const InputSeal& seal;
     const Fingerprints& fingerprints;
+    const base::Clock& clock;
     base::Random& random;
   };
   Uploads(const Options& options, const Dependencies& deps) : options_(options), deps_(deps) {}
