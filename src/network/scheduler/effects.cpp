@@ -16,7 +16,7 @@ std::string text(const task::Failure& failure) {
 
 struct Describe {
   std::string operator()(const ReadQueues& e) const {
-    return fmt::format("read-queues {}", e.limit);
+    return fmt::format("read-queues {}{}", e.limit, e.only ? " of some projects" : "");
   }
   std::string operator()(const ListInFlight&) const { return "list-in-flight"; }
   std::string operator()(const Claim& e) const {

@@ -17,6 +17,7 @@ namespace zkp::network::scheduler {
 struct ReadQueues {  // Reads the first `limit` tasks of each queue. QueuesRead answers.
   std::size_t limit = 0;
   task::Abilities abilities = {};  // The store may skip queues that these workers cannot run.
+  std::optional<task::SomeProjects> only = {};  // Without it, all projects are read.
 };
 struct ListInFlight {};  // Lists the tasks in flight. InFlightListed or ListFailed answers.
 struct Claim {           // Begins an attempt by giving the task to a worker. Claimed answers.

@@ -109,7 +109,9 @@ struct FinishedRemoved {
 };
 
 // TaskSubmitted, TaskEnded and CircuitChanged come from the store. A poll makes up for a lost one.
-struct TaskSubmitted {};
+struct TaskSubmitted {
+  TaskId task = {};
+};
 struct TaskEnded {  // The task is in a terminal state.
   TaskId task;
 };

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <limits>
-#include <tuple>
+#include <set>
 
 namespace zkp::network::scheduler {
 namespace {
@@ -49,15 +49,18 @@ void FairQueuing::set_waiting(const std::map<ProjectId, task::Allowance>& waitin
 // slots. Otherwise a project that is slightly behind would get all free slots, and keep them long.
 std::vector<ProjectId> FairQueuing::order() const {
   double ahead_ms = kMinAttemptMs;
-  std::vector<ProjectId> projects;
   for (const auto& [project, account] : accounts_) {
     if (account.is_busy()) ahead_ms = std::max(ahead_ms, account.attempt_ms);
-    if (account.is_waiting) projects.push_back(project);
   }
-  std::ranges::sort(projects, {}, [&](const ProjectId& project) {
-    const Account& account = accounts_.at(project);
-    return std::tuple(account.usage_after(ahead_ms), account.turn, std::string_view(project.value));
-  });
+  std::vector<std::pair<std::pair<double, std::uint64_t>, const ProjectId*>> ranked;
+  for (const auto& [project, account] : accounts_) {
+    if (account.is_waiting)
+      ranked.push_back({{account.usage_after(ahead_ms), account.turn}, &project});
+  }
+  std::ranges::stable_sort(ranked, {}, [](const auto& entry) { return entry.first; });
+  std::vector<ProjectId> projects;
+  projects.reserve(ranked.size());
+  for (const auto& [rank, project] : ranked) projects.push_back(*project);
   return projects;
 }
 
@@ -69,8 +72,11 @@ bool FairQueuing::is_at_limit(const ProjectId& project) const {
 void FairQueuing::serve(const std::vector<ProjectId>& order, std::size_t place) {
   accounts_.at(order[place]).turn = ++turns_;
   double level = kInfinity;
-  for (const ProjectId& project : std::span(order).subspan(place)) {
-    level = std::min(level, accounts_.at(project).usage);
+  const std::set<ProjectId> passed_over(order.begin(),
+                                        order.begin() + static_cast<std::ptrdiff_t>(place));
+  for (const auto& [project, account] : accounts_) {
+    if (account.is_waiting && !passed_over.contains(project))
+      level = std::min(level, account.usage);
   }
   raise_usage(std::span(order).first(place), level);
 }

@@ -101,6 +101,32 @@ TEST(Fleet, WorkersGetNoTasksWhileTooManyProofsWaitForTheirVerdict) {
   EXPECT_EQ(world.scheduler().counters().tasks_assigned, 1025U);
 }
 
+TEST(Fleet, WithManyProjectsATaskMakesTheLeaderReadOnlyItsOwn) {
+  TestWorld world;
+  const auto submit_for = [&](const std::string& project) {
+    TestWorld::Row row;
+    row.task.project = {project};
+    return world.submit(row);
+  };
+  world.take_over();
+  for (int task = 0; task < 1200; ++task) submit_for("p" + std::to_string(task % 200));
+  world.tell(TestWorld::hello("w1"));
+  world.trace.clear();
+  const int newcomer = submit_for("newcomer");
+  while (!world.heartbeating[{"w1"}].empty()) {
+    const AttemptRef ref = std::exchange(world.heartbeating[{"w1"}], {}).front();
+    world.tell(AttemptSucceeded{{"w1"}, ref, {}});
+    if (world.scheduler().counters().tasks_assigned == 201) {
+      EXPECT_NE(world.rows.at(TestWorld::id(newcomer)).task.status, task::Status::pending);
+    }
+  }
+  EXPECT_EQ(world.scheduler().counters().tasks_assigned, 1201U);
+  const auto reads_all = [](const std::string& line) {
+    return line.find("read-queues") != std::string::npos && !line.ends_with("of some projects");
+  };
+  EXPECT_EQ(std::ranges::count_if(world.trace, reads_all), 0);
+}
+
 TEST(Fleet, ATaskThatCompletesDuringAComparisonWithTheStoreIsNotReleased) {
   TestWorld world;
   world.take_over();

@@ -35,7 +35,7 @@ void Scheduler::check_invariants() const {
   workers_.check_invariants();
   ZKP_ASSERT(input_bytes == input_bytes_);  // (7)
   ZKP_ASSERT(open_claims == open_claims_ && open_proofs == open_proofs_);
-  if (queues_outdated_ && !reading_ && now_ >= read_not_before_) {
+  if (needs_read() && !reading_ && now_ >= read_not_before_) {
     ZKP_ASSERT(workers_.free_slots(1, lease_now_) == 0);  // (8)
   }
   ZKP_ASSERT(next_tick() > now_ && next_tick() <= now_ + options_.between_lease_checks());  // (9)

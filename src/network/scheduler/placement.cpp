@@ -15,6 +15,8 @@ constexpr std::size_t kMaxReadOfFewQueues = 256;
 constexpr std::size_t kFewClaims = 32;
 // While this many proofs await verification, workers outrun the leader and get no tasks.
 constexpr std::size_t kMaxOpenProofs = 1024;
+// After more changes than this, all projects are read.
+constexpr std::size_t kMaxChanges = 4096;
 constexpr base::Duration kReadRetryDelay = std::chrono::milliseconds(500);
 // The minimum time between two Survey effects.
 constexpr base::Duration kSurveyInterval = std::chrono::milliseconds(100);
@@ -22,14 +24,24 @@ constexpr base::Duration kSurveyInterval = std::chrono::milliseconds(100);
 }  // namespace
 
 void Scheduler::schedule_work() {
-  if (!reading_ && !queues_outdated_) fill_slots();
+  if (!reading_ && !needs_read()) fill_slots();
   setups_.place(workers_, lease_now_, effects_);
   read_queues();
   survey();
 }
 
+void Scheduler::note_change(const task::SomeProjects& projects) {
+  if (queues_.count() <= options_.few_queues || changed_.size() >= kMaxChanges) {
+    queues_outdated_ = true;
+    return;
+  }
+  changed_.names.insert(projects.names.begin(), projects.names.end());
+  changed_.of_tasks.insert(changed_.of_tasks.end(), projects.of_tasks.begin(),
+                           projects.of_tasks.end());
+}
+
 void Scheduler::read_queues() {
-  if (!queues_outdated_ || reading_ || now_ < read_not_before_) return;
+  if (!needs_read() || reading_ || now_ < read_not_before_) return;
   if (open_claims_ > kFewClaims && now_ < read_at_ + kReadRetryDelay) {
     read_not_before_ = read_at_ + kReadRetryDelay;
     return;
@@ -43,11 +55,15 @@ void Scheduler::read_queues() {
   const auto unsettled = std::ranges::count_if(flights_, [](const auto& entry) {
     return is_being_claimed(entry.second.phase) || entry.second.phase == Phase::ending;
   });
-  read_limit_ = std::max(free, kMinRead) + static_cast<std::size_t>(unsettled);
+  last_read_ = {.limit = std::max(free, kMinRead) + static_cast<std::size_t>(unsettled),
+                .abilities = workers_.abilities(lease_now_),
+                .only = std::exchange(changed_, {})};
+  if (std::exchange(queues_outdated_, false)) {
+    last_read_.only.reset();
+    read_at_ = now_;
+  }
   reading_ = true;
-  read_at_ = now_;
-  queues_outdated_ = false;
-  emit(ReadQueues{read_limit_, workers_.abilities(lease_now_)});
+  emit(last_read_);
 }
 
 // Uses the answer even if it is already outdated, because under load it always is.
@@ -58,8 +74,8 @@ void Scheduler::handle(QueuesRead& event) {
     read_not_before_ = now_ + kReadRetryDelay;
     return;
   }
-  setups_.note_projects(*event.heads);
-  queues_.replace(*std::move(event.heads), read_limit_,
+  if (!last_read_.only) setups_.note_projects(*event.heads);
+  queues_.replace(*std::move(event.heads), last_read_,
                   [this](const TaskId& task) { return flights_.contains(task); });
   fair_queuing_.set_waiting(queues_.projects());
   fill_slots();
@@ -67,10 +83,9 @@ void Scheduler::handle(QueuesRead& event) {
 
 void Scheduler::fill_slots() {
   while (const Queues::Queue* queue = fill_one_slot()) {
-    if (queue->is_partial) queues_outdated_ = true;  // Read again, but go on filling slots.
-    if (!queue->head.empty() || !queue->has_more) continue;
-    queues_outdated_ = true;  // The next slot may belong to a task that was not read.
-    return;
+    const bool lacks_tasks = queue->head.empty() && queue->has_more;
+    if (lacks_tasks || queue->is_partial) note_change({.names = {queue->project}});
+    if (lacks_tasks) return;  // The next slot may belong to a task that was not read.
   }
 }
 
@@ -156,8 +171,8 @@ void Scheduler::handle(Claimed& event) {
       release(flight, now_);
       return;
     case Claimed::Result::superseded:
+      note_change({.names = {flight.project}});
       drop(event.ref.task);
-      queues_outdated_ = true;
       return;
     case Claimed::Result::unusable:
       fail(flight, std::move(event.failure));

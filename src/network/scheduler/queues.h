@@ -5,6 +5,7 @@
 #include <map>
 #include <vector>
 
+#include "network/scheduler/effects.h"
 #include "network/task/queue.h"
 
 namespace zkp::network::scheduler {
@@ -13,14 +14,16 @@ namespace zkp::network::scheduler {
 class Queues {
  public:
   struct Queue {
+    task::ProjectId project;
     std::deque<task::QueuedTask> head;
     bool has_more = false;    // The store may hold more tasks of this queue.
     bool is_partial = false;  // The project has so many queues that some may not have been read.
   };
 
-  // Replaces the contents with a result of TaskStore::queue_heads(). Leaves out the tasks for which
-  // `is_taken` is true, and those that wait for a key.
-  void replace(std::vector<task::QueuedTask> heads, std::size_t limit,
+  // Replaces the contents with the answer to `read`: all of it, or that of the projects which the
+  // read names or has found. Leaves out the tasks for which `is_taken` is true, and those that wait
+  // for a key.
+  void replace(std::vector<task::QueuedTask> heads, const ReadQueues& read,
                const std::function<bool(const task::TaskId&)>& is_taken);
 
   // Returns the number of queues, including those that have been emptied.

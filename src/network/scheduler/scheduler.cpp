@@ -11,6 +11,8 @@ constexpr std::size_t kMaxOverdue = 256, kMaxRemoved = 512;  // The limits of on
 constexpr base::Duration kRemoveInterval = std::chrono::minutes(10);
 // The pause between two batches of removals, for other store calls. It allows 5,000 tasks a second.
 constexpr base::Duration kRemoveBatchPause = std::chrono::milliseconds(100);
+// A poll of all queues only makes up for lost notifications, so it is rarer the more it costs.
+constexpr base::Duration kPollPerQueue = std::chrono::milliseconds(20);
 // Checking the invariants visits every attempt and worker. While there are few, it is done after
 // each event, and otherwise less often, so that the cost per event does not grow with the cluster.
 constexpr std::size_t kAlwaysChecked = 32, kCheckedPerEvent = 2;
@@ -46,7 +48,7 @@ base::Time Scheduler::next_tick() const {
   base::Time next = std::min({poll_at_, lease_check_at_, remove_at_});
   if (due_at_) next = std::min(next, *due_at_);
   if (survey_due_ && !surveying_) next = std::min(next, survey_not_before_);
-  if (queues_outdated_ && read_not_before_ > now_) next = std::min(next, read_not_before_);
+  if (needs_read() && read_not_before_ > now_) next = std::min(next, read_not_before_);
   return next;
 }
 
@@ -103,7 +105,10 @@ void Scheduler::run_timers() {
   if (now_ >= poll_at_) {
     poll_at_ = now_ + options_.poll;
     counters_.poll_cycles += 1;
-    queues_outdated_ = survey_due_ = count_due_ = true;
+    survey_due_ = count_due_ = true;
+    if (now_ - read_at_ >= kPollPerQueue * queues_.count() ||
+        queues_.count() <= options_.few_queues)
+      queues_outdated_ = true;
     fail_overdue();
   }
   if (now_ >= compare_at_ && !compared_) compare();
@@ -187,9 +192,12 @@ void Scheduler::handle(ListFailed&) { compared_.reset(); }
 
 void Scheduler::handle(AttemptEnded& event) {
   if (const Flight* flight = find(event.ref); flight && flight->phase == Phase::ending) {
+    note_change({.names = {flight->project}});
     drop(event.ref.task);
+  } else {
+    queues_outdated_ = true;
   }
-  queues_outdated_ = survey_due_ = true;
+  survey_due_ = true;
   if (const auto owed = acks_owed_.extract(event.ref)) {
     send_if_connected(owed.mapped(), SendAck{owed.mapped(), event.ref});
   }
@@ -274,7 +282,10 @@ void Scheduler::handle(FinishedRemoved& event) {
   if (event.count >= kMaxRemoved) remove_at_ = now_ + kRemoveBatchPause;
 }
 
-void Scheduler::handle(TaskSubmitted&) { queues_outdated_ = survey_due_ = true; }
+void Scheduler::handle(TaskSubmitted& event) {
+  note_change({.of_tasks = {event.task}});
+  survey_due_ = true;
+}
 
 void Scheduler::handle(TaskEnded& event) {
   const auto found = flights_.find(event.task);

@@ -26,6 +26,8 @@ struct Options {
   base::Duration compare = std::chrono::seconds(10);
   base::Duration retention = std::chrono::days(30);  // Finished tasks are kept this long.
   std::size_t max_workers = 1024;
+  // With more queues than this, a change makes the leader read only the queues of its project.
+  std::size_t few_queues = 16;
   // The limit on the inputs that are being read and sent to workers. Further tasks wait, so that a
   // few large witnesses cannot use up all memory or all threads.
   std::uint64_t max_input_bytes = std::uint64_t{256} << 20;
@@ -182,6 +184,8 @@ class Scheduler {
   // These claim and assign tasks (placement.cpp).
   void schedule_work();
   void read_queues();
+  [[nodiscard]] bool needs_read() const { return queues_outdated_ || changed_.size() > 0; }
+  void note_change(const task::SomeProjects& projects);
   void fill_slots();
   const Queues::Queue* fill_one_slot();
   const WorkerId* choose_or_reserve(const Need& need, Workers::Reserved& reserved);
@@ -234,8 +238,9 @@ class Scheduler {
   std::map<WorkerId, std::set<AttemptRef>> verifying_;  // The proofs that are being verified.
 
   bool queues_outdated_ = false, reading_ = false;  // A ReadQueues is needed, or is outstanding.
-  std::size_t read_limit_ = 0;                      // The limit of the last ReadQueues.
-  base::Time read_at_{}, read_not_before_{};
+  task::SomeProjects changed_;  // Unless queues_outdated_ is set, only these projects must be read.
+  ReadQueues last_read_;
+  base::Time read_at_{}, read_not_before_{};  // read_at_ is when all projects were last read.
 
   base::Time compare_at_{};
   // The attempts that the answer to ListInFlight must contain. It is set while that is outstanding.

@@ -45,10 +45,18 @@ struct StoreModel {
     return tasks;
   }
 
+  bool is_read(const task::ProjectId& project, const ReadQueues& e) const {
+    const auto is_its_task = [&](const TaskId& id) {
+      return world.rows.contains(id) && world.rows.at(id).task.project == project;
+    };
+    return !e.only || e.only->names.contains(project) ||
+           std::ranges::any_of(e.only->of_tasks, is_its_task);
+  }
+
   Answer operator()(const ReadQueues& e) const {
     std::vector<task::QueuedTask> heads;
     for (const auto& [task, row] : world.rows) {
-      if (!task::is_claimable(row.task, world.now)) continue;
+      if (!task::is_claimable(row.task, world.now) || !is_read(row.task.project, e)) continue;
       heads.push_back({row.task, !world.wanted.contains(row.task.statement.circuit), row.key,
                        row.key_memory_bytes, world.allowances[row.task.project], row.proof_system});
     }
@@ -227,7 +235,7 @@ int TestWorld::submit(Row row) {
     row.task.statement.circuit = statement::Shape{fmt::format("m{}", row.key_memory_bytes), {}};
   }
   rows[row.task.id] = row;
-  tell(TaskSubmitted{});
+  tell(TaskSubmitted{row.task.id});
   return number;
 }
 

@@ -149,9 +149,11 @@ class TaskStore {
   // Returns the first `limit` claimable tasks of each queue (task/queue.h), in the order in which
   // they should run. If `abilities` describes the workers, a driver may save time by leaving out
   // the queues that no worker can run. For a project with very many queues, it may then return only
-  // the first tasks that a worker can run (see QueuedTask::is_partial).
+  // the first tasks that a worker can run (see QueuedTask::is_partial). With `only`, the other
+  // projects are left out, and cost no time.
   virtual base::Result<std::vector<task::QueuedTask>> queue_heads(
-      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities = {}) = 0;
+      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities = {},
+      const std::optional<task::SomeProjects>& only = {}) = 0;
   // Returns the time of the leader's next timer, if any: the earliest deadline of an unfinished
   // task, or the earliest not_before of a pending task that is later than `now`.
   virtual base::Result<std::optional<base::Time>> next_due(base::Time now) = 0;
@@ -184,10 +186,10 @@ class TaskStore {
   struct Start {
     TaskId id;
     Attempt attempt;
+    base::Time at{};
   };
   // Returns the tasks that were started.
-  virtual base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts,
-                                                   base::Time now) = 0;
+  virtual base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts) = 0;
   struct Progress {
     TaskId id;
     Attempt attempt;
@@ -198,6 +200,8 @@ class TaskStore {
     TaskId id;
     Attempt attempt;
     task::Proof proof;
+    // The start of the attempt, if it has not been stored. It is applied first.
+    std::optional<base::Time> started_at = {};
   };
   // Returns the tasks that were completed. REQUIRES: the proofs have been verified.
   virtual base::Result<std::set<TaskId>> complete_all(Term term,

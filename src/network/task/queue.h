@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <tuple>
+#include <vector>
 
 #include "network/task/task.h"
 #include "statement/proof_systems.h"
@@ -56,6 +58,14 @@ struct Allowance {
   // The maximum number of slots in use at the same time, or 0 for no limit.
   std::uint64_t max_slots = 0;
   friend bool operator==(const Allowance&, const Allowance&) = default;
+};
+
+// Names some projects, directly or by one of their pending tasks.
+struct SomeProjects {
+  std::set<ProjectId> names;
+  std::vector<TaskId> of_tasks;
+
+  [[nodiscard]] std::size_t size() const { return names.size() + of_tasks.size(); }
 };
 
 // A task at the head of its queue, with what the leader must know of its circuit and project.

@@ -251,7 +251,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     if (!scheduler_) return;
     switch (notification.kind) {
       case store::Notification::Kind::submitted:
-        feed(scheduler::TaskSubmitted{});
+        feed(scheduler::TaskSubmitted{notification.id});
         return;
       case store::Notification::Kind::task_changed:
         feed(scheduler::TaskEnded{notification.id});

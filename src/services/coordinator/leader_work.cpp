@@ -122,11 +122,10 @@ Result<Answers> LeaderWork::claim(Term term, const std::vector<scheduler::Claim>
   return answers;
 }
 
-Result<Answers> LeaderWork::record_starts(Term term,
-                                          const std::vector<scheduler::RecordStart>& starts) {
+Result<Answers> LeaderWork::record_starts(Term term, const std::vector<AttemptStart>& starts) {
   std::vector<store::TaskStore::Start> starting;
-  for (const scheduler::RecordStart& e : starts) starting.push_back({e.ref.task, e.ref.attempt});
-  ZKP_CHECK(store_.tasks().start_all(term, starting, clock_.now()));
+  for (const auto& [ref, at] : starts) starting.push_back({ref.task, ref.attempt, at});
+  ZKP_CHECK(store_.tasks().start_all(term, starting));
   return Answers{};
 }
 
@@ -151,9 +150,9 @@ CheckedProof LeaderWork::check(const ProofCheck& proof) {
 
 Result<Answers> LeaderWork::store_verdicts(Term term, const std::vector<CheckedProof>& proofs) {
   std::vector<store::TaskStore::Completion> valid;
-  for (const auto& [ref, worker, result] : proofs) {
-    if (result.verdict != ProofCheckResult::Verdict::valid) continue;
-    valid.push_back({ref.task, ref.attempt, result.proof});
+  for (const CheckedProof& proof : proofs) {
+    if (proof.result.verdict != ProofCheckResult::Verdict::valid) continue;
+    valid.push_back({proof.ref.task, proof.ref.attempt, proof.result.proof, proof.started_at});
   }
   const auto began = std::chrono::steady_clock::now();
   ZKP_TRY(const auto completed, store_.tasks().complete_all(term, valid, clock_.now()));
@@ -218,7 +217,7 @@ struct LeaderWork::EffectVisitor {
   base::Time now() const { return work.clock_.now(); }
 
   Result<Answers> operator()(const scheduler::ReadQueues& e) const {
-    auto heads = store().tasks().queue_heads(e.limit, now(), e.abilities);
+    auto heads = store().tasks().queue_heads(e.limit, now(), e.abilities, e.only);
     if (heads.ok()) return answer(scheduler::QueuesRead{*std::move(heads)});
     base::log_warning("The queues cannot be read: {}", heads.error().message);
     return answer(scheduler::QueuesRead{});

@@ -21,6 +21,12 @@ struct CheckedProof {
   network::scheduler::AttemptRef ref;
   network::task::WorkerId worker;
   ProofCheckResult result;
+  std::optional<base::Time> started_at = {};  // The attempt's start, unless it is stored already.
+};
+
+struct AttemptStart {
+  network::scheduler::AttemptRef ref;
+  base::Time at;
 };
 
 // Carries out the scheduler's effects on the store, and checks the proofs and keys that workers
@@ -51,7 +57,7 @@ class LeaderWork {
   base::Result<Answers> claim(network::task::Term term,
                               const std::vector<network::scheduler::Claim>& claims);
   base::Result<Answers> record_starts(network::task::Term term,
-                                      const std::vector<network::scheduler::RecordStart>& starts);
+                                      const std::vector<AttemptStart>& starts);
   base::Result<Answers> report_progress(network::task::Term term,
                                         const std::vector<network::scheduler::Progress>& reports);
   // The three steps of the effect Verify: read the tasks and keys from the store, verify one proof
@@ -66,6 +72,7 @@ class LeaderWork {
   // rejected registrations, and by workers whose key was not used.
   void remove_unused_files();
 
+  [[nodiscard]] base::Time now() const { return clock_.now(); }  // This call does not block.
   // Returns the metrics for the durations of task stages and for the outcomes of tasks.
   [[nodiscard]] status::Metrics::Families measured() const;
 

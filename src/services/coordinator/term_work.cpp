@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <list>
+#include <map>
 #include <set>
 #include <type_traits>
 #include <utility>
@@ -21,6 +22,8 @@ constexpr std::size_t kMaxInBatch = 256;
 constexpr std::uint64_t kMaxBatchedBytes = 64 << 10;
 // Progress is delayed to form larger batches: it is not urgent, and every heartbeat reports some.
 constexpr base::Duration kProgressDelay{100};
+// The start of an attempt that ends within this time is stored with its proof, which saves a commit.
+constexpr base::Duration kStartDelay{500};
 constexpr base::Duration kMarkTimeEvery{500};
 constexpr base::Duration kRemoveFilesEvery = std::chrono::hours(1);
 
@@ -39,7 +42,15 @@ scheduler::Effect effect_of(const scheduler::Progress& job) {
 scheduler::Effect effect_of(const CheckedProof& job) {
   return scheduler::Verify{job.worker, job.ref, {}};
 }
+scheduler::Effect effect_of(const AttemptStart& job) { return scheduler::RecordStart{job.ref}; }
 scheduler::Effect effect_of(const auto& job) { return job; }
+
+// Returns the attempt that the effect ends without a proof, or null.
+const scheduler::AttemptRef* attempt_ended_by(const scheduler::Effect& effect) {
+  if (const auto* release = std::get_if<scheduler::Release>(&effect)) return &release->ref;
+  if (const auto* fail = std::get_if<scheduler::Fail>(&effect)) return &fail->ref;
+  return nullptr;
+}
 
 // A queue for one kind of store call. The call takes a batch of jobs, and returns any results.
 template <class Job, class Result = scheduler::Event>
@@ -78,11 +89,14 @@ class BatchedWork final : public TermWork {
     if (auto* claim = std::get_if<scheduler::Claim>(&effect)) {
       add(claims_, std::move(*claim));
     } else if (const auto* start = std::get_if<scheduler::RecordStart>(&effect)) {
-      add(starts_, *start);
+      hold_start(start->ref);
     } else if (const auto* report = std::get_if<scheduler::ReportProgress>(&effect)) {
       for (const scheduler::Progress& progress : report->progress) add(progress_, progress);
     } else if (auto* verify = std::get_if<scheduler::Verify>(&effect)) {
       add(proofs_, std::move(*verify));
+    } else if (const auto ending = take_start(attempt_ended_by(effect))) {
+      run_jobs(starts_, {*ending}, kFirstRetry,
+               [this, effect] { run_alone(others_, effect, kFirstRetry); });
     } else {
       run_alone(others_, std::move(effect), kFirstRetry);
     }
@@ -180,7 +194,28 @@ class BatchedWork final : public TermWork {
     run<CheckedProof>(
         EventLoop::Lane::proofs,
         [&work = deps_.work, proof = std::move(proof)] { return work.check(proof); },
-        [this](CheckedProof checked) { add(verdicts_, std::move(checked)); });
+        [this](CheckedProof checked) {
+          if (checked.result.verdict == ProofCheckResult::Verdict::valid) {
+            if (const auto start = take_start(&checked.ref)) checked.started_at = start->at;
+          }
+          add(verdicts_, std::move(checked));
+        });
+  }
+
+  // --- Starts, which wait for the end of their attempt -------------------------------------------
+
+  void hold_start(const scheduler::AttemptRef& ref) {
+    held_starts_.try_emplace(ref, deps_.work.now());
+    deps_.loop.after(kStartDelay, in_term([this, ref] {
+                       if (const auto start = take_start(&ref)) add(starts_, *start);
+                     }));
+  }
+
+  std::optional<AttemptStart> take_start(const scheduler::AttemptRef* ref) {
+    if (ref == nullptr) return std::nullopt;
+    const auto held = held_starts_.extract(*ref);
+    if (!held) return std::nullopt;
+    return AttemptStart{held.key(), held.mapped()};
   }
 
   // --- Work that no effect asks for -------------------------------------------------------------
@@ -221,8 +256,8 @@ class BatchedWork final : public TermWork {
   const std::shared_ptr<const int> alive_ = std::make_shared<int>();
 
   Step<scheduler::Claim> claims_{std::bind_front(&LeaderWork::claim, &deps_.work, term_)};
-  Step<scheduler::RecordStart> starts_{
-      std::bind_front(&LeaderWork::record_starts, &deps_.work, term_)};
+  std::map<scheduler::AttemptRef, base::Time> held_starts_;
+  Step<AttemptStart> starts_{std::bind_front(&LeaderWork::record_starts, &deps_.work, term_)};
   Step<scheduler::Progress> progress_{
       std::bind_front(&LeaderWork::report_progress, &deps_.work, term_), kProgressDelay};
   Step<scheduler::Verify, ProofCheck> proofs_{

@@ -99,6 +99,7 @@ void Simulation::start(Machine& machine) {
   schedule_.note("{} starts", machine.id);
   machine.consensus = raft_.join(machine.id);
   coordinator::CoordinatorOptions options;
+  options.scheduler.few_queues = schedule_.chance(0.5) ? 1 : options.scheduler.few_queues;
   options.watch.ask_coordinators = [this, &machine](const auto& addresses) {
     return ask(machine, addresses);
   };

@@ -150,10 +150,14 @@ class StoreModel {
       const WorkerId worker{id.to_string()};
       const task::Proof proof{id.to_string(), "[]"};
       claims.push_back({id, attempt, worker});
-      starts.push_back({id, attempt});
-      completions.push_back({id, attempt, proof});
+      const base::Time started_at = now - base::Duration(starts.size());
+      const bool brings_start = kind == 2 && (starts.size() + attempt.value) % 2 == 1;
+      starts.push_back({id, attempt, started_at});
+      completions.push_back(
+          {id, attempt, proof, brings_start ? std::optional(started_at) : std::nullopt});
+      if (brings_start) task::start(record, attempt, started_at);
       const Outcome outcome = kind == 0   ? task::claim(record, attempt, worker, term_, now)
-                              : kind == 1 ? task::start(record, attempt, now)
+                              : kind == 1 ? task::start(record, attempt, started_at)
                                           : task::complete(record, attempt, proof, files_, now);
       if (outcome == Outcome::applied) expected.insert(id);
     }
@@ -163,7 +167,7 @@ class StoreModel {
       const auto inputs = tasks.claim_all(term_, claims, now).value();
       for (const auto& entry : inputs) applied.insert(entry.first);
     }
-    if (kind == 1) applied = tasks.start_all(term_, starts, now).value();
+    if (kind == 1) applied = tasks.start_all(term_, starts).value();
     if (kind == 2) applied = tasks.complete_all(term_, completions, now).value();
     RC_ASSERT(applied == expected);
     for (const auto& entry : tasks_) compare(entry.first);

@@ -362,6 +362,27 @@ TEST_P(StoreConformance, NextDueReturnsTheEarliestTime) {
   EXPECT_EQ(ok(store_->tasks().next_due(not_before)), std::nullopt);
 }
 
+TEST_P(StoreConformance, TheQueuesOfSomeProjectsCanBeReadAlone) {
+  publish();
+  std::map<std::string, std::vector<TaskId>> ids;
+  for (const char* project : {"a", "a-b", "b", "c", "a", "c", "c"}) {
+    Submission task = submission();
+    task.project = {project};
+    ids[project].push_back(submit(task));
+  }
+  const auto heads_of = [&](const task::SomeProjects& only) {
+    std::vector<TaskId> heads;
+    for (const auto& head : ok(store_->tasks().queue_heads(2, now_, {}, only))) {
+      heads.push_back(head.task.id);
+    }
+    return heads;
+  };
+  EXPECT_EQ(heads_of({.names = {{"a"}, {"none"}}}), ids["a"]);
+  EXPECT_EQ(heads_of({.names = {{"b"}}, .of_tasks = {ids["c"][2], ids["b"][0], submission().id}}),
+            (std::vector{ids["b"][0], ids["c"][0], ids["c"][1]}));
+  EXPECT_EQ(heads_of({}), std::vector<TaskId>());
+}
+
 TEST_P(StoreConformance, RemoveFinishedDeletesOldTerminalTasksOnly) {
   Submission with_key = submission();
   with_key.idempotency_key = "key";

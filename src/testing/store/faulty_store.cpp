@@ -56,8 +56,9 @@ class FaultyStore::Tasks final : public TaskStore {
   }
   base::Result<std::vector<task::Task>> in_flight() override { return FORWARD(in_flight()); }
   base::Result<std::vector<task::QueuedTask>> queue_heads(
-      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities) override {
-    return FORWARD(queue_heads(limit, now, abilities));
+      std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities,
+      const std::optional<task::SomeProjects>& only) override {
+    return FORWARD(queue_heads(limit, now, abilities, only));
   }
   base::Result<std::optional<base::Time>> next_due(base::Time now) override {
     return FORWARD(next_due(now));
@@ -79,10 +80,9 @@ class FaultyStore::Tasks final : public TaskStore {
     }
     return claimed;
   }
-  base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts,
-                                           base::Time now) override {
+  base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts) override {
     return one_by_one("start", starts,
-                      [&](const Start& start) { return inner_.start_all(term, {start}, now); });
+                      [&](const Start& start) { return inner_.start_all(term, {start}); });
   }
   base::Status report_progress(Term term, const std::vector<Progress>& progress) override {
     return FORWARD(report_progress(term, progress));

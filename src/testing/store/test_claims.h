@@ -18,7 +18,7 @@ inline base::Result<std::optional<base::Bytes>> claim_one(Store& store, Term ter
 
 inline base::Result<Outcome> start_one(Store& store, Term term, const TaskId& id, Attempt attempt,
                                        base::Time now) {
-  ZKP_TRY(const auto started, store.tasks().start_all(term, {{id, attempt}}, now));
+  ZKP_TRY(const auto started, store.tasks().start_all(term, {{id, attempt, now}}));
   return started.contains(id) ? Outcome::applied : Outcome::superseded;
 }
 

@@ -70,9 +70,10 @@ class PostgresBatchTest : public PostgresTest {
     EXPECT_EQ(ok(store_->tasks().claim_all(kTerm, claims, now_)), inputs);
   }
   void start_some() {
-    const auto starts = draw_tasks(2);
+    auto starts = draw_tasks(2);
+    for (TaskStore::Start& step : starts) step.at = now_;
     for (const TaskStore::Start& step : starts) expect("start_task", step, "");
-    EXPECT_EQ(ok(store_->tasks().start_all(kTerm, starts, now_)), std::exchange(expected_, {}));
+    EXPECT_EQ(ok(store_->tasks().start_all(kTerm, starts)), std::exchange(expected_, {}));
   }
   void complete_some() {
     std::vector<TaskStore::Completion> completions;
@@ -145,7 +146,7 @@ TEST_F(PostgresBatchTest, BatchesOfAnOlderTermChangeNothing) {
   constexpr auto kFenced = base::ErrorCode::failed_precondition;
   EXPECT_EQ(code_of(store_->tasks().claim_all(kTerm, {{a, {1}, {"w"}}, {b, {1}, {"w"}}}, now_)),
             kFenced);
-  EXPECT_EQ(code_of(store_->tasks().start_all(kTerm, {{a, {1}}, {b, {1}}}, now_)), kFenced);
+  EXPECT_EQ(code_of(store_->tasks().start_all(kTerm, {{a, {1}}, {b, {1}}})), kFenced);
   EXPECT_EQ(code_of(store_->tasks().complete_all(kTerm, {{a, {1}, {}}, {b, {1}, {}}}, now_)),
             kFenced);
   expect_equal_tables();

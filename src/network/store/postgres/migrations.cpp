@@ -33,7 +33,8 @@ constexpr const char* kBeginMigration =
 constexpr const char* kLockTables = R"(DO $$
 DECLARE
   names text[] := ARRAY(SELECT t FROM unnest('{tasks, queued_tasks, circuits, deleted_circuits, api_keys,
-    uploads, artifacts, artifact_uploads, artifact_objects}'::text[]) t WHERE to_regclass(t) IS NOT NULL);
+    uploads, artifacts, artifact_uploads, artifact_objects, attempts,
+    uncounted_tasks}'::text[]) t WHERE to_regclass(t) IS NOT NULL);
   name text;
 BEGIN
   EXECUTE format('LOCK TABLE %s IN SHARE UPDATE EXCLUSIVE MODE', array_to_string(names, ', '));

@@ -40,12 +40,17 @@ constexpr const char* kAfterAll = "ffffffff-ffff-ffff-ffff-ffffffffffff";
 constexpr Query kInFlight{"in_flight", "SELECT " ZKP_TASK_COLUMNS
                                        " FROM tasks t WHERE t.status IN ('assigned', 'running') "
                                        "ORDER BY t.id"};
-constexpr Query kQueueHeads{
-    "runnable_heads",
-    "SELECT " ZKP_TASK_COLUMNS
-    ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots, h.proof_system, "
-    "h.is_partial FROM runnable_heads($1, $2, $3, $4) h, "
-    "LATERAL (SELECT (h.task).*) t ORDER BY t.queue_rank, t.id"};
+#define HEADS(source)                                                                   \
+  "SELECT " ZKP_TASK_COLUMNS                                                            \
+  ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots, h.proof_system, " \
+  "h.is_partial FROM " source " h, LATERAL (SELECT (h.task).*) t ORDER BY t.queue_rank, t.id"
+constexpr Query kQueueHeads{"queue_heads", HEADS("heads_of(NULL, $1, $2, $3, $4)")};
+constexpr Query kHeadsOfProjects{
+    "heads_of_projects",
+    HEADS("(SELECT unnest($5::text[]) UNION SELECT (SELECT q.project COLLATE \"default\" FROM "
+          "queued_tasks q WHERE q.id = given.id) FROM unnest($6::uuid[]) given (id)) p (name), "
+          "heads_of(coalesce(p.name, ''), $1, $2, $3, $4)")};
+#undef HEADS
 constexpr Query kNextDue{
     "next_due",
     "SELECT least((SELECT min(deadline_at) FROM tasks WHERE finished_at IS NULL AND deadline_at IS "
@@ -70,11 +75,11 @@ constexpr Query kUnfinished{
     "FROM usage_totals WHERE circuit_id = n.circuit_id) u"};
 
 constexpr Query kClaimAll{"claim_all", "SELECT id::text FROM claim_all($1, $2, $3, $4, $5) id"};
-constexpr Query kStartAll{"start_all", "SELECT id::text FROM start_all($1, $2, $3, $4) id"};
+constexpr Query kStartAll{"start_tasks", "SELECT id::text FROM start_tasks($1, $2, $3, $4) id"};
 constexpr Query kProgress{"progress",
                           "SELECT task_id::text, task_status FROM note_progress($1, $2, $3, $4)"};
-constexpr Query kCompleteAll{"complete_all",
-                             "SELECT id::text FROM complete_all($1, $2, $3, $4, $5, $6, $7) id"};
+constexpr Query kCompleteAll{
+    "complete_tasks", "SELECT id::text FROM complete_tasks($1, $2, $3, $4, $5, $6, $7, $8, $9) id"};
 constexpr Query kRelease{"release", "SELECT release_task($1, $2, $3, $4, $5, $6, $7, $8)"};
 constexpr Query kLose{"lose", "SELECT lose_task($1, $2, $3, $4, $5, $6, $7, $8)"};
 constexpr Query kFail{"fail", "SELECT fail_task($1, $2, $3, $4, $5, $6)"};
@@ -172,7 +177,8 @@ class PostgresTasks final : public TaskStore {
     return database_.all<Task>(read_task, kInFlight);
   }
   base::Result<std::vector<task::QueuedTask>> queue_heads(
-      std::size_t limit, Time now, const std::optional<task::Abilities>& abilities) override {
+      std::size_t limit, Time now, const std::optional<task::Abilities>& abilities,
+      const std::optional<task::SomeProjects>& only) override {
     Params params;
     params.count(limit).time(now);
     if (abilities) {
@@ -183,7 +189,11 @@ class PostgresTasks final : public TaskStore {
     } else {
       params.null().null();
     }
-    return database_.all<task::QueuedTask>(read_queued_task, kQueueHeads, params);
+    if (!only) return database_.all<task::QueuedTask>(read_queued_task, kQueueHeads, params);
+    std::vector<std::string> names;
+    for (const ProjectId& project : only->names) names.push_back(project.value);
+    params.texts(names).ids(only->of_tasks);
+    return database_.all<task::QueuedTask>(read_queued_task, kHeadsOfProjects, params);
   }
   base::Result<std::optional<Time>> next_due(Time now) override {
     ZKP_TRY(const Rows rows, database_.pool.read(kNextDue, Params().time(now)));
@@ -219,11 +229,12 @@ class PostgresTasks final : public TaskStore {
     // The inputs are read after the commit, because they are large and other writes would wait.
     return inputs_of(claimed);
   }
-  base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts,
-                                           Time now) override {
+  base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts) override {
     if (starts.empty()) return std::set<TaskId>();
+    std::vector<Params> times;
+    for (const Start& start : starts) times.emplace_back().time(start.at);
     Call call = call_for_all(kStartAll, term, starts);
-    call.params.time(now);
+    call.params.columns(times, {Params::Type::timestamptz});
     ZKP_TRY(const auto started, database_.change_tasks(std::move(call), Status::running));
     return std::set(started.begin(), started.end());
   }
@@ -244,14 +255,17 @@ class PostgresTasks final : public TaskStore {
                                               Time now) override {
     if (completions.empty()) return std::set<TaskId>();
     std::vector<Params> proofs;
-    for (const auto& [id, attempt, proof] : completions) {
+    for (const auto& [id, attempt, proof, started_at] : completions) {
       proofs.emplace_back()
           .text(proof.proof_json)
           .text(proof.public_signals_json)
-          .text(proof.receipt);
+          .text(proof.receipt)
+          .time(started_at)
+          .null();
     }
     Call call = call_for_all(kCompleteAll, term, completions);
-    call.params.columns(proofs, std::vector(3, Params::Type::text)).time(now);
+    using enum Params::Type;
+    call.params.columns(proofs, {text, text, text, timestamptz, text}).time(now);
     ZKP_TRY(const auto completed, database_.change_tasks(std::move(call), Status::completed));
     return std::set(completed.begin(), completed.end());
   }

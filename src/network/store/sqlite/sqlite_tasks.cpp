@@ -29,17 +29,17 @@ constexpr const char* kHeadOfQueue =
 #undef QUEUE
 #undef PENDING
 
-base::Result<std::vector<task::QueuedTask>> read_queue_heads(
-    Connection& connection, std::size_t limit, Time now,
-    const std::optional<task::Abilities>& abilities) {
-  std::vector<task::QueuedTask> heads;
-  std::string project, circuit;
+// Adds the heads of the queues of one project, or of all projects if `only_project` is empty.
+base::Status add_heads(Connection& connection, const std::string& only_project, std::size_t limit,
+                       Time now, const std::optional<task::Abilities>& abilities,
+                       std::vector<task::QueuedTask>& heads) {
+  std::string project = only_project, circuit;
   std::uint64_t floor = 0;
   while (true) {
     {
       Query next(connection, kNextQueue, project, circuit, floor);
       ZKP_TRY(const bool found, next.next());
-      if (!found) break;
+      if (!found || (!only_project.empty() && next.text(0) != only_project)) return {};
       std::tie(project, circuit, floor) =
           std::tuple(next.text(0), next.text(1), next.unsigned_number(2));
       const std::uint64_t needed = task::min_memory_bytes(next.unsigned_number(4), floor);
@@ -48,6 +48,31 @@ base::Result<std::vector<task::QueuedTask>> read_queue_heads(
     ZKP_TRY(auto head, connection.all<task::QueuedTask>(read_queued_task, kHeadOfQueue, project,
                                                         circuit, floor, now, limit));
     std::ranges::move(head, std::back_inserter(heads));
+  }
+}
+
+base::Result<std::set<ProjectId>> names_of(Connection& connection,
+                                           const task::SomeProjects& projects) {
+  std::set<ProjectId> names = projects.names;
+  for (const TaskId& id : projects.of_tasks) {
+    constexpr const char* kSql = "SELECT project FROM tasks WHERE id = ? AND status = 'pending'";
+    ZKP_TRY(const auto name, connection.first<std::string>(read_text, kSql, id.to_string()));
+    if (name) names.insert({*name});
+  }
+  return names;
+}
+
+base::Result<std::vector<task::QueuedTask>> read_queue_heads(
+    Connection& connection, std::size_t limit, Time now,
+    const std::optional<task::Abilities>& abilities,
+    const std::optional<task::SomeProjects>& only) {
+  std::set<ProjectId> projects{ProjectId{""}};
+  if (only) {
+    ZKP_TRY(projects, names_of(connection, *only));
+  }
+  std::vector<task::QueuedTask> heads;
+  for (const ProjectId& project : projects) {
+    ZKP_CHECK(add_heads(connection, project.value, limit, now, abilities, heads));
   }
   std::ranges::sort(heads, {}, [](const task::QueuedTask& head) { return place_of(head.task); });
   return heads;
@@ -180,9 +205,10 @@ class SqliteTasks final : public TaskStore {
                    " FROM tasks t WHERE t.status IN ('assigned', 'running') ORDER BY t.id");
   }
   base::Result<std::vector<task::QueuedTask>> queue_heads(
-      std::size_t limit, Time now, const std::optional<task::Abilities>& abilities) override {
+      std::size_t limit, Time now, const std::optional<task::Abilities>& abilities,
+      const std::optional<task::SomeProjects>& only) override {
     return database_.read(
-        [&](Connection& c) { return read_queue_heads(c, limit, now, abilities); });
+        [&](Connection& c) { return read_queue_heads(c, limit, now, abilities, only); });
   }
   base::Result<std::optional<Time>> next_due(Time now) override {
     return query_time(
@@ -237,10 +263,9 @@ class SqliteTasks final : public TaskStore {
     }
     return all_inputs;
   }
-  base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts,
-                                           Time now) override {
+  base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts) override {
     return change_all(term, starts, [&](Connection&, TaskRecord& record, const Start& start) {
-      return task::start(record, start.attempt, now);
+      return task::start(record, start.attempt, start.at);
     });
   }
   base::Status report_progress(Term term, const std::vector<Progress>& progress) override {
@@ -255,6 +280,7 @@ class SqliteTasks final : public TaskStore {
     const auto complete = [&](Connection& c, TaskRecord& record,
                               const Completion& completion) -> base::Result<Outcome> {
       ZKP_TRY(const task::CircuitFiles files, files_for(c, record.task));
+      if (completion.started_at) task::start(record, completion.attempt, *completion.started_at);
       return task::complete(record, completion.attempt, completion.proof, files, now);
     };
     return change_all(term, completions, complete);
