@@ -37,6 +37,7 @@ struct Verify {  // Completes the task if the proof is valid. ProofVerified then
   WorkerId worker;
   AttemptRef ref;
   task::Proof proof;
+  std::optional<task::Stages> stages = {};
 };
 struct Release {  // Makes the task pending again. AttemptEnded answers.
   AttemptRef ref;

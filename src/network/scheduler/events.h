@@ -10,6 +10,7 @@
 #include "base/time.h"
 #include "network/scheduler/attempt_ref.h"
 #include "network/task/queue.h"
+#include "network/task/stages.h"
 
 namespace zkp::v1 {
 class Instruction;
@@ -151,6 +152,7 @@ struct AttemptSucceeded {
   WorkerId worker;
   AttemptRef ref;
   task::Proof proof;
+  std::optional<task::Stages> stages = {};  // A worker of release 4 measures none.
 };
 struct AttemptFailed {
   WorkerId worker;

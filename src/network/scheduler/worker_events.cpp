@@ -138,7 +138,7 @@ void Scheduler::handle(AttemptSucceeded& event) {
   }
   if (!verifying.insert(event.ref).second) return;
   if (flight != nullptr) set_phase(*flight, Phase::verifying);
-  emit(Verify{event.worker, event.ref, std::move(event.proof)});
+  emit(Verify{event.worker, event.ref, std::move(event.proof), event.stages});
 }
 
 void Scheduler::handle(AttemptFailed& event) {

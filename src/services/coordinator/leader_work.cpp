@@ -135,12 +135,13 @@ Result<std::vector<ProofCheck>> LeaderWork::begin_checks(
 
 CheckedProof LeaderWork::check(const ProofCheck& proof) {
   return {proof.ref, proof.worker,
-          stages_.measure({{"stage", "verification"}}, [&] { return check_proof(proof); })};
+          stages_.measure({{"stage", "verification"}}, [&] { return check_proof(proof); }),
+          proof.stages};
 }
 
 Result<Answers> LeaderWork::store_verdicts(Term term, const std::vector<CheckedProof>& proofs) {
   std::vector<store::TaskStore::Completion> valid;
-  for (const auto& [ref, worker, result] : proofs) {
+  for (const auto& [ref, worker, result, stages] : proofs) {
     if (result.verdict != ProofCheckResult::Verdict::valid) continue;
     valid.push_back({ref.task, ref.attempt, result.proof});
   }

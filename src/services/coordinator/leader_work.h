@@ -21,6 +21,7 @@ struct CheckedProof {
   network::scheduler::AttemptRef ref;
   network::task::WorkerId worker;
   ProofCheckResult result;
+  std::optional<network::task::Stages> stages = {};  // A worker of release 4 measures none.
 };
 
 // Carries out the scheduler's effects on the store, and checks the proofs and keys that workers

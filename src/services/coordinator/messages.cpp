@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "network/rpc/stages_message.h"
+
 namespace zkp::services::coordinator {
 namespace {
 
@@ -140,7 +142,8 @@ Result<scheduler::Event> read_event(const WorkerId& worker, v1::WorkerEvent even
                                       ref,
                                       {std::move(*succeeded.mutable_proof_json()),
                                        std::move(*succeeded.mutable_public_signals_json()),
-                                       std::move(*succeeded.mutable_receipt())}});
+                                       std::move(*succeeded.mutable_receipt())},
+                                      network::rpc::read_stages(succeeded)});
     }
     case v1::WorkerEvent::kFailed:
       return read_failed(worker, *event.mutable_failed());

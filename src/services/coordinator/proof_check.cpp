@@ -51,7 +51,8 @@ base::Result<std::vector<ProofCheck>> load_checks(
 
   std::vector<ProofCheck> checks;
   for (const auto& sent : proofs) {
-    checks.push_back({.ref = sent.ref, .worker = sent.worker, .proof = sent.proof});
+    checks.push_back(
+        {.ref = sent.ref, .worker = sent.worker, .proof = sent.proof, .stages = sent.stages});
     const auto found = unfinished.find(sent.ref.task);
     if (found == unfinished.end()) continue;
     // A held task waits for the conversion from release 1, and its expected signals are not known

@@ -31,6 +31,7 @@ struct ProofCheck {
   network::scheduler::AttemptRef ref;
   network::task::WorkerId worker;
   statement::Proof proof;
+  std::optional<network::task::Stages> stages = {};
   // The task and its expected signals, or nullopt if the proof is no longer needed.
   std::optional<network::store::TaskStore::Unfinished> requested;
   // The circuit's verifier, or not_found if it has no key, or data_loss if its record is damaged.
