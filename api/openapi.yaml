@@ -1654,6 +1654,22 @@ components:
         completed_at: {type: string, format: date-time, description: "When the task completed, failed or was cancelled"}
         queue_ms: {type: integer, minimum: 0}
         prove_ms: {type: integer, minimum: 0}
+        stages:
+          description: >-
+            Where the time of a completed task went. Like the next two members, it comes with `history`, and is missing
+            if a program of release 4 took part
+          type: object
+          required: [waiting_ms, key_ms, program_ms, witness_ms, proof_ms, verification_ms, storing_ms]
+          properties:
+            waiting_ms: {type: number, minimum: 0, description: Until the attempt that made the proof began}
+            key_ms: {type: number, minimum: 0, description: The worker downloaded and loaded the key}
+            program_ms: {type: number, minimum: 0, description: The same for the witness program}
+            witness_ms: {type: number, minimum: 0}
+            proof_ms: {type: number, minimum: 0}
+            verification_ms: {type: number, minimum: 0, description: The worker verified its proof}
+            storing_ms: {type: number, minimum: 0, description: "The proof went to the leader, which verified it too"}
+        key_prepared: {type: boolean, description: The worker had a prepared key}
+        references_used: {type: boolean, description: That key was prepared with the circuit's references}
     Attempt:
       type: object
       required: [attempt, assigned_at]

@@ -1,6 +1,6 @@
 -- The start of a short attempt is stored with its proof, and the leader can read the queues of single projects.
 
--- The times that the worker has measured, as JSON (src/network/task/stages.h).
+-- The times that the worker has measured, as JSON (src/network/store/stored_stages.h).
 ALTER TABLE attempts ADD COLUMN stages text;
 
 -- The tasks are read again only if some were not claimed, because the call may be a repetition.

@@ -35,7 +35,11 @@ class AccountStore {
   // Lists the entries, newest first.
   virtual base::Result<std::vector<AuditEntry>> audit_log(const AuditFilter& filter) = 0;
 
-  // Returns a row for each day and circuit for which a task has ended.
+  // Adds a worker's time outside of tasks, such as preparing a key, to the usage. A repeated call
+  // adds it again, so the caller must not retry.
+  virtual base::Status add_worker_time(const ProjectId& project, const CircuitId& circuit,
+                                       base::Duration time, base::Time now) = 0;
+  // Returns a row for each day and circuit that has any usage.
   virtual base::Result<UsagePage> usage(const UsageFilter& filter) = 0;
   // Returns the totals sorted by the last day of use, latest first, and then by project and name.
   virtual base::Result<std::vector<UsageTotal>> usage_totals(

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "network/store/stored_stages.h"
+
 namespace zkp::network::store {
 namespace {
 
@@ -109,7 +111,8 @@ task::AttemptRecord read_attempt(const Row& row) {
           .assigned_at = row.time(3),
           .started_at = row.optional_time(4),
           .ended_at = row.optional_time(5),
-          .outcome = row.text(6)};
+          .outcome = row.text(6),
+          .stages = parse_stages(row.text(7))};
 }
 
 Counts read_counts(const Row& row) {

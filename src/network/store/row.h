@@ -49,7 +49,8 @@ base::Result<task::Task> read_task(const Row& row);
 // Reads a task's columns, and then one column for each other field of QueuedTask, in their order.
 base::Result<task::QueuedTask> read_queued_task(const Row& row);
 
-#define ZKP_ATTEMPT_COLUMNS "attempt, worker_id, term, assigned_at, started_at, ended_at, outcome"
+#define ZKP_ATTEMPT_COLUMNS \
+  "attempt, worker_id, term, assigned_at, started_at, ended_at, outcome, stages"
 task::AttemptRecord read_attempt(const Row& row);
 
 // The circuits' table must have the alias `c`. Lists leave out the two columns that can be large.

@@ -202,6 +202,7 @@ class TaskStore {
     task::Proof proof;
     // The start of the attempt, if it has not been stored. It is applied first.
     std::optional<base::Time> started_at = {};
+    std::optional<task::Stages> stages = {};
   };
   // Returns the tasks that were completed. REQUIRES: the proofs have been verified.
   virtual base::Result<std::set<TaskId>> complete_all(Term term,

@@ -76,12 +76,13 @@ Outcome report_progress(TaskRecord& record, Attempt attempt, double fraction) {
 }
 
 Outcome complete(TaskRecord& record, Attempt attempt, const Proof& proof, const CircuitFiles& files,
-                 base::Time now) {
+                 base::Time now, const std::optional<Stages>& stages) {
   Task& task = record.task;
   if (is_terminal(task.status)) return Outcome::superseded;
   if (AttemptRecord* maker = find(record, attempt)) {
     maker->ended_at = now;  // Even an attempt that was released before ends now.
     maker->outcome = name_of(Status::completed);
+    maker->stages = stages;
   }
   task.proof = proof;
   task.progress = 1;

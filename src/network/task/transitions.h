@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "network/task/stages.h"
 #include "network/task/task.h"
 
 // The state machine of a task, as pure functions without I/O, clocks or threads. SQLite's driver
@@ -21,6 +22,7 @@ struct AttemptRecord {
   std::optional<base::Time> started_at, ended_at;
   // How the attempt ended, such as "completed", "released" or a failure code, or else empty.
   std::string outcome;
+  std::optional<Stages> stages = {};  // Only the attempt that made the proof can have these.
   friend bool operator==(const AttemptRecord&, const AttemptRecord&) = default;
 };
 
@@ -75,7 +77,7 @@ Outcome start(TaskRecord& record, Attempt attempt, base::Time now);
 Outcome report_progress(TaskRecord& record, Attempt attempt, double fraction);
 // Completes the task with a proof from any attempt, even an old one, unless the task is terminal.
 Outcome complete(TaskRecord& record, Attempt attempt, const Proof& proof, const CircuitFiles& files,
-                 base::Time now);
+                 base::Time now, const std::optional<Stages>& stages = {});
 // Ends the attempt without a result. The task is pending again.
 Outcome release(TaskRecord& record, Attempt attempt, const Release& release, Term term,
                 base::Time now);

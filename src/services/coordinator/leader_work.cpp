@@ -145,14 +145,15 @@ Result<std::vector<ProofCheck>> LeaderWork::begin_checks(
 
 CheckedProof LeaderWork::check(const ProofCheck& proof) {
   return {proof.ref, proof.worker,
-          stages_.measure({{"stage", "verification"}}, [&] { return check_proof(proof); })};
+          stages_.measure({{"stage", "verification"}}, [&] { return check_proof(proof); }),
+          proof.stages};
 }
 
 Result<Answers> LeaderWork::store_verdicts(Term term, const std::vector<CheckedProof>& proofs) {
   std::vector<store::TaskStore::Completion> valid;
-  for (const CheckedProof& proof : proofs) {
-    if (proof.result.verdict != ProofCheckResult::Verdict::valid) continue;
-    valid.push_back({proof.ref.task, proof.ref.attempt, proof.result.proof, proof.started_at});
+  for (const auto& [ref, worker, result, stages, started_at] : proofs) {
+    if (result.verdict != ProofCheckResult::Verdict::valid) continue;
+    valid.push_back({ref.task, ref.attempt, result.proof, started_at, stages});
   }
   const auto began = std::chrono::steady_clock::now();
   ZKP_TRY(const auto completed, store_.tasks().complete_all(term, valid, clock_.now()));

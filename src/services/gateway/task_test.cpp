@@ -49,6 +49,34 @@ TEST_F(TaskTest, ShowsAFinishedTask) {
             made.circuit.verification_key_json);
 }
 
+TEST_F(TaskTest, ShowsTheStagesOfATaskWhichAddUpToItsTime) {
+  const ProvedCircuit made = proved_addition();
+  const auto id = submit(kAddition);
+  publish(made);
+  const auto running = run_next();
+  EXPECT_FALSE(client().get(path_of(id)).json().contains("stages"));
+  clock_.advance(41ms);
+  const network::task::Stages stages{.queue = 1ms,
+                                     .key = 2ms,
+                                     .program = 500us,
+                                     .witness = 4ms,
+                                     .proof = 30ms,
+                                     .verification = 1ms,
+                                     .is_key_prepared = true};
+  ASSERT_TRUE(
+      store_->tasks()
+          .complete_all(kTerm, {{id, running.attempt, made.proof, {}, stages}}, clock_.now())
+          .ok());
+
+  const auto task = client().get(path_of(id)).json();
+  const nlohmann::json expected{{"waiting_ms", 3},  {"key_ms", 2},    {"program_ms", 0.5},
+                                {"witness_ms", 4},  {"proof_ms", 30}, {"verification_ms", 1},
+                                {"storing_ms", 3.5}};
+  EXPECT_EQ(task["stages"], expected);
+  EXPECT_EQ(task["key_prepared"], true);
+  EXPECT_EQ(task["references_used"], false);
+}
+
 TEST_F(TaskTest, ShowsWhyATaskFailed) {
   const auto id = submit(kAddition);
   publish(proved_addition());

@@ -342,4 +342,20 @@ TEST_P(StoreConformance, TheBacklogHasTheSecondsOfUnfinishedTasksByMemory) {
       ElementsAre(is(0, 1, 0.1), is(900, 2, 5), is(task::min_memory_bytes(900, 2000), 1, 2.5)));
 }
 
+TEST_P(StoreConformance, WorkOutsideOfTasksAddsToTheUsage) {
+  const TaskId id = running_task();
+  now_ += base::Duration(7);
+  complete(id, 1);
+  const task::Task task = find(id);
+  for (const int ms : {100, 20}) {
+    ok(store_->accounts().add_worker_time(task.project, task.statement.circuit, base::Duration(ms),
+                                          now_));
+  }
+  const Usage expected{.proofs = 1, .worker_ms = 127, .input_bytes = task.input_bytes};
+  const auto page = ok(store_->accounts().usage({task.project, day_of(now_), day_of(now_)}));
+  ASSERT_EQ(page.rows.size(), 1U);
+  EXPECT_EQ(page.rows[0].second, expected);
+  EXPECT_EQ(ok(store_->accounts().usage_totals(10)).at(0).usage, expected);
+}
+
 }  // namespace zkp::network::store::accounts_conformance

@@ -152,13 +152,20 @@ class StoreModel {
       claims.push_back({id, attempt, worker});
       const base::Time started_at = now - base::Duration(starts.size());
       const bool brings_start = kind == 2 && (starts.size() + attempt.value) % 2 == 1;
+      std::optional<task::Stages> stages;
+      if (attempt.value % 3 != 0) {
+        stages = {.key = std::chrono::hours(2),
+                  .proof = task::Stages::Duration(starts.size()),
+                  .has_references = brings_start};
+      }
       starts.push_back({id, attempt, started_at});
       completions.push_back(
-          {id, attempt, proof, brings_start ? std::optional(started_at) : std::nullopt});
+          {id, attempt, proof, brings_start ? std::optional(started_at) : std::nullopt, stages});
       if (brings_start) task::start(record, attempt, started_at);
-      const Outcome outcome = kind == 0   ? task::claim(record, attempt, worker, term_, now)
-                              : kind == 1 ? task::start(record, attempt, started_at)
-                                          : task::complete(record, attempt, proof, files_, now);
+      const Outcome outcome = kind == 0 ? task::claim(record, attempt, worker, term_, now)
+                              : kind == 1
+                                  ? task::start(record, attempt, started_at)
+                                  : task::complete(record, attempt, proof, files_, now, stages);
       if (outcome == Outcome::applied) expected.insert(id);
     }
     TaskStore& tasks = store_.tasks();

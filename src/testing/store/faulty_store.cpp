@@ -238,6 +238,10 @@ class FaultyStore::Accounts final : public AccountStore {
   base::Result<std::vector<AuditEntry>> audit_log(const AuditFilter& filter) override {
     return FORWARD(audit_log(filter));
   }
+  base::Status add_worker_time(const ProjectId& project, const CircuitId& circuit,
+                               base::Duration time, base::Time now) override {
+    return FORWARD(add_worker_time(project, circuit, time, now));
+  }
   base::Result<UsagePage> usage(const UsageFilter& filter) override {
     return FORWARD(usage(filter));
   }

@@ -65,6 +65,7 @@ constexpr Query kHoldings{
 Params project_or_null(const std::optional<ProjectId>& project) {
   return project ? Params().text(project->value) : Params().null();
 }
+constexpr Query kAddWorkerTime{"add_worker_time", "SELECT add_worker_time($1, $2, $3, $4)"};
 
 class PostgresAccounts final : public AccountStore {
  public:
@@ -110,6 +111,14 @@ class PostgresAccounts final : public AccountStore {
         project_or_null(filter.project).number(filter.before).count(filter.limit));
   }
 
+  base::Status add_worker_time(const ProjectId& project, const CircuitId& circuit,
+                               base::Duration time, base::Time now) override {
+    Params params;
+    params.text(project.value).text(circuit.to_string()).number(time.count()).time(now);
+    ZKP_CHECK(
+        database_.pool.write_once([&](Connection& c) { return c.query(kAddWorkerTime, params); }));
+    return {};
+  }
   base::Result<UsagePage> usage(const UsageFilter& filter) override {
     UsagePage page{.rows = {}, .is_complete = database_.usage_counter.catch_up()};
     Params params;

@@ -2,6 +2,7 @@
 
 #include "network/store/postgres/activity.h"
 #include "network/store/postgres/submissions.h"
+#include "network/store/stored_stages.h"
 
 namespace zkp::network::store::postgres {
 namespace {
@@ -255,13 +256,13 @@ class PostgresTasks final : public TaskStore {
                                               Time now) override {
     if (completions.empty()) return std::set<TaskId>();
     std::vector<Params> proofs;
-    for (const auto& [id, attempt, proof, started_at] : completions) {
+    for (const auto& [id, attempt, proof, started_at, stages] : completions) {
       proofs.emplace_back()
           .text(proof.proof_json)
           .text(proof.public_signals_json)
           .text(proof.receipt)
           .time(started_at)
-          .null();
+          .text_or_null(write_stages(stages).value_or(""));
     }
     Call call = call_for_all(kCompleteAll, term, completions);
     using enum Params::Type;

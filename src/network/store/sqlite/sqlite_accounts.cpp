@@ -7,6 +7,17 @@ namespace {
 
 std::int64_t day_number(Day day) { return day.time_since_epoch().count(); }
 
+base::Status add_usage(Connection& connection, const ProjectId& project, const CircuitId& circuit,
+                       base::Time time, const Usage& usage) {
+  return connection.run(
+      "INSERT INTO usage_days VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET "
+      "proofs = proofs + excluded.proofs, failed = failed + excluded.failed, "
+      "cancelled = cancelled + excluded.cancelled, worker_ms = worker_ms + excluded.worker_ms, "
+      "input_bytes = input_bytes + excluded.input_bytes",
+      project, day_number(day_of(time)), circuit.to_string(), usage.proofs, usage.failed,
+      usage.cancelled, usage.worker_ms, usage.input_bytes);
+}
+
 class SqliteAccounts final : public AccountStore {
  public:
   explicit SqliteAccounts(Database& database) : database_(database) {}
@@ -73,6 +84,13 @@ class SqliteAccounts final : public AccountStore {
         filter.project, filter.before, filter.limit);
   }
 
+  base::Status add_worker_time(const ProjectId& project, const CircuitId& circuit,
+                               base::Duration time, base::Time now) override {
+    return database_.write([&](Connection& c, Notifications&) {
+      return add_usage(c, project, circuit, now,
+                       {.worker_ms = static_cast<std::uint64_t>(time.count())});
+    });
+  }
   base::Result<UsagePage> usage(const UsageFilter& filter) override {
     using Entry = std::pair<UsageKey, Usage>;
     constexpr const char* kSql =
@@ -125,14 +143,8 @@ base::Status log_change(Connection& connection, const AuditEntry& entry) {
 base::Status count_usage(Connection& connection, const task::TaskRecord& record) {
   const task::Task& task = record.task;
   ZKP_ASSERT(task.finished_at.has_value());
-  const Usage usage = usage_of(record);
-  return connection.run(
-      "INSERT INTO usage_days VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET "
-      "proofs = proofs + excluded.proofs, failed = failed + excluded.failed, "
-      "cancelled = cancelled + excluded.cancelled, worker_ms = worker_ms + excluded.worker_ms, "
-      "input_bytes = input_bytes + excluded.input_bytes",
-      task.project, day_number(day_of(*task.finished_at)), task.statement.circuit.to_string(),
-      usage.proofs, usage.failed, usage.cancelled, usage.worker_ms, usage.input_bytes);
+  return add_usage(connection, task.project, task.statement.circuit, *task.finished_at,
+                   usage_of(record));
 }
 
 }  // namespace zkp::network::store::sqlite

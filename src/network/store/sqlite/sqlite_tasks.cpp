@@ -281,7 +281,8 @@ class SqliteTasks final : public TaskStore {
                               const Completion& completion) -> base::Result<Outcome> {
       ZKP_TRY(const task::CircuitFiles files, files_for(c, record.task));
       if (completion.started_at) task::start(record, completion.attempt, *completion.started_at);
-      return task::complete(record, completion.attempt, completion.proof, files, now);
+      return task::complete(record, completion.attempt, completion.proof, files, now,
+                            completion.stages);
     };
     return change_all(term, completions, complete);
   }

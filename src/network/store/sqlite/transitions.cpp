@@ -2,6 +2,7 @@
 
 #include "network/store/sqlite/sqlite_accounts.h"
 #include "network/store/sqlite/sqlite_circuits.h"
+#include "network/store/stored_stages.h"
 
 namespace zkp::network::store::sqlite {
 namespace {
@@ -35,10 +36,10 @@ base::Status save_task(Connection& connection, const task::Task& task) {
 base::Status save_attempt(Connection& connection, const TaskId& id,
                           const task::AttemptRecord& attempt) {
   return connection.run("INSERT OR REPLACE INTO attempts (task_id, " ZKP_ATTEMPT_COLUMNS
-                        ") VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+                        ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                         id.to_string(), attempt.attempt.value, attempt.worker.value,
                         attempt.term.value, attempt.assigned_at, attempt.started_at,
-                        attempt.ended_at, attempt.outcome);
+                        attempt.ended_at, attempt.outcome, write_stages(attempt.stages));
 }
 
 // The inputs of a task with an upload are only a reference, but its usage counts the upload's size.

@@ -81,6 +81,29 @@ ordered_json attempt_json(const AttemptRecord& attempt) {
   return json;
 }
 
+// The worker has measured its stages. The time before and after them comes from the stored times.
+void add_stages(ordered_json& json, const Task& task, const AttemptRecord& attempt) {
+  using Duration = network::task::Stages::Duration;
+  const network::task::Stages& stages = *attempt.stages;
+  const Duration working =
+      stages.key + stages.program + stages.witness + stages.proof + stages.verification;
+  const base::Time started_at = attempt.started_at.value_or(attempt.assigned_at);
+  const Duration after_start = attempt.ended_at.value_or(started_at) - started_at;
+  // The leader hears of a start late, so the worker's stages can be longer than that.
+  const Duration storing = std::max(after_start - working, Duration(0));
+  const Duration waiting = started_at - task.created_at + after_start - working - storing;
+  const auto ms = [](Duration time) {
+    return std::chrono::duration<double, std::milli>(std::max(time, Duration(0))).count();
+  };
+  json["stages"] = {
+      {"waiting_ms", ms(waiting)},        {"key_ms", ms(stages.key)},
+      {"program_ms", ms(stages.program)}, {"witness_ms", ms(stages.witness)},
+      {"proof_ms", ms(stages.proof)},     {"verification_ms", ms(stages.verification)},
+      {"storing_ms", ms(storing)}};
+  json["key_prepared"] = stages.is_key_prepared;
+  json["references_used"] = stages.has_references;
+}
+
 }  // namespace
 
 std::string verification_key_path(const std::string& key_digest) {
@@ -117,6 +140,9 @@ ordered_json task_summary_json(const Task& task) {
 ordered_json task_json(const Task& task, const std::vector<AttemptRecord>& history) {
   ordered_json json = task_summary_json(task);
   if (task.proof) json["result"] = result_json(*task.proof, task.statement.inputs);
+  for (const AttemptRecord& attempt : history) {
+    if (attempt.stages) add_stages(json, task, attempt);
+  }
   json["history"] = ordered_json::array();
   for (const AttemptRecord& attempt : history) json["history"].push_back(attempt_json(attempt));
   return json;
