@@ -99,8 +99,8 @@ info:
     - Waiting tasks of all projects: 10,000 (`ZKP_MAX_PENDING`). Beyond it: 429, except for projects with less than a
     tenth of it.
 
-    - Finished tasks are kept for: 30 days (`ZKP_RETENTION_DAYS` of the coordinators). Beyond it: 404, and their
-    Idempotency-Keys are free. Usage stays.
+    - Finished tasks are kept for: 30 days of running (`ZKP_RETENTION_DAYS` of the coordinators). Beyond it: 404,
+    and their Idempotency-Keys are free. Usage stays.
 
     **Uploads**
 
