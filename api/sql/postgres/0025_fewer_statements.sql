@@ -3,6 +3,20 @@
 -- The times that the worker has measured, as JSON (src/network/store/stored_stages.h).
 ALTER TABLE attempts ADD COLUMN stages text;
 
+-- PostgreSQL parses the conditions of constraints anew for each statement, but keeps functions compiled. The rows
+-- have passed the old constraints, so they need not be read.
+CREATE FUNCTION is_valid_task(status text, input_kind text, has_ended boolean, has_proof boolean, has_failure boolean)
+RETURNS boolean LANGUAGE plpgsql IMMUTABLE AS $$
+BEGIN
+  RETURN status IN ('pending', 'assigned', 'running', 'completed', 'failed', 'cancelled')
+     AND input_kind IN ('signals', 'witness', 'share') AND has_ended = (status IN ('completed', 'failed', 'cancelled'))
+     AND has_proof = (status = 'completed') AND has_failure = (status = 'failed');
+END $$;
+ALTER TABLE tasks DROP CONSTRAINT tasks_check, DROP CONSTRAINT tasks_check1, DROP CONSTRAINT tasks_check2,
+  DROP CONSTRAINT tasks_status_check, DROP CONSTRAINT tasks_input_kind_check,
+  ADD CONSTRAINT tasks_are_valid CHECK (
+    is_valid_task(status, input_kind, finished_at IS NOT NULL, proof_json IS NOT NULL, failure_code IS NOT NULL)) NOT VALID;
+
 -- The tasks are read again only if some were not claimed, because the call may be a repetition.
 CREATE OR REPLACE FUNCTION claim_all(acting_term bigint, ids uuid[], new_attempts bigint[], workers text[], now timestamptz)
 RETURNS SETOF uuid LANGUAGE plpgsql

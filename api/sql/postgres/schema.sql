@@ -39,7 +39,7 @@ CREATE TABLE artifacts (digest text NOT NULL, upload_id bigint NOT NULL, size_by
 CREATE TRIGGER keep_used_file BEFORE DELETE ON artifacts FOR EACH ROW EXECUTE FUNCTION keep_used_file();
 
 CREATE TABLE attempts (task_id uuid NOT NULL, attempt bigint NOT NULL, worker_id text NOT NULL, term bigint NOT NULL,
-  assigned_at timestamptz NOT NULL, started_at timestamptz, ended_at timestamptz, outcome text NOT NULL DEFAULT '',
+  assigned_at timestamptz NOT NULL, started_at timestamptz, ended_at timestamptz, outcome text NOT NULL DEFAULT '', stages text,
   PRIMARY KEY (task_id, attempt), FOREIGN KEY (task_id) REFERENCES tasks(id) ON DELETE CASCADE);
 
 CREATE TABLE audit_log (id bigint NOT NULL GENERATED ALWAYS AS IDENTITY, at timestamptz NOT NULL, author text NOT NULL,
@@ -73,6 +73,11 @@ CREATE TRIGGER count_new_files AFTER INSERT ON circuits FOR EACH ROW WHEN (new.v
   count_files();
 CREATE TRIGGER count_old_files AFTER DELETE ON circuits FOR EACH ROW WHEN (old.version IS NOT NULL) EXECUTE FUNCTION
   count_files();
+
+CREATE TABLE clock_gaps (began timestamptz NOT NULL, ended timestamptz NOT NULL, PRIMARY KEY (began));
+
+CREATE TABLE clock_mark (only_row boolean NOT NULL DEFAULT true, marked_at timestamptz NOT NULL,
+  database_time timestamptz NOT NULL, steady_since timestamptz NOT NULL, PRIMARY KEY (only_row), CHECK (only_row));
 
 CREATE TABLE coordinator_buckets (coordinator text NOT NULL, place text NOT NULL, seen_at timestamptz NOT NULL DEFAULT now(),
   PRIMARY KEY (coordinator));
@@ -151,28 +156,22 @@ CREATE INDEX tasks_by_type ON tasks (project, circuit_type, id);
 CREATE INDEX tasks_in_flight ON tasks (id) WHERE status = ANY (ARRAY['assigned', 'running']);
 CREATE INDEX tasks_in_queue ON tasks (queue_rank, id) WHERE status = 'pending';
 CREATE INDEX tasks_out_of_memory ON tasks (finished_at) WHERE failure_code = 'out_of_memory';
-CREATE CONSTRAINT TRIGGER write_counts AFTER INSERT OR DELETE OR UPDATE OF status ON tasks DEFERRABLE INITIALLY DEFERRED FOR
-  EACH ROW EXECUTE FUNCTION write_counts();
-CREATE TRIGGER erase_inputs AFTER UPDATE OF status ON tasks FOR EACH ROW WHEN (new.finished_at IS NOT NULL) EXECUTE FUNCTION
-  erase_inputs();
-CREATE TRIGGER note_end AFTER UPDATE ON tasks REFERENCING OLD TABLE AS before_update NEW TABLE AS after_update FOR EACH
-  STATEMENT EXECUTE FUNCTION note_end();
-CREATE TRIGGER note_status AFTER UPDATE ON tasks REFERENCING OLD TABLE AS old_tasks FOR EACH STATEMENT EXECUTE FUNCTION
-  forget_old_tasks();
-CREATE TRIGGER queue_changed_task AFTER UPDATE ON tasks REFERENCING NEW TABLE AS new_tasks FOR EACH STATEMENT EXECUTE FUNCTION
-  note_new_tasks();
-CREATE TRIGGER queue_new_task AFTER INSERT ON tasks REFERENCING NEW TABLE AS new_tasks FOR EACH STATEMENT EXECUTE FUNCTION
-  note_new_tasks();
-CREATE TRIGGER queue_removed_task AFTER DELETE ON tasks REFERENCING OLD TABLE AS old_tasks FOR EACH STATEMENT EXECUTE FUNCTION
-  forget_old_tasks();
+CREATE TRIGGER follow_changed_tasks AFTER UPDATE ON tasks REFERENCING OLD TABLE AS old_tasks NEW TABLE AS new_tasks FOR EACH
+  STATEMENT EXECUTE FUNCTION follow_tasks();
+CREATE TRIGGER follow_new_tasks AFTER INSERT ON tasks REFERENCING NEW TABLE AS new_tasks FOR EACH STATEMENT EXECUTE FUNCTION
+  follow_tasks();
+CREATE TRIGGER follow_removed_tasks AFTER DELETE ON tasks REFERENCING OLD TABLE AS old_tasks FOR EACH STATEMENT EXECUTE
+  FUNCTION follow_tasks();
 CREATE TRIGGER rate_circuit AFTER UPDATE OF status ON tasks FOR EACH ROW WHEN (new.input_kind <> 'share' AND (new.status =
   'completed' OR new.status = 'failed' AND new.failure_code = 'attempts_exhausted' AND new.max_attempts >= 3)) EXECUTE FUNCTION
   rate_circuit();
 
 CREATE TABLE uncounted_history (after timestamptz NOT NULL, until timestamptz NOT NULL);
 
-CREATE TABLE uncounted_tasks (finished_at timestamptz NOT NULL, id uuid NOT NULL, PRIMARY KEY (finished_at,
+CREATE TABLE uncounted_tasks (finished_at timestamptz NOT NULL, id uuid NOT NULL, status text, PRIMARY KEY (finished_at,
   id)) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=20000, vacuum_truncate=false);
+CREATE TRIGGER count_ended_tasks AFTER DELETE ON uncounted_tasks REFERENCING OLD TABLE AS counted FOR EACH STATEMENT EXECUTE
+  FUNCTION count_ended_tasks();
 
 CREATE TABLE uploads (id uuid NOT NULL, project text NOT NULL, visitor text NOT NULL, kind text NOT NULL,
   circuit_id text NOT NULL, size_bytes bigint NOT NULL, part_bytes bigint NOT NULL, fingerprint text NOT NULL,
@@ -215,6 +214,15 @@ BEGIN
     cancelled = u.cancelled + excluded.cancelled, worker_ms = u.worker_ms + excluded.worker_ms,
     input_bytes = u.input_bytes + excluded.input_bytes;
 END $$;
+
+CREATE FUNCTION add_worker_time(of_project text, circuit text, more_ms bigint,
+  now timestamptz) RETURNS void LANGUAGE sql AS $$
+  SELECT pg_advisory_xact_lock(7201, 10);
+  INSERT INTO usage_days AS u VALUES (of_project, (now AT TIME ZONE 'UTC')::date, circuit, 0, 0, 0, more_ms, 0)
+  ON CONFLICT (project, day, circuit_id) DO UPDATE SET worker_ms = u.worker_ms + more_ms;
+  INSERT INTO usage_totals AS u VALUES (of_project, (now AT TIME ZONE 'UTC')::date, circuit, 0, 0, 0, more_ms, 0)
+  ON CONFLICT (circuit_id, project) DO UPDATE SET day = greatest(u.day, excluded.day), worker_ms = u.worker_ms + more_ms;
+$$;
 
 CREATE FUNCTION assign_task(acting_term bigint, assigned_id uuid, assigned_attempt bigint, worker text,
   now timestamptz) RETURNS boolean LANGUAGE plpgsql AS $$
@@ -299,11 +307,6 @@ BEGIN
   RETURN QUERY SELECT applied, t FROM tasks t WHERE t.id = cancelled_id;
 END $$;
 
-CREATE FUNCTION change_count(changed text, more bigint) RETURNS void LANGUAGE plpgsql AS $$
-BEGIN
-  PERFORM set_config('zkp.count_' || changed, (unwritten_count(changed) + more)::text, true);
-END $$;
-
 CREATE FUNCTION charge_built_in(of_project text, circuit text, more_bytes bigint,
   max_bytes bigint) RETURNS bigint LANGUAGE plpgsql AS $$
 DECLARE
@@ -325,6 +328,8 @@ END $$;
 CREATE FUNCTION claim_all(acting_term bigint, ids uuid[], new_attempts bigint[], workers text[],
   now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
   plan_cache_mode=force_generic_plan AS $$
+DECLARE
+  applied bigint;
 BEGIN
   PERFORM fence(acting_term);
   WITH claimed AS (
@@ -333,10 +338,15 @@ BEGIN
     WHERE t.id = ANY (ids) AND (is_claimable(t, now) AND t.attempt + 1 = new_attempts[array_position(ids, t.id)]) IS TRUE
     RETURNING t.id, t.attempt, t.worker_id)
   INSERT INTO attempts (task_id, attempt, worker_id, term, assigned_at) SELECT *, acting_term, now FROM claimed;
-  RETURN QUERY
-  SELECT t.id FROM tasks t
-  WHERE t.id = ANY (ids) AND (t.status = 'assigned' AND t.attempt = new_attempts[array_position(ids, t.id)]
-                              AND t.worker_id = workers[array_position(ids, t.id)]) IS TRUE;
+  GET DIAGNOSTICS applied = ROW_COUNT;
+  IF applied = cardinality(ids) THEN
+    RETURN QUERY SELECT unnest(ids);
+  ELSE
+    RETURN QUERY
+    SELECT t.id FROM tasks t
+    WHERE t.id = ANY (ids) AND (t.status = 'assigned' AND t.attempt = new_attempts[array_position(ids, t.id)]
+                                AND t.worker_id = workers[array_position(ids, t.id)]) IS TRUE;
+  END IF;
 END $$;
 
 CREATE FUNCTION claim_tasks(acting_term bigint, most bigint, now timestamptz) RETURNS TABLE(task tasks,
@@ -360,32 +370,50 @@ BEGIN
 END $$;
 
 CREATE FUNCTION complete_all(acting_term bigint, ids uuid[], of_attempts bigint[], proofs text[], signals text[],
-  receipts text[], now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
-  plan_cache_mode=force_generic_plan AS $$
-DECLARE
-  applied uuid[];
-BEGIN
-  PERFORM fence(acting_term);
-  WITH completed AS (
-    UPDATE tasks t SET status = 'completed', progress = 1, finished_at = now,
-      proof_json = proofs[array_position(ids, t.id)], public_signals_json = signals[array_position(ids, t.id)],
-      receipt = receipts[array_position(ids, t.id)],
-      circuit_digest = coalesce((SELECT c.circuit_digest FROM circuits c WHERE c.id = t.circuit_id), ''),
-      key_digest = coalesce((SELECT c.key_digest FROM circuits c WHERE c.id = t.circuit_id), '')
-    WHERE t.id = ANY (ids) AND (t.status IN ('pending', 'assigned', 'running')) IS TRUE
-    RETURNING t.id)
-  SELECT array_agg(id) INTO applied FROM completed;
-  UPDATE attempts a SET ended_at = now,
-    outcome = CASE a.attempt WHEN of_attempts[array_position(ids, a.task_id)] THEN 'completed' ELSE 'superseded' END
-  WHERE a.task_id = ANY (applied) AND (a.attempt = of_attempts[array_position(ids, a.task_id)] OR a.ended_at IS NULL);
-  RETURN QUERY SELECT unnest(applied);
-END $$;
+  receipts text[], now timestamptz) RETURNS SETOF uuid LANGUAGE sql AS $$
+  SELECT complete_tasks(acting_term, ids, of_attempts, proofs, signals, receipts, NULL, NULL, now)
+$$;
 
 CREATE FUNCTION complete_task(acting_term bigint, completed_id uuid, completed_attempt bigint, proof text, signals text,
   signed_receipt text, now timestamptz) RETURNS boolean LANGUAGE sql AS $$
   SELECT EXISTS (SELECT FROM complete_all(acting_term, ARRAY[completed_id], ARRAY[completed_attempt], ARRAY[proof],
                                           ARRAY[signals], ARRAY[signed_receipt], now))
 $$;
+
+CREATE FUNCTION complete_tasks(acting_term bigint, ids uuid[], of_attempts bigint[], proofs text[], signals text[],
+  receipts text[], starts timestamptz[], new_stages text[], now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET
+  enable_seqscan=off SET enable_bitmapscan=off SET plan_cache_mode=force_generic_plan AS $$
+DECLARE
+  applied uuid[];
+BEGIN
+  PERFORM fence(acting_term);
+  WITH completed AS (
+    UPDATE tasks t SET status = 'completed', progress = 1, finished_at = now,
+      started_at = CASE WHEN t.status = 'assigned' AND t.attempt = of_attempts[array_position(ids, t.id)]
+                        THEN starts[array_position(ids, t.id)] ELSE t.started_at END,
+      proof_json = proofs[array_position(ids, t.id)], public_signals_json = signals[array_position(ids, t.id)],
+      receipt = receipts[array_position(ids, t.id)],
+      (circuit_digest, key_digest) = (
+        SELECT coalesce(c.circuit_digest, ''), coalesce(c.key_digest, '')
+        FROM (SELECT) one LEFT JOIN circuits c ON c.id = t.circuit_id)
+    WHERE t.id = ANY (ids) AND (t.status IN ('pending', 'assigned', 'running')) IS TRUE
+    RETURNING t.id)
+  SELECT ARRAY(SELECT id FROM completed) INTO applied;
+  UPDATE attempts a SET ended_at = now, (outcome, started_at, stages) = (
+    SELECT CASE WHEN made_proof THEN 'completed' ELSE 'superseded' END,
+           coalesce(a.started_at, CASE WHEN made_proof AND a.ended_at IS NULL THEN starts[i] END),
+           CASE WHEN made_proof THEN new_stages[i] END
+    FROM (SELECT array_position(ids, a.task_id) AS i) place, LATERAL (SELECT a.attempt = of_attempts[i] AS made_proof) kind)
+  WHERE a.task_id = ANY (applied) AND (a.attempt = of_attempts[array_position(ids, a.task_id)] OR a.ended_at IS NULL);
+  RETURN QUERY SELECT unnest(applied);
+END $$;
+
+CREATE FUNCTION count_ended_tasks() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  UPDATE task_counts c SET tasks = c.tasks + more.tasks
+  FROM (SELECT status, count(*) AS tasks FROM counted GROUP BY status) more WHERE c.status = more.status;
+  RETURN NULL;
+END $$;
 
 CREATE FUNCTION count_files() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
@@ -397,14 +425,18 @@ END $$;
 CREATE FUNCTION count_queued(of_project text, more bigint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   mine integer := 0;
+  changed bigint;
 BEGIN
   WHILE NOT pg_try_advisory_xact_lock(7203, mine) LOOP
     mine := mine + 1;
   END LOOP;
-  UPDATE queued_counts SET version = version + 1, tasks = tasks + more
-  WHERE ctid = (SELECT ctid FROM queued_counts WHERE project = of_project AND shard = mine ORDER BY version DESC LIMIT 1);
-  IF NOT FOUND THEN
-    INSERT INTO queued_counts VALUES (of_project, mine, 0, more);
+  UPDATE queued_counts SET version = version + 1, tasks = tasks + more WHERE ctid = ANY (ARRAY[
+    (SELECT ctid FROM queued_counts WHERE project = of_project AND shard = mine ORDER BY version DESC LIMIT 1),
+    (SELECT ctid FROM queued_counts WHERE project = '' AND shard = mine ORDER BY version DESC LIMIT 1)]);
+  GET DIAGNOSTICS changed = ROW_COUNT;
+  IF changed < 2 THEN
+    INSERT INTO queued_counts SELECT p, mine, 0, more FROM unnest(ARRAY[of_project, '']) p
+    WHERE NOT EXISTS (SELECT FROM queued_counts c WHERE c.project = p COLLATE "C" AND c.shard = mine OFFSET 0);
   END IF;
 END $$;
 
@@ -507,25 +539,16 @@ END $$;
 
 CREATE FUNCTION enter_queue(most_pending bigint) RETURNS bigint LANGUAGE plpgsql AS $$
 DECLARE
-  of_others text := current_setting('zkp.pending_of_others', true);
+  pending bigint := pending_of('');
 BEGIN
-  IF of_others <> '' THEN
-    RETURN of_others::bigint + unwritten_count('pending');
+  IF current_setting('zkp.queue_is_locked', true) = 'yes' THEN
+    RETURN pending;
+  ELSIF pending + 4096 < most_pending THEN
+    PERFORM pg_advisory_xact_lock_shared(7201, 3), set_config('zkp.queue_is_locked', 'yes', true);
+    RETURN pending;
   END IF;
-  IF total_count('pending') + 4096 < most_pending THEN
-    PERFORM pg_advisory_xact_lock_shared(7201, 3);
-  ELSE
-    PERFORM pg_advisory_xact_lock(7201, 3);
-  END IF;
-  of_others := total_count('pending') - unwritten_count('pending');
-  PERFORM set_config('zkp.pending_of_others', of_others, true);
-  RETURN of_others::bigint + unwritten_count('pending');
-END $$;
-
-CREATE FUNCTION erase_inputs() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off AS $$
-BEGIN
-  DELETE FROM task_inputs WHERE task_id = NEW.id;
-  RETURN NULL;
+  PERFORM pg_advisory_xact_lock(7201, 3), set_config('zkp.queue_is_locked', 'yes', true);
+  RETURN pending_of('');
 END $$;
 
 CREATE FUNCTION evict_leaders() RETURNS bigint LANGUAGE sql AS $$
@@ -634,17 +657,58 @@ BEGIN
   WHERE is_claimable(found.t, now) LIMIT most;
 END $$;
 
-CREATE FUNCTION forget_old_tasks() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
-  enable_sort=off SET plan_cache_mode=force_generic_plan AS $$
+CREATE FUNCTION follow_tasks() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
+  plan_cache_mode=force_generic_plan SET jit=off AS $$
 DECLARE
-  alike record;
+  dequeued uuid[] := '{}';
+  has_pending boolean := TG_OP = 'INSERT';
+  ended uuid[] := '{}';
+  has_ended boolean := false;
+  projects text[];
+  of_project text;
 BEGIN
-  FOR alike IN SELECT status, project, array_agg(id) AS ids FROM old_tasks GROUP BY status, project LOOP
-    PERFORM change_count(alike.status, -cardinality(alike.ids)), set_config('zkp.counts_changed', 'yes', true);
-    CONTINUE WHEN alike.status <> 'pending';
-    DELETE FROM queued_tasks WHERE id = ANY (alike.ids);
-    PERFORM count_queued(alike.project, -cardinality(alike.ids));
-  END LOOP;
+  IF TG_OP = 'UPDATE' THEN
+    SELECT ARRAY(SELECT id FROM old_tasks WHERE status = 'pending'), EXISTS (SELECT FROM new_tasks WHERE status = 'pending'),
+           ARRAY(SELECT id FROM new_tasks WHERE finished_at IS NOT NULL
+                 EXCEPT SELECT id FROM old_tasks WHERE finished_at IS NOT NULL)
+    INTO dequeued, has_pending, ended;
+  ELSIF TG_OP = 'DELETE' THEN
+    dequeued := ARRAY(SELECT id FROM old_tasks WHERE status = 'pending');
+    UPDATE task_counts c SET tasks = c.tasks - gone.tasks
+    FROM (SELECT status, count(*) AS tasks FROM old_tasks GROUP BY status) gone WHERE c.status = gone.status;
+  END IF;
+
+  IF dequeued <> '{}' THEN
+    WITH removed AS (DELETE FROM queued_tasks WHERE id = ANY (dequeued) RETURNING project)
+    SELECT ARRAY(SELECT project FROM removed) INTO projects;
+    WHILE projects <> '{}' LOOP
+      of_project := projects[1];
+      PERFORM count_queued(of_project, -cardinality(array_positions(projects, of_project)));
+      projects := array_remove(projects, of_project);
+    END LOOP;
+  END IF;
+  IF has_pending THEN
+    WITH added AS (
+      INSERT INTO queued_tasks
+      SELECT n.id, n.project, n.circuit_id, n.memory_floor_bytes, n.queue_rank, coalesce(c.proof_system, 'groth16'),
+             least_memory_bytes(c.memory_bytes, n.memory_floor_bytes)
+      FROM new_tasks n LEFT JOIN LATERAL (
+        SELECT r.proof_system, r.memory_bytes FROM circuits r WHERE r.id = n.circuit_id AND r.project <> '' OFFSET 0) c ON true
+      WHERE n.status = 'pending' RETURNING project)
+    SELECT ARRAY(SELECT project FROM added), EXISTS (SELECT FROM new_tasks WHERE finished_at IS NOT NULL) INTO projects, has_ended;
+    WHILE projects <> '{}' LOOP
+      of_project := projects[1];
+      PERFORM count_queued(of_project, cardinality(array_positions(projects, of_project)));
+      projects := array_remove(projects, of_project);
+    END LOOP;
+  END IF;
+  IF ended <> '{}' THEN
+    WITH erased AS (DELETE FROM task_inputs WHERE task_id = ANY (ended))
+    INSERT INTO uncounted_tasks (finished_at, id, status) SELECT finished_at, id, status FROM new_tasks WHERE id = ANY (ended);
+  ELSIF TG_OP = 'INSERT' AND has_ended THEN  -- No program inserts such tasks, but an operator may.
+    UPDATE task_counts c SET tasks = c.tasks + more.tasks
+    FROM (SELECT status, count(*) AS tasks FROM new_tasks GROUP BY status) more WHERE c.status = more.status;
+  END IF;
   RETURN NULL;
 END $$;
 
@@ -663,6 +727,40 @@ BEGIN
   LOOP
     EXECUTE command;
   END LOOP;
+END $$;
+
+CREATE FUNCTION heads_of(only_project text, max_tasks bigint, now timestamptz, systems text[],
+  memories bigint[]) RETURNS TABLE(task tasks, has_key boolean, key_digest text, memory_bytes bigint, weight bigint,
+  most_slots bigint, proof_system text, is_partial boolean) LANGUAGE plpgsql STABLE SET plan_cache_mode=force_generic_plan SET
+  jit=off SET enable_seqscan=off SET enable_bitmapscan=off SET enable_sort=off SET enable_incremental_sort=off AS $$
+DECLARE
+  queues queued_tasks[];
+  crowded text[];
+BEGIN
+  SELECT array_agg(q), coalesce(array_agg(q.project) FILTER (WHERE q.id IS NULL), '{}') INTO queues, crowded
+  FROM queues_of(only_project, systems, memories) q;
+  IF queues IS NULL THEN
+    RETURN;
+  END IF;
+  RETURN QUERY
+  SELECT head.t, c.ready, c.key_digest, c.memory_bytes, coalesce(a.weight, 1), coalesce(a.most_slots, 0),
+         queue.proof_system COLLATE "default", false
+  FROM unnest(queues) queue
+  LEFT JOIN LATERAL (SELECT * FROM allowances o WHERE o.project = queue.project COLLATE "default" OFFSET 0) a ON true
+  LEFT JOIN LATERAL (SELECT o.ready, o.key_digest, o.memory_bytes FROM circuits o
+                     WHERE o.id = queue.circuit_id COLLATE "default" OFFSET 0) c ON true,
+  LATERAL (SELECT found.t FROM queued_tasks q, LATERAL (SELECT t FROM tasks t WHERE t.id = q.id OFFSET 0) found
+           WHERE q.project = queue.project AND q.proof_system = queue.proof_system AND q.memory_bytes = queue.memory_bytes
+             AND q.circuit_id = queue.circuit_id AND q.memory_floor_bytes = queue.memory_floor_bytes
+             AND is_claimable(found.t, now)
+           ORDER BY q.queue_rank, q.id LIMIT max_tasks) head
+  WHERE queue.project <> ALL (crowded COLLATE "C");
+  IF crowded <> '{}' THEN
+    RETURN QUERY
+    SELECT f.task, true, f.key_digest, f.memory_bytes, coalesce(a.weight, 1), coalesce(a.most_slots, 0), f.proof_system, true
+    FROM unnest(crowded) name LEFT JOIN LATERAL (SELECT * FROM allowances o WHERE o.project = name OFFSET 0) a ON true,
+         first_runnable(name, least(max_tasks, 1000000) + 16, now, systems, memories) f;
+  END IF;
 END $$;
 
 CREATE FUNCTION held_input_bytes(of_project text) RETURNS bigint LANGUAGE plpgsql STABLE SET enable_seqscan=off AS $$
@@ -751,35 +849,36 @@ BEGIN
   INSERT INTO audit_log (at, author, project, change) SELECT now, author, of_project, change WHERE cardinality(ids) > 0;
 END $$;
 
-CREATE FUNCTION note_end() RETURNS trigger LANGUAGE plpgsql AS $$
-BEGIN
-  INSERT INTO uncounted_tasks
-  SELECT n.finished_at, n.id FROM after_update n
-  WHERE n.finished_at IS NOT NULL AND n.id NOT IN (SELECT o.id FROM before_update o WHERE o.finished_at IS NOT NULL);
-  RETURN NULL;
-END $$;
-
-CREATE FUNCTION note_new_tasks() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
-  enable_sort=off SET plan_cache_mode=force_generic_plan AS $$
+CREATE FUNCTION mark_clock(acting_term bigint, now timestamptz, new_database_time timestamptz, new_steady_since timestamptz,
+  min_gap_ms bigint, is_unconditional boolean) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
-  alike record;
-  any_pending boolean := false;
+  previous timestamptz;
 BEGIN
-  FOR alike IN SELECT status, project, count(*) AS tasks FROM new_tasks GROUP BY status, project LOOP
-    PERFORM change_count(alike.status, alike.tasks), set_config('zkp.counts_changed', 'yes', true);
-    CONTINUE WHEN alike.status <> 'pending';
-    any_pending := true;
-    PERFORM count_queued(alike.project, alike.tasks);
-  END LOOP;
-  IF any_pending THEN
-    INSERT INTO queued_tasks
-    SELECT n.id, n.project, n.circuit_id, n.memory_floor_bytes, n.queue_rank, coalesce(c.proof_system, 'groth16'),
-           least_memory_bytes(c.memory_bytes, n.memory_floor_bytes)
-    FROM new_tasks n LEFT JOIN LATERAL (
-      SELECT r.proof_system, r.memory_bytes FROM circuits r WHERE r.id = n.circuit_id AND r.project <> '' OFFSET 0) c ON true
-    WHERE n.status = 'pending';
+  PERFORM fence(acting_term);
+  IF NOT is_unconditional THEN
+    PERFORM FROM tasks WHERE status IN ('assigned', 'running')
+    UNION ALL SELECT FROM tasks WHERE finished_at IS NULL AND deadline_at IS NOT NULL
+    UNION ALL SELECT FROM tasks WHERE status = 'pending' AND not_before > now AND not_before <> created_at LIMIT 1;
+    IF FOUND THEN
+      RETURN false;
+    END IF;
   END IF;
-  RETURN NULL;
+  SELECT marked_at INTO previous FROM clock_mark FOR UPDATE;
+  IF NOT FOUND THEN
+    SELECT max(finished_at) INTO previous FROM tasks WHERE finished_at <= now;
+  END IF;
+  IF now < previous THEN
+    DELETE FROM clock_gaps WHERE began >= now;
+    UPDATE clock_gaps SET ended = now WHERE ended > now;
+  ELSIF now - previous >= min_gap_ms * interval '1 ms' THEN
+    INSERT INTO clock_gaps VALUES (previous, now) ON CONFLICT (began) DO UPDATE SET ended = now;
+    -- An interval of days would depend on the session's time zone.
+    UPDATE uploads SET expires_at = now + extract(epoch FROM expires_at - previous) * interval '1 s'
+    WHERE expires_at BETWEEN previous AND now;
+  END IF;
+  INSERT INTO clock_mark VALUES (true, now, new_database_time, new_steady_since)
+  ON CONFLICT (only_row) DO UPDATE SET marked_at = now, database_time = new_database_time, steady_since = new_steady_since;
+  RETURN true;
 END $$;
 
 CREATE FUNCTION note_progress(acting_term bigint, ids uuid[], of_attempts bigint[],
@@ -841,6 +940,43 @@ CREATE FUNCTION queue_heads(most bigint, now timestamptz) RETURNS TABLE(task tas
   SELECT h.task, h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots FROM runnable_heads(most, now, NULL, NULL) h
   WHERE h.proof_system NOT LIKE '%/%'
 $$;
+
+CREATE FUNCTION queues_of(only_project text, systems text[], memories bigint[]) RETURNS SETOF queued_tasks LANGUAGE plpgsql
+  STABLE SET plan_cache_mode=force_generic_plan SET enable_seqscan=off SET enable_bitmapscan=off SET enable_sort=off SET
+  enable_incremental_sort=off AS $$
+DECLARE
+  queue queued_tasks := ROW (NULL, coalesce(only_project, ''), '', 0, 0, '', 0);
+  counted_project text := '';
+  counted bigint;
+  max_queues bigint;
+BEGIN
+  LOOP
+    SELECT * INTO queue FROM queued_tasks q
+    WHERE (q.project, q.proof_system, q.memory_bytes, q.circuit_id, q.memory_floor_bytes)
+        > (queue.project, queue.proof_system, queue.memory_bytes, queue.circuit_id, queue.memory_floor_bytes)
+    ORDER BY q.project, q.proof_system, q.memory_bytes, q.circuit_id, q.memory_floor_bytes LIMIT 1;
+    EXIT WHEN NOT FOUND OR queue.project <> only_project COLLATE "C";
+    IF systems IS NULL THEN
+      RETURN NEXT queue;
+    ELSIF queue.memory_bytes > coalesce(memories[array_position(systems, queue.proof_system COLLATE "default")], -1) THEN
+      queue.memory_bytes := 9223372036854775807;  -- the later queues of this proof system need even more
+    ELSE
+      IF queue.project <> counted_project COLLATE "C" THEN
+        counted_project := queue.project;
+        counted := 0;
+      END IF;
+      counted := counted + 1;
+      IF counted = 33 THEN
+        max_queues := 32 + pending_of(counted_project) / 200;  -- a queue costs as much as 200 tasks
+      END IF;
+      IF counted > 32 AND counted > max_queues THEN
+        queue.id := NULL;
+        queue.proof_system := '~';  -- after all names
+      END IF;
+      RETURN NEXT queue;
+    END IF;
+  END LOOP;
+END $$;
 
 CREATE FUNCTION rate_circuit() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
@@ -1008,73 +1144,9 @@ $$;
 
 CREATE FUNCTION runnable_heads(most bigint, now timestamptz, systems text[], memories bigint[]) RETURNS TABLE(task tasks,
   has_key boolean, key_digest text, memory_bytes bigint, weight bigint, most_slots bigint, proof_system text,
-  is_partial boolean) LANGUAGE plpgsql STABLE SET plan_cache_mode=force_generic_plan SET enable_seqscan=off SET
-  enable_bitmapscan=off SET enable_sort=off SET enable_incremental_sort=off AS $$
-DECLARE
-  queues queued_tasks[] := ARRAY(SELECT q FROM runnable_queues(systems, memories) q);
-  crowded text[] := ARRAY(SELECT q.project FROM unnest(queues) q WHERE q.id IS NULL);
-  queue queued_tasks;
-  allowed_project text := '';
-  predicted_bytes bigint;
-BEGIN
-  FOREACH queue IN ARRAY queues LOOP
-    IF queue.project <> allowed_project COLLATE "C" THEN
-      allowed_project := queue.project;
-      SELECT coalesce(max(a.weight), 1), coalesce(max(a.most_slots), 0) INTO weight, most_slots
-      FROM allowances a WHERE a.project = allowed_project;
-    END IF;
-    IF queue.id IS NULL THEN
-      RETURN QUERY SELECT f.task, true, f.key_digest, f.memory_bytes, weight, most_slots, f.proof_system, true
-      FROM first_runnable(allowed_project, least(most, 1000000) + 16, now, systems, memories) f;
-    END IF;
-    CONTINUE WHEN allowed_project = ANY (crowded);
-    SELECT c.ready, c.key_digest, c.memory_bytes INTO has_key, key_digest, predicted_bytes
-    FROM circuits c WHERE c.id = queue.circuit_id COLLATE "default";
-    RETURN QUERY
-    SELECT found.t, has_key, key_digest, predicted_bytes, weight, most_slots, queue.proof_system COLLATE "default", false
-    FROM queued_tasks q, LATERAL (SELECT t FROM tasks t WHERE t.id = q.id OFFSET 0) found
-    WHERE q.project = queue.project AND q.proof_system = queue.proof_system AND q.memory_bytes = queue.memory_bytes
-      AND q.circuit_id = queue.circuit_id AND q.memory_floor_bytes = queue.memory_floor_bytes AND is_claimable(found.t, now)
-    ORDER BY q.queue_rank, q.id LIMIT most;
-  END LOOP;
-END $$;
-
-CREATE FUNCTION runnable_queues(systems text[], memories bigint[]) RETURNS SETOF queued_tasks LANGUAGE plpgsql STABLE SET
-  plan_cache_mode=force_generic_plan SET enable_seqscan=off SET enable_bitmapscan=off SET enable_sort=off SET
-  enable_incremental_sort=off AS $$
-DECLARE
-  queue queued_tasks := ROW (NULL, '', '', 0, 0, '', 0);
-  counted_project text := '';
-  counted bigint;
-  max_queues bigint;
-BEGIN
-  LOOP
-    SELECT * INTO queue FROM queued_tasks q
-    WHERE (q.project, q.proof_system, q.memory_bytes, q.circuit_id, q.memory_floor_bytes)
-        > (queue.project, queue.proof_system, queue.memory_bytes, queue.circuit_id, queue.memory_floor_bytes)
-    ORDER BY q.project, q.proof_system, q.memory_bytes, q.circuit_id, q.memory_floor_bytes LIMIT 1;
-    EXIT WHEN NOT FOUND;
-    IF systems IS NULL THEN
-      RETURN NEXT queue;
-    ELSIF queue.memory_bytes > coalesce(memories[array_position(systems, queue.proof_system COLLATE "default")], -1) THEN
-      queue.memory_bytes := 9223372036854775807;  -- the later queues of this proof system need even more
-    ELSE
-      IF queue.project <> counted_project COLLATE "C" THEN
-        counted_project := queue.project;
-        counted := 0;
-      END IF;
-      counted := counted + 1;
-      IF counted = 33 THEN
-        max_queues := 32 + pending_of(counted_project) / 200;  -- a queue costs as much as 200 tasks
-      END IF;
-      IF counted > 32 AND counted > max_queues THEN
-        queue.id := NULL;
-        queue.proof_system := '~';  -- after all names
-      END IF;
-      RETURN NEXT queue;
-    END IF;
-  END LOOP;
-END $$;
+  is_partial boolean) LANGUAGE sql STABLE AS $$
+  SELECT * FROM heads_of(NULL, most, now, systems, memories)
+$$;
 
 CREATE FUNCTION set_current_version(of_project text, name text, from_version bigint,
   to_version bigint) RETURNS boolean LANGUAGE plpgsql AS $$
@@ -1134,26 +1206,31 @@ BEGIN
 END $$;
 
 CREATE FUNCTION start_all(acting_term bigint, ids uuid[], of_attempts bigint[],
-  now timestamptz) RETURNS SETOF uuid LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
+  now timestamptz) RETURNS SETOF uuid LANGUAGE sql AS $$
+  SELECT start_tasks(acting_term, ids, of_attempts, array_fill(now, ARRAY[cardinality(ids)]))
+$$;
+
+CREATE FUNCTION start_task(acting_term bigint, started_id uuid, started_attempt bigint,
+  now timestamptz) RETURNS boolean LANGUAGE sql AS $$
+  SELECT EXISTS (SELECT FROM start_all(acting_term, ARRAY[started_id], ARRAY[started_attempt], now))
+$$;
+
+CREATE FUNCTION start_tasks(acting_term bigint, ids uuid[], of_attempts bigint[],
+  starts timestamptz[]) RETURNS SETOF uuid LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
   plan_cache_mode=force_generic_plan AS $$
 DECLARE
   applied uuid[];
 BEGIN
   PERFORM fence(acting_term);
   WITH started AS (
-    UPDATE tasks t SET status = 'running', started_at = now
+    UPDATE tasks t SET status = 'running', started_at = starts[array_position(ids, t.id)]
     WHERE t.id = ANY (ids) AND (t.status = 'assigned' AND t.attempt = of_attempts[array_position(ids, t.id)]) IS TRUE
     RETURNING t.id)
   SELECT array_agg(id) INTO applied FROM started;
-  UPDATE attempts a SET started_at = now
+  UPDATE attempts a SET started_at = starts[array_position(ids, a.task_id)]
   WHERE a.task_id = ANY (applied) AND a.attempt = of_attempts[array_position(ids, a.task_id)];
   RETURN QUERY SELECT unnest(applied);
 END $$;
-
-CREATE FUNCTION start_task(acting_term bigint, started_id uuid, started_attempt bigint,
-  now timestamptz) RETURNS boolean LANGUAGE sql AS $$
-  SELECT EXISTS (SELECT FROM start_all(acting_term, ARRAY[started_id], ARRAY[started_attempt], now))
-$$;
 
 CREATE FUNCTION start_term(new_term bigint) RETURNS void LANGUAGE plpgsql SET lock_timeout=300ms AS $$
 BEGIN
@@ -1321,13 +1398,15 @@ BEGIN
 END $$;
 
 CREATE FUNCTION total_count(wanted text) RETURNS bigint LANGUAGE plpgsql STABLE SET enable_seqscan=off SET
-  enable_bitmapscan=off SET enable_sort=off AS $$
+  enable_bitmapscan=off SET plan_cache_mode=force_generic_plan SET jit=off AS $$
 BEGIN
-  RETURN unwritten_count(wanted) + (
-    SELECT sum(newest.tasks)::bigint
-    FROM generate_series(0, 31) AS s (shard), LATERAL (
-      SELECT c.tasks FROM task_counts c WHERE c.status = wanted AND c.shard = s.shard
-      ORDER BY c.version DESC LIMIT 1) newest);
+  IF wanted = 'pending' THEN
+    RETURN pending_of('');
+  ELSIF wanted IN ('assigned', 'running') THEN
+    RETURN (SELECT count(*) FILTER (WHERE t.status = wanted) FROM tasks t WHERE t.status IN ('assigned', 'running'));
+  END IF;
+  RETURN (SELECT c.tasks FROM task_counts c WHERE c.status = wanted)
+       + (SELECT count(*) FROM uncounted_tasks u WHERE u.finished_at > '-infinity' AND u.status = wanted);
 END $$;
 
 CREATE FUNCTION unfinished_of(ids uuid[]) RETURNS TABLE(task tasks,
@@ -1387,32 +1466,3 @@ CREATE FUNCTION worker_ms_of(of_task uuid) RETURNS SETOF numeric LANGUAGE sql ST
     a.started_at, CASE a.outcome WHEN 'completed' THEN a.assigned_at END)))::bigint)), 0)
   FROM attempts a WHERE a.task_id = of_task AND a.outcome <> 'declined'
 $$;
-
-CREATE FUNCTION write_counts() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off SET enable_bitmapscan=off SET
-  enable_sort=off AS $$
-DECLARE
-  mine integer;
-  changed text;
-  newest bigint;
-BEGIN
-  IF current_setting('zkp.counts_changed', true) IS DISTINCT FROM 'yes' THEN
-    RETURN NULL;  -- written when the trigger ran for an earlier row
-  END IF;
-  FOR step IN 0..31 LOOP
-    mine := (pg_backend_pid() + step) % 32;
-    EXIT WHEN pg_try_advisory_xact_lock(7202, mine);
-    IF step = 31 THEN
-      PERFORM pg_advisory_xact_lock(7202, mine);
-    END IF;
-  END LOOP;
-  FOREACH changed IN ARRAY ARRAY['pending', 'assigned', 'running', 'completed', 'failed', 'cancelled'] LOOP
-    CONTINUE WHEN unwritten_count(changed) = 0;
-    SELECT c.version INTO STRICT newest FROM task_counts c WHERE c.status = changed AND c.shard = mine
-    ORDER BY c.version DESC LIMIT 1;
-    UPDATE task_counts c SET version = newest + 1, tasks = c.tasks + unwritten_count(changed)
-    WHERE c.status = changed AND c.shard = mine AND c.version = newest;
-    PERFORM set_config('zkp.count_' || changed, '', true);
-  END LOOP;
-  PERFORM set_config('zkp.counts_changed', '', true);
-  RETURN NULL;
-END $$;

@@ -12,7 +12,7 @@ CREATE TABLE api_keys (id TEXT PRIMARY KEY, project TEXT NOT NULL, role TEXT NOT
 
 CREATE TABLE attempts (task_id TEXT NOT NULL REFERENCES tasks (id) ON DELETE CASCADE, attempt INTEGER NOT NULL,
   worker_id TEXT NOT NULL, term INTEGER NOT NULL, assigned_at INTEGER NOT NULL, started_at INTEGER, ended_at INTEGER,
-  outcome TEXT NOT NULL DEFAULT '', PRIMARY KEY (task_id, attempt)) STRICT, WITHOUT ROWID;
+  outcome TEXT NOT NULL DEFAULT '', stages TEXT, PRIMARY KEY (task_id, attempt)) STRICT, WITHOUT ROWID;
 
 CREATE TABLE audit_log (id INTEGER PRIMARY KEY, at INTEGER NOT NULL, author TEXT NOT NULL, project TEXT NOT NULL,
   change TEXT NOT NULL) STRICT;
@@ -37,6 +37,11 @@ CREATE INDEX circuits_by_type ON circuits (project, circuit_type, id);
 CREATE INDEX circuits_by_verifier ON circuits (substr(verification_key_json, -100));
 CREATE UNIQUE INDEX circuits_by_version ON circuits (project, circuit_type, version);
 CREATE INDEX live_versions ON circuits (project) WHERE version IS NOT NULL AND deleted_at IS NULL;
+
+CREATE TABLE clock_gaps (began INTEGER PRIMARY KEY, ended INTEGER NOT NULL) STRICT;
+
+CREATE TABLE clock_mark (only_row INTEGER PRIMARY KEY CHECK (only_row = 1), marked_at INTEGER NOT NULL,
+  database_time INTEGER NOT NULL, steady_since INTEGER NOT NULL) STRICT;
 
 CREATE TABLE leadership (only_row INTEGER PRIMARY KEY CHECK (only_row = 1), term INTEGER NOT NULL) STRICT;
 

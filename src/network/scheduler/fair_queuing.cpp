@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <set>
+#include <tuple>
 
 namespace zkp::network::scheduler {
 namespace {
@@ -57,7 +58,8 @@ std::vector<ProjectId> FairQueuing::order() const {
     if (account.is_waiting)
       ranked.push_back({{account.usage_after(ahead_ms), account.turn}, &project});
   }
-  std::ranges::stable_sort(ranked, {}, [](const auto& entry) { return entry.first; });
+  std::ranges::sort(ranked, {},
+                    [](const auto& entry) { return std::tie(entry.first, *entry.second); });
   std::vector<ProjectId> projects;
   projects.reserve(ranked.size());
   for (const auto& [rank, project] : ranked) projects.push_back(*project);

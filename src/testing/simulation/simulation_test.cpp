@@ -240,6 +240,7 @@ void Simulation::disturb_worker(SimulatedWorker& worker) {
 // Corrects all clocks, and makes one of them jump. Before the first mark, nobody could tell which.
 void Simulation::disturb_clock() {
   if (!store_->clock().read()->mark) return;
+  if (backup_ != nullptr && !backup_->clock().read()->mark) return;
   std::vector<MachineClock*> clocks(machines_.size(), &store_time_);
   for (const Machine& machine : machines_) clocks.push_back(machine.clock.get());
   for (MachineClock* clock : clocks) clock->ahead = 0us;

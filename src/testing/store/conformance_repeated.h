@@ -27,11 +27,21 @@ class RepeatedStore final : private StoreOwner, public FaultyStore {
  private:
   // These calls are not repeated, because the second result differs: `conflict`, `superseded`, or
   // only the remaining tasks. The test RandomCallsMatchTheTransitions repeats those for one task.
-  inline static const std::set<std::string, std::less<>> kOnce = {
-      "submit",           "cancel",          "claim",      "start",
-      "complete",         "release",         "fail",       "fail_overdue",
-      "fail_circuit",     "remove_finished", "submit_all", "delete_circuits",
-      "cancel_tasks_with"};
+  // add_worker_time() must not be repeated.
+  inline static const std::set<std::string, std::less<>> kOnce = {"submit",
+                                                                  "cancel",
+                                                                  "claim",
+                                                                  "start",
+                                                                  "complete",
+                                                                  "release",
+                                                                  "fail",
+                                                                  "fail_overdue",
+                                                                  "fail_circuit",
+                                                                  "remove_finished",
+                                                                  "submit_all",
+                                                                  "delete_circuits",
+                                                                  "cancel_tasks_with",
+                                                                  "add_worker_time"};
 };
 
 inline Driver repeated(const Driver& driver) {

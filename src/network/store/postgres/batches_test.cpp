@@ -87,7 +87,7 @@ class PostgresBatchTest : public PostgresTest {
               std::exchange(expected_, {}));
   }
   void release_some() {
-    for (const auto& [id, attempt] : draw_tasks(4)) {
+    for (const auto& [id, attempt, at] : draw_tasks(4)) {
       for (Store* store : both())
         ok(store->tasks().release(kTerm, id, attempt, {.not_before = now_}, now_));
     }

@@ -145,7 +145,9 @@ TEST_F(FaultsTest, ACrashLosesNoAcknowledgedWrites) {
   load.check(*store);
   watcher_ = connect();
   EXPECT_EQ(number("SELECT count(*) - count(DISTINCT idempotency_key) FROM tasks"), 0);
-  EXPECT_EQ(number("SELECT sum(tasks)::bigint - (SELECT count(*) FROM tasks) FROM task_counts"), 0);
+  EXPECT_EQ(number("SELECT count(*) FROM (SELECT status, count(*) AS tasks FROM tasks GROUP BY "
+                   "status) s WHERE tasks <> total_count(status)"),
+            0);
 }
 
 TEST_F(FaultsTest, BrokenConnectionsLoseNoAcknowledgedWrites) {
