@@ -1,18 +1,26 @@
 """What the chart makes of its values, and that the kustomize folders agree with it. This needs no cluster."""
 
+import functools
 import itertools
 import json
 import os
 import re
+import shutil
+from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 import yaml
+from api_stand_in import serving
 from harness import TOP, attempt, run
 from kube import CHART, guide_block, name_of
 from policies import Peer, allows
+from rendering import DATABASE, Object, find, objects_for, template
 
 MANIFESTS = TOP / "deployments/kubernetes"
-DATABASE = {"database": {"existingSecret": "database"}}
+Render = Callable[..., list[Object]]
+IDS = {"runAsUser": 1000680000, "runAsGroup": 0, "fsGroup": 1000680001}
+LISTENER = {"name": "public", "namespace": "gateways", "sectionName": "https"}
 BUCKET = {"url": "https://s3.example/zkp", "region": "us-east-1", "to": [{"ipBlock": {"cidr": "192.0.2.0/24"}}]}
 EVERYTHING = {
     "trial": True,
@@ -21,31 +29,23 @@ EVERYTHING = {
     "coordinator": {"replicas": 5, "scheduling": {"nodeSelector": {"kind": "small"}}},
     "pools": {"large": {"memory": "32Gi"}},
     "autoscaler": {"kind": "keda"},
-    "ingress": {"host": "proofs.example"},
+    "ingress": {"host": "proofs.example", "controller": "f5-nginx"},
     "objectStorage": {**BUCKET, "credentials": "injected", "caConfigMap": "ca"},
     "monitoring": {"prometheusOperator": True, "apiKeySecret": "metrics", "dashboard": True},
 }
 
 
-def template(*values, helm="helm", folder):
-    files = [folder / f"values-{number}.json" for number in range(len(values))]
-    for file, content in zip(files, values, strict=True):
-        file.write_text(json.dumps(content))
-    return attempt(helm, "template", "zkp", CHART, "--namespace=zkp-production", *(f"--values={file}" for file in files))
-
-
 @pytest.fixture
 def render(tmp_path):
-    def objects_for(*values, **options):
-        done = template(*values, folder=tmp_path, **options)
-        assert (done.returncode, done.stderr) == (0, "")
-        return [one for one in yaml.safe_load_all(done.stdout) if one]
-
-    return objects_for
+    return functools.partial(objects_for, folder=tmp_path)
 
 
-def find(objects, kind, name):
-    return next(one for one in objects if (one["kind"], name_of(one)) == (kind, name))
+def published(**ingress: object) -> Object:
+    return {"ingress": {"host": "proofs.example", **ingress}}
+
+
+def from_secret(name: str) -> Object:
+    return {"valueFrom": {"secretKeyRef": {"name": name, "key": "value"}}}
 
 
 def pods_of(objects):
@@ -87,7 +87,7 @@ def test_both_versions_of_helm_make_the_same_objects(render):
     assert "WARNING" not in run("helm", "lint", "--strict", CHART, "--values=-", input=json.dumps(EVERYTHING))
 
 
-@pytest.mark.parametrize("heading", ["Production", "Pools", "Object storage"])
+@pytest.mark.parametrize("heading", ["Production", "Other settings", "Pools", "Object storage"])
 def test_the_values_of_the_guide_are_accepted(render, heading):
     assert render(DATABASE, yaml.safe_load(guide_block(heading, language="yaml"))) != render(DATABASE)
 
@@ -171,6 +171,25 @@ def test_both_ways_begin_with_the_same_members(render):
         ({"trial": "false"}, "trial"),
         ({"worker": None}, "worker"),
         ({"ingress": {"tlsSecret": "tls"}}, "needs ingress.host"),
+        ({"ingress": {"controller": "traefik"}}, "needs ingress.host"),
+        (published(controller="nginx"), "controller"),
+        (published(controller="envoy-gateway"), "envoy-gateway reads no Ingress"),
+        (published(controller="f5-nginx", parentRefs=[LISTENER]), "f5-nginx reads no HTTPRoute"),
+        (published(parentRefs=[LISTENER]), "needs ingress.controller"),
+        (published(controller="traefik", parentRefs=[{"name": "public"}]), "would also serve plain HTTP"),
+        (published(controller="traefik", parentRefs=[LISTENER], tlsSecret="tls"), "the Gateway has the class and the certificate"),
+        (published(controller="f5-nginx", annotations={"nginx.ingress.kubernetes.io/auth-url": "a"}), "f5-nginx would ignore"),
+        (published(controller="traefik", parentRefs=[LISTENER], annotations={"traefik.ingress.kubernetes.io/a": "a"}), "would ignore"),
+        (published(controller="f5-nginx", annotations={"nginx.org/location-snippets": "proxy_request_buffering on;"}), "must stay off"),
+        (published(controller="f5-nginx", annotations={"nginx.org/location-snippets": "# proxy_request_buffering off;"}), "must stay off"),
+        (published(controller="ingress-nginx", annotations={"nginx.ingress.kubernetes.io/proxy-request-buffering": "on"}), "must stay off"),
+        ({"podSecurityContext": {"runAsUser": 0}}, "runAsUser"),
+        ({"networkPolicies": {"nameServerPort": 1053}}, "needs networkPolicies.nameServers"),
+        ({"networkPolicies": {"gatewayEgress": [{}]}}, "gatewayEgress"),
+        ({"networkPolicies": {"gatewayEgress": [{"to": []}]}}, "gatewayEgress"),
+        ({"networkPolicies": {"coordinatorEgress": [{"ipBlock": {"cidr": "192.0.2.0/24"}}]}}, "ipBlock"),
+        ({"gateway": {"env": {"A": {"secretKeyRef": {"name": "a", "key": "a"}}}}}, "secretKeyRef"),
+        ({"coordinator": {"env": {"ZKP_DATABASE": from_secret("a")}}}, "the chart sets ZKP_DATABASE itself"),
         ({"certificates": {"issuerRef": {"name": "ca"}}}, "needs certificates.source"),
         ({"image": {"registry": "https://registry.example"}}, "registry"),
         ({"image": {"tag": 1.10}}, "image.tag must be in quotes"),
@@ -260,10 +279,172 @@ def test_the_ingress_has_each_path_of_the_api_but_the_metrics(render):
     assert [path for path in yaml.safe_load((TOP / "api/openapi.yaml").read_text())["paths"] if not is_published(path)] == ["/metrics"]
 
 
+@pytest.mark.parametrize("controller", ["envoy-gateway", "traefik", "nginx-gateway-fabric", "other"])
+def test_a_route_replaces_the_ingress_and_has_no_time_limit(render: Render, controller: str) -> None:
+    objects = render(DATABASE, published(controller=controller, parentRefs=[LISTENER]))
+    assert "Ingress" not in [one["kind"] for one in objects]
+    route = find(objects, "HTTPRoute", "api-gateway")["spec"]
+    assert (route["parentRefs"], route["hostnames"]) == ([LISTENER], ["proofs.example"])
+    assert settings_of(objects, "api-gateway")["ZKP_PUBLIC_URL"].endswith(",https://proofs.example")
+    (rule,) = route["rules"]
+    paths = find(render(EVERYTHING), "Ingress", "api-gateway")["spec"]["rules"][0]["http"]["paths"]
+    kinds = {"Exact": "Exact", "Prefix": "PathPrefix"}
+    assert rule["matches"] == [{"path": {"type": kinds[one["pathType"]], "value": one["path"]}} for one in paths]
+    if controller == "nginx-gateway-fabric":
+        reference = rule["filters"][0]["extensionRef"]
+        assert "proxy_read_timeout 1h;" in find(objects, reference["kind"], reference["name"])["spec"]["snippets"][0]["value"]
+    else:
+        assert rule["timeouts"] == {"request": "0s"}
+
+
+def test_a_snippet_of_the_user_keeps_the_buffering_off(render: Render) -> None:
+    objects = render(DATABASE, published(controller="f5-nginx", annotations={"nginx.org/location-snippets": "deny 192.0.2.1;"}))
+    snippet = find(objects, "Ingress", "api-gateway")["metadata"]["annotations"]["nginx.org/location-snippets"]
+    assert snippet.splitlines() == ["proxy_request_buffering off;", "deny 192.0.2.1;"]
+
+
+@pytest.mark.parametrize(
+    ("values", "warning", "is_tested"),
+    [
+        (published(), "ingress.controller is not set", False),
+        (published(test={"enabled": True}), "ingress.controller is not set", True),
+        (published(controller="other"), "The chart has no settings", True),
+        (published(controller="ingress-nginx"), "ingress-nginx has had no security fixes", True),
+        (published(controller="f5-nginx", test={"enabled": False}), "The controller rejects this Ingress unless", False),
+    ],
+)
+def test_the_notes_say_what_the_chart_cannot_know(render: Render, values: Object, warning: str, is_tested: bool) -> None:
+    notes = run("helm", "install", "zkp", CHART, "--dry-run=client", "--values=-", input=json.dumps(DATABASE | values)).split("NOTES:")[1]
+    assert f"WARNING: {warning}" in notes
+    assert ("test-ingress" in pods_of(render(DATABASE, values))) == is_tested == ("does not check the Ingress" not in notes)
+
+
+@pytest.fixture(scope="module")
+def released_chart(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("release-4")
+    commit = (TOP / "test/releases/4/commit").read_text().strip()
+    run("git", "-C", TOP, "archive", f"--output={folder}/chart.tar", f"{commit}:{CHART.relative_to(TOP)}")
+    run("tar", "--extract", "--file=chart.tar", "--one-top-level=chart", cwd=folder)
+    return folder / "chart"
+
+
+@pytest.mark.parametrize("reuses_values", [False, True])
+@pytest.mark.parametrize("annotations", [{}, {"nginx.ingress.kubernetes.io/proxy-body-size": "1g", "a": "b"}])
+def test_values_of_release_4_give_the_same_objects(
+    render: Render, released_chart: Path, tmp_path: Path, reuses_values: bool, annotations: Object
+) -> None:
+    chart = CHART
+    if reuses_values:  # With --reuse-values, Helm takes the defaults of the installed chart, which lack all new values.
+        chart = shutil.copytree(CHART, tmp_path / "chart")
+        shutil.copy(released_chart / "values.yaml", chart)
+    values = EVERYTHING | published(className="nginx", annotations=annotations)
+    old, new = render(values, chart=released_chart), render(values, chart=chart)
+    for name in ("coordinator", "postgres"):
+        claims = [find(objects, "StatefulSet", name)["spec"]["volumeClaimTemplates"] for objects in (old, new)]
+        assert claims[0] == claims[1]
+    assert find(new, "StatefulSet", "postgres") == find(old, "StatefulSet", "postgres"), "an upgrade must not restart the database"
+    assert "may write private inputs" in find(new, "Ingress", "api-gateway")["metadata"]["annotations"].pop("zkp-network/warning")
+    for kind in ("Ingress", "NetworkPolicy"):
+        assert [one for one in new if one["kind"] == kind] == [one for one in old if one["kind"] == kind]
+    for name, pod in pods_of(old).items():
+        assert pods_of(new)[name]["spec"]["securityContext"] == pod["spec"]["securityContext"]
+    named = find(render(DATABASE, published(controller="traefik"), chart=chart), "Ingress", "api-gateway")
+    assert named["metadata"]["annotations"] == {"traefik.ingress.kubernetes.io/router.tls": "true"}
+
+
+@pytest.mark.parametrize(("disk", "is_installed", "is_refused"), [("2048Mi", True, False), ("4Gi", True, True), ("4Gi", False, False)])
+def test_an_upgrade_cannot_change_the_claims_of_release_4(
+    render: Render, released_chart: Path, tmp_path: Path, disk: str, is_installed: bool, is_refused: bool
+) -> None:
+    installed = render(DATABASE, chart=released_chart) if is_installed else []
+    with serving(installed, tmp_path / "kubeconfig") as settings:
+        values = f"--set=database.existingSecret=database,coordinator.disk={disk}"
+        done = attempt(os.environ["HELM_3"], "template", "zkp", CHART, "--dry-run=server", values, settings=settings)
+    assert (done.returncode != 0) == is_refused == ("coordinator.disk is '2Gi', and an upgrade cannot" in done.stderr), done.stderr
+
+
+def test_each_claim_takes_a_size_and_a_class(render: Render) -> None:
+    values = {name: {"disk": "20Gi", "storageClass": "fast"} for name in ("coordinator", "gateway")}
+    values["gateway"]["volume"] = "ephemeral"
+    objects = render(values, {"trial": True, "database": {"trialDisk": "20Gi"}, "worker": {"keyDisk": "18Gi", "storageClass": "fast"}})
+    claims = [claim for one in objects for claim in one.get("spec", {}).get("volumeClaimTemplates", [])]
+    volumes = [volume for pod in pods_of(objects).values() for volume in pod["spec"]["volumes"]]
+    claims += [volume["ephemeral"]["volumeClaimTemplate"] for volume in volumes if "ephemeral" in volume]
+    assert [(one["spec"]["resources"]["requests"]["storage"], one["spec"]["storageClassName"]) for one in claims] == [("20Gi", "fast")] * 4
+
+
+@pytest.mark.parametrize(
+    ("values", "ids"),
+    [
+        ({"openShift": True}, {}),
+        ({"openShift": True, "podSecurityContext": {"runAsGroup": 0}}, {"runAsGroup": 0}),
+        ({"podSecurityContext": IDS}, IDS),
+    ],
+)
+def test_all_pods_take_the_ids_that_the_cluster_allows(render: Render, values: Object, ids: Object) -> None:
+    for name, pod in pods_of(render(EVERYTHING, values)).items():
+        others = {"runAsNonRoot": True, "fsGroupChangePolicy": "OnRootMismatch", "seccompProfile": {"type": "RuntimeDefault"}}
+        assert pod["spec"]["securityContext"] == others | ids, name
+        assert not re.search("runAsUser|runAsGroup", json.dumps([pod["spec"]["containers"], pod["spec"].get("initContainers")]))
+
+
+def test_each_container_takes_the_limit_that_a_quota_needs(render: Render) -> None:
+    limit = {"limits": {"cpu": "3"}}
+    values = {"auxiliaryResources": limit, "database": {"trialResources": limit}, "worker": {"cpuLimit": 3}}
+    for pod in pods_of(render(EVERYTHING, values, {name: {"resources": limit} for name in ("gateway", "coordinator")})).values():
+        for container in pod["spec"]["containers"] + pod["spec"].get("initContainers", []):
+            assert container["resources"]["limits"]["cpu"] == "3" and "memory" in container["resources"]["limits"], container["name"]
+
+
+def test_gateways_know_their_name_in_another_cluster_domain(render: Render) -> None:
+    urls = settings_of(render(DATABASE, {"clusterDomain": "k8s.example"}), "api-gateway")["ZKP_PUBLIC_URL"]
+    assert urls.endswith(",http://api-gateway.$(NAMESPACE).svc.k8s.example:8080")
+
+
+def test_a_tainted_node_does_not_count_for_the_spread_of_coordinators(render: Render) -> None:
+    constraints = pods_of(render(DATABASE, {"coordinator": {"nodes": "spread"}}))["coordinator"]["spec"]["topologySpreadConstraints"]
+    assert [one.get("nodeTaintsPolicy") for one in constraints if one["whenUnsatisfiable"] == "DoNotSchedule"] == ["Honor"]
+
+
+def test_variables_come_from_secrets(render: Render) -> None:
+    from_field = {"valueFrom": {"fieldRef": {"fieldPath": "status.hostIP"}}}
+    values = {name: {"env": {"A": from_secret(name)}} for name in ("gateway", "coordinator", "worker")}
+    objects = render(DATABASE, values, {"pools": {"field": {"env": {"A": from_field}}, "plain": {"env": {"A": "text"}}}})
+    for pod, name in {"api-gateway": "gateway", "coordinator": "coordinator", "worker": "worker"}.items():
+        assert settings_of(objects, pod)["A"] == from_secret(name)["valueFrom"]
+    assert [settings_of(objects, pool)["A"] for pool in ("worker-field", "worker-plain")] == [from_field["valueFrom"], "text"]
+
+
+def test_further_egress_rules_open_only_what_they_name(render: Render) -> None:
+    def rules(cidr: str, port: int) -> list[Object]:
+        return [{"to": [{"ipBlock": {"cidr": cidr}}], "ports": [{"port": port}]}]
+
+    policies = {"gatewayEgress": rules("192.0.2.1/32", 443), "coordinatorEgress": rules("192.0.2.2/32", 4318)}
+    objects = render(DATABASE, {"networkPolicies": policies})
+    pods = {name: Peer(pod["metadata"]["labels"]) for name, pod in pods_of(objects).items() if name not in ("setup", "end-bootstrap")}
+    connections = itertools.product(pods, ("192.0.2.1", "192.0.2.2"), (443, 4318))
+    allowed = {(name, address, port) for name, address, port in connections if allows(objects, pods[name], Peer(address=address), port)}
+    assert allowed == {("api-gateway", "192.0.2.1", 443), ("coordinator", "192.0.2.2", 4318)}
+
+
+def test_name_servers_with_other_labels_and_ports_can_be_reached(render: Render) -> None:
+    peers = [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "dns"}}}]
+    choices = {
+        ("openshift-dns", 5353): {"openShift": True},
+        ("dns", 1053): {"networkPolicies": {"nameServers": peers, "nameServerPort": 1053}},
+        ("dns", 53): {"networkPolicies": {"nameServers": peers}},
+    }
+    for chosen, values in choices.items():
+        objects = render(DATABASE, values)
+        worker = Peer(pods_of(objects)["worker"]["metadata"]["labels"])
+        for name, port in choices:
+            assert allows(objects, worker, Peer(namespace={"kubernetes.io/metadata.name": name}), port) == ((name, port) == chosen)
+
+
 def test_the_policies_allow_these_connections_and_no_others(render):
     objects = render(EVERYTHING, {"monitoring": {"openMetrics": True}})
     pods = {name: Peer(pod["metadata"]["labels"]) for name, pod in pods_of(objects).items()}
-    jobs = ["setup", "end-bootstrap"]
+    jobs = ["setup", "end-bootstrap", "test-ingress"]
     others = {
         "neighbour": Peer({"app": "other"}),
         "stranger": Peer(namespace={}),

@@ -60,7 +60,7 @@ def test_a_trial_gives_a_proof_and_outlasts_an_uninstall(network, workspace):
     assert api.result_of(task["task_id"])["result"] == task["result"]
     assert api.result_of(api.submit(TEST_TASK))["status"] == "completed"
 
-    for change in ("coordinator.replicas=5", "certificates.source=cert-manager", "coordinator.storageClass=other"):
+    for change in ("coordinator.replicas=5", "certificates.source=cert-manager", "coordinator.storageClass=other", "coordinator.disk=4Gi"):
         assert "an upgrade cannot change it" in network.helm("upgrade", "--set", change).stderr
     assert "Enlarge the claim" in network.helm("upgrade", "--set=database.trialDisk=4Gi").stderr
     assert "repeat your values" in attempt("helm", "upgrade", "zkp", CHART, "--namespace=zkp", "--set=image.tag=new").stderr
@@ -107,6 +107,7 @@ def test_production_behind_an_ingress(network, database, workspace, start):
     small = {"resources": {"requests": {"cpu": "50m"}}}
     values |= {"coordinator": {"nodes": "spread", **small}, "gateway": {**small}, "monitoring": {"openMetrics": True}}
     del values["ingress"]["className"]  # Traefik then takes the Ingress.
+    values["ingress"]["test"] = {"enabled": False}  # Traefik starts later.
     values["worker"] |= {"cpu": "100m", "replicas": 1}
     (workspace / "production.yaml").write_text(json.dumps(values))
     url = workspace / "database-url"
@@ -122,13 +123,11 @@ def test_production_behind_an_ingress(network, database, workspace, start):
     name = ["-subj", "/CN=proofs.example", "-addext", "subjectAltName=DNS:proofs.example"]
     run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", *name, "-out", certificate, "-keyout", key)
     network.kubectl("create", "secret", "tls", "proofs-tls", "--cert", certificate, "--key", key)
-    start(
-        "traefik", "--providers.kubernetesingress", "--entrypoints.https.address=127.0.0.1:443", "--entrypoints.https.http.tls",
-        "--global.checknewversion=false",
-    )  # fmt: skip
+    address = f"{os.environ['NODE_ADDRESS']}:443"
+    start("traefik", "--providers.kubernetesingress", f"--entrypoints.https.address={address}", "--global.checknewversion=false")
 
     def status_of(path, *options):
-        curl = ["curl", "--silent", "--noproxy", "*", "--path-as-is", "--cacert", certificate, "--resolve", "proofs.example:443:127.0.0.1"]
+        curl = ["curl", "--silent", "--noproxy", "*", "--path-as-is", "--cacert", certificate, "--connect-to", f"::{address}"]
         return attempt(
             *curl, "--output", workspace / "page", "--write-out", "%{http_code}", *options, f"https://proofs.example{path}"
         ).stdout
@@ -138,6 +137,10 @@ def test_production_behind_an_ingress(network, database, workspace, start):
     assert status_of("/api/v1/proof", "--json", json.dumps(TEST_TASK), "--oauth2-bearer", network.api().key) == "202"
     for path in ("/metrics", "/api/../metrics", "/api/%2e%2e/metrics", "//metrics", "/docs/..%2fmetrics"):
         assert status_of(path) in ("400", "404"), path
+
+    network.kubectl("create", "configmap", "proofs-ca", f"--from-file=ca.crt={certificate}")
+    network.upgrade({"ingress": {"test": {"enabled": True, "address": address, "caConfigMap": "proofs-ca"}}})
+    assert "while they arrive" in run("helm", "test", "zkp", "--namespace=zkp", "--logs")
 
 
 def test_helm_3_with_existing_secrets(network, database, workspace):

@@ -6,6 +6,16 @@
 # and no backups.
 trial: false
 
+# For OpenShift's restricted SCC: the cluster chooses the ids of all pods, and they may reach its name servers.
+openShift: false
+# runAsUser, runAsGroup and fsGroup of all pods. Default: 10001, and 999 for a trial's PostgreSQL.
+# Choose these two values before the installation, because the files in the volumes keep their owner.
+podSecurityContext: {}
+# The gateways accept requests for api-gateway.NAMESPACE.svc in this domain.
+clusterDomain: cluster.local
+# For the Jobs, the tests, the toolbox and the containers that copy keys. Default: 10m and 16Mi, and a limit of 128Mi.
+auxiliaryResources: {}
+
 image:
   # Where zkp-coordinator, zkp-worker and zkp-api-gateway are, such as registry.example/zkp.
   registry: ""
@@ -23,7 +33,10 @@ database:
   to: []
   # The PostgreSQL of a trial. Default: postgres:15 in image.registry.
   trialImage: ""
+  # Its claim has the class coordinator.storageClass.
   trialDisk: 2Gi
+  # Default: 100m and 256Mi, and a limit of 2Gi.
+  trialResources: {}
 
 certificates:
   # chart: the first installation makes them, and they last ten years.
@@ -35,7 +48,8 @@ certificates:
   issuerRef: {}
 
 # Coordinators, gateways and workers each also take these:
-#   env            further settings, such as {ZKP_LOG_LEVEL: debug}
+#   env            further settings, such as {ZKP_LOG_LEVEL: debug}, or from a Secret, a ConfigMap or the pod's fields:
+#                  {OTEL_EXPORTER_OTLP_HEADERS: {valueFrom: {secretKeyRef: {name: tracing, key: headers}}}}
 #   annotations    for their pods
 #   scheduling     nodeSelector, tolerations, affinity, priorityClassName or runtimeClassName of their pods
 #   volumes, volumeMounts
@@ -47,7 +61,9 @@ coordinator:
   nodes: ""
   # Default: 500m and 256Mi, or 50m and 64Mi.
   resources: {}
-  # Default: the cluster's.
+  # The size and the class of each one's claim, which an upgrade cannot change. Google's Hyperdisk, and Amazon's io1 and
+  # io2, need 4Gi. Default class: the cluster's.
+  disk: 2Gi
   storageClass: ""
   # The upgrade to this revision replaces the coordinators even if they lose their majority meanwhile.
   forceRevision: 0
@@ -112,16 +128,31 @@ autoscaler:
 ingress:
   # The public name, such as proofs.example. Empty: no Ingress.
   host: ""
+  # Who serves it. Each controller needs its own settings to keep inputs off its disk, and ignores those of others.
+  #   for an Ingress     f5-nginx, traefik, ingress-nginx (retired) or other
+  #   for an HTTPRoute   envoy-gateway, traefik, nginx-gateway-fabric or other
+  # Empty: the settings of ingress-nginx, and a warning. files/ingress-controllers.yaml has the settings.
+  controller: ""
   className: ""
   # The Secret with the certificate for HTTPS. Empty: the controller chooses one.
   tlsSecret: ""
-  # Without these, nginx writes private inputs to its disk, and refuses circuits. docs/guides/reverse-proxy.md says
-  # what other controllers need.
-  annotations:
-    nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
-    nginx.ingress.kubernetes.io/proxy-buffering: "off"
-    nginx.ingress.kubernetes.io/proxy-body-size: "0"
-    nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
+  # These are added to the controller's settings, or replace them.
+  annotations: {}
+  # For an HTTPRoute of the Gateway API 1.2 or newer in place of the Ingress: the listeners for HTTPS, such as
+  # [{name: public, namespace: gateways, sectionName: https}]
+  parentRefs: []
+  # The HTTPRoute's limit for a request. 0s: none. Empty: the field is left out, for a controller that refuses it.
+  routeTimeout: 0s
+  # `helm test` checks through the proxy that large requests pass and are not buffered.
+  test:
+    # Default: whether `controller` is set.
+    enabled: null
+    # Where pods reach the controller, such as traefik.traefik:443. Default: `host`, at the port 443.
+    address: ""
+    # A ConfigMap whose key ca.crt has the CA of the certificate. Default: the public ones.
+    caConfigMap: ""
+    # The request that the proxy must accept. This is the largest witness.
+    requestSize: 513Mi
 
 objectStorage:
   # Such as https://BUCKET.s3.eu-west-1.amazonaws.com/PREFIX. Empty: all files are in PostgreSQL.
@@ -169,6 +200,12 @@ networkPolicies:
     - podSelector: {matchLabels: {zkp-network/client: "true"}}
   # Further name servers, as peers. Those of Kubernetes and those at private addresses are allowed.
   nameServers: []
+  # The port of these further ones. If a Service is in between, name the port of its pods.
+  nameServerPort: 53
+  # Further egress rules, as for the receivers of webhooks or a collector of traces. For example:
+  # [{to: [{ipBlock: {cidr: 192.0.2.0/24}}], ports: [{port: 443}]}]
+  gatewayEgress: []
+  coordinatorEgress: []
   # Also deny the connections of the namespace's other pods.
   wholeNamespace: false
 

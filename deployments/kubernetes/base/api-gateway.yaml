@@ -77,8 +77,11 @@ spec:
             - /run/secrets/keys/fingerprint.key
             - /run/zkp
           resources:
-            requests: {cpu: 10m, memory: 16Mi}
-            limits: {memory: 128Mi}
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 10m
+              memory: 16Mi
           volumeMounts:
             - name: keys
               mountPath: /run/secrets/keys

@@ -109,6 +109,8 @@ spec:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
           whenUnsatisfiable: DoNotSchedule
+          # Otherwise a node that the pods cannot use, such as a control plane, counts as an empty one.
+          nodeTaintsPolicy: Honor
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: coordinator
@@ -140,8 +142,11 @@ spec:
                 fieldRef:
                   fieldPath: metadata.name
           resources:
-            requests: {cpu: 10m, memory: 16Mi}
-            limits: {memory: 128Mi}
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 10m
+              memory: 16Mi
           volumeMounts:
             - name: keys
               mountPath: /run/secrets/keys

@@ -21,7 +21,12 @@
   {{- fail "coordinator.env: with ZKP_CLUSTER, a coordinator that lost its volume would start a cluster again" }}
 {{- end }}
 
-{{- if and .Values.ingress.tlsSecret (not .Values.ingress.host) }}{{ fail "ingress.tlsSecret needs ingress.host" }}{{ end }}
+{{- include "zkp.checkIngress" . }}
+{{- with .Values.networkPolicies }}
+  {{- if and (ne (int (.nameServerPort | default 53)) 53) (not .nameServers) }}
+    {{- fail "networkPolicies.nameServerPort needs networkPolicies.nameServers" }}
+  {{- end }}
+{{- end }}
 {{- if and .Values.certificates.issuerRef (ne .Values.certificates.source "cert-manager") }}
   {{- fail "certificates.issuerRef needs certificates.source=cert-manager" }}
 {{- end }}

@@ -15,6 +15,8 @@ spec:
     - topologyKey: kubernetes.io/hostname
       maxSkew: 1
       whenUnsatisfiable: {{ ternary "ScheduleAnyway" "DoNotSchedule" (eq $settings.nodes "shared") }}
+      # Otherwise a node that the pods cannot use, such as a control plane, counts as an empty one.
+      nodeTaintsPolicy: Honor
       {{- if eq $settings.nodes "separate" }}
       minDomains: {{ $settings.replicas }}
       {{- end }}

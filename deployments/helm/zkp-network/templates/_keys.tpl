@@ -38,7 +38,7 @@ env:
   {{- if $isCoordinator }}
   {{- include "zkp.podNameEnv" . | nindent 2 }}
   {{- end }}
-  {{- include "zkp.smallResources" . | nindent 2 }}
+  {{- include "zkp.smallResources" (index . 0) | nindent 2 }}
   volumeMounts:
     - name: keys
       mountPath: /run/secrets/keys
@@ -68,7 +68,7 @@ env:
         done
       done
   {{- include "zkp.podNameEnv" . | nindent 2 }}
-  {{- include "zkp.smallResources" . | nindent 2 }}
+  {{- include "zkp.smallResources" (index . 0) | nindent 2 }}
   volumeMounts:
     - {name: keys, mountPath: /run/secrets/keys, readOnly: true}
     - {name: run, mountPath: /run/zkp}

@@ -12,18 +12,24 @@ app.kubernetes.io/part-of: zkp-network
 {{- toYaml (mergeOverwrite $scrape ((index . 0).annotations | default dict)) }}
 {{- end }}
 
-{{/* Takes (list $ SETTINGS USER), and returns the fields that all pods have. */}}
+{{/* Takes (list $ SETTINGS USER), and returns the fields that all pods have. USER is the id that the image has. */}}
 {{- define "zkp.pod" -}}
+{{- $values := (index . 0).Values }}
+{{- $ids := dict }}
+{{- if not $values.openShift }}{{ $ids = dict "runAsUser" (index . 2) "runAsGroup" (index . 2) "fsGroup" (index . 2) }}{{ end -}}
 enableServiceLinks: false
 securityContext:
   runAsNonRoot: true
-  runAsUser: {{ index . 2 }}
-  runAsGroup: {{ index . 2 }}
-  fsGroup: {{ index . 2 }}
+  {{- range $name := list "runAsUser" "runAsGroup" "fsGroup" }}
+  {{- $id := dig $name (get $ids $name) ($values.podSecurityContext | default dict) }}
+  {{- if ne (toString $id) "" }}
+  {{ $name }}: {{ int64 $id }}
+  {{- end }}
+  {{- end }}
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile:
     type: RuntimeDefault
-{{- with (index . 0).Values.image.pullSecrets }}
+{{- with $values.image.pullSecrets }}
 imagePullSecrets:
   {{- range . }}
   - name: {{ quote . }}
@@ -54,18 +60,22 @@ imagePullPolicy: {{ . }}
 {{ include "zkp.confinement" . }}
 {{- end }}
 
+{{/* Takes (list DEFAULTS OVERRIDES), and returns a container's resources. */}}
+{{- define "zkp.resources" -}}
+resources:
+  {{- mergeOverwrite (index . 0 | fromYaml) (index . 1 | default dict) | toYaml | nindent 2 }}
+{{- end }}
+
 {{/* The resources of a container that mostly waits. */}}
 {{- define "zkp.smallResources" -}}
-resources:
-  requests: {cpu: 10m, memory: 16Mi}
-  limits: {memory: 128Mi}
+{{ include "zkp.resources" (list "{requests: {cpu: 10m, memory: 16Mi}, limits: {memory: 128Mi}}" .Values.auxiliaryResources) }}
 {{- end }}
 
 {{/* Takes (list $ SCRIPT ...), and returns the fields of a container that runs these files of the chart. */}}
 {{- define "zkp.script" -}}
 {{- $root := first . -}}
 {{ include "zkp.container" (list $root "zkp-api-gateway") }}
-{{ include "zkp.smallResources" . }}
+{{ include "zkp.smallResources" $root }}
 terminationMessagePolicy: FallbackToLogsOnError
 command:
   - bash
@@ -80,7 +90,11 @@ command:
 {{- define "zkp.extraEnv" -}}
 {{- range $name, $value := .env }}
 - name: {{ quote $name }}
+  {{- if kindIs "map" $value }}
+  valueFrom: {{ toJson $value.valueFrom }}
+  {{- else }}
   value: {{ include "zkp.literal" $value }}
+  {{- end }}
 {{- end }}
 {{- end }}
 

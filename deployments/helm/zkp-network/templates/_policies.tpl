@@ -23,6 +23,14 @@
     {{- end }}
 {{- end }}
 
+{{/* Takes (list PEERS PORT), and returns the rule for these name servers. */}}
+{{- define "zkp.nameServerEgress" -}}
+- to: {{ toJson (index . 0) }}
+  ports:
+    - {protocol: UDP, port: {{ index . 1 }}}
+    - {protocol: TCP, port: {{ index . 1 }}}
+{{- end }}
+
 {{- define "zkp.databaseEgress" -}}
 {{- if include "zkp.hasTrialDatabase" . -}}
 {{ include "zkp.egress" (list "postgres" 5432) }}

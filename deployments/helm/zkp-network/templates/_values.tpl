@@ -7,7 +7,11 @@
 {{- $settings := get $sizes (index . 1) }}
 {{- range list (get $root.Values (index . 1)) (index . 2) }}
   {{- range $key, $value := deepCopy . }}
-    {{- if kindIs "map" $value }}
+    {{- if eq $key "env" }}
+      {{- /* A pool's variable replaces that of `worker` as a whole, also if both have a valueFrom. */}}
+      {{- $_ := set $settings $key ($settings.env | default dict) }}
+      {{- range $name, $variable := $value }}{{ $_ = set $settings.env $name $variable }}{{ end }}
+    {{- else if kindIs "map" $value }}
       {{- $_ := set $settings $key (mergeOverwrite (get $settings $key | default dict) $value) }}
     {{- else if not (or (kindIs "invalid" $value) (eq (toString $value) "")) }}
       {{- $_ := set $settings $key $value }}
@@ -63,6 +67,11 @@
 {{/* Is not empty if the chart runs a PostgreSQL. */}}
 {{- define "zkp.hasTrialDatabase" -}}
 {{ if and .Values.trial (not .Values.database.existingSecret) }}true{{ end }}
+{{- end }}
+
+{{/* The default must stay that of release 4, because Kubernetes refuses to change a StatefulSet's claims. */}}
+{{- define "zkp.coordinatorDisk" -}}
+{{ .Values.coordinator.disk | default "2Gi" }}
 {{- end }}
 
 {{- define "zkp.databaseSecret" -}}

@@ -76,7 +76,7 @@ spec:
               value: "http://api-gateway:8080,\
                 http://api-gateway.$(NAMESPACE):8080,\
                 http://api-gateway.$(NAMESPACE).svc:8080,\
-                http://api-gateway.$(NAMESPACE).svc.cluster.local:8080
+                http://api-gateway.$(NAMESPACE).svc.{{ .Values.clusterDomain | default "cluster.local" }}:8080
                 {{- with .Values.ingress.host }},https://{{ . }}{{ end }}
                 {{- range $settings.publicUrls }},{{ . }}{{ end }}"
             {{- if include "zkp.hasAutoscaler" . }}

@@ -70,4 +70,4 @@ spec:
         {{- end }}
         resources:
           requests:
-            storage: 2Gi
+            storage: {{ include "zkp.coordinatorDisk" . }}

@@ -1,12 +1,12 @@
 {{- with .Values.ingress }}
-{{- if .host -}}
+{{- if and .host (not .parentRefs) -}}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: api-gateway
   labels:
     {{- include "zkp.labels" "api-gateway" | nindent 4 }}
-  {{- with .annotations }}
+  {{- with include "zkp.ingressAnnotations" $ | fromJson }}
   annotations:
     {{- toYaml . | nindent 4 }}
   {{- end }}
@@ -24,7 +24,7 @@ spec:
       http:
         # These are all paths of the gateway but /metrics.
         paths:
-          {{- range $path, $type := dict "/" "Exact" "/health" "Exact" "/ready" "Exact" "/api" "Prefix" "/assets" "Prefix" "/docs" "Prefix" }}
+          {{- range $path, $type := include "zkp.publicPaths" . | fromJson }}
           - path: {{ $path }}
             pathType: {{ $type }}
             backend: {service: {name: api-gateway, port: {name: http}}}

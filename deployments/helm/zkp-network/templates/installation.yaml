@@ -36,6 +36,12 @@
 
 {{- $installed := $record.data }}
 {{- $coordinators := lookup "apps/v1" "StatefulSet" $namespace "coordinator" }}
+{{- range dig "spec" "volumeClaimTemplates" list $coordinators }}
+  {{- $size := .spec.resources.requests.storage }}
+  {{- if ne (include "zkp.mib" $size) (include "zkp.mib" (include "zkp.coordinatorDisk" $)) }}
+    {{- fail (printf "coordinator.disk is '%s', and an upgrade cannot change it to '%s'. See 'Start again' in docs/guides/kubernetes.md." $size (include "zkp.coordinatorDisk" $)) }}
+  {{- end }}
+{{- end }}
 {{- if and $installed $coordinators }}
   {{- range $name, $value := $fixed }}
     {{- if ne (get $installed $name) $value }}

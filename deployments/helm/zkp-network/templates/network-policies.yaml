@@ -46,12 +46,16 @@ spec:
           podSelector:
             matchLabels:
               k8s-app: node-local-dns
-        {{- range .Values.networkPolicies.nameServers }}
-        - {{ toJson . }}
-        {{- end }}
       ports:
         - {protocol: UDP, port: 53}
         - {protocol: TCP, port: 53}
+    {{- with .Values.networkPolicies.nameServers }}
+    {{- include "zkp.nameServerEgress" (list . ($.Values.networkPolicies.nameServerPort | default 53)) | nindent 4 }}
+    {{- end }}
+    {{- if .Values.openShift }}
+    {{- $peers := fromYamlArray "[{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: openshift-dns}}}]" }}
+    {{- include "zkp.nameServerEgress" (list $peers 5353) | nindent 4 }}
+    {{- end }}
 ---
 {{ include "zkp.policy" (list "coordinator" "Ingress" "Egress") }}
   ingress:
@@ -74,6 +78,7 @@ spec:
   egress:
     {{- include "zkp.egress" (list "coordinator" 7000 9090) | nindent 4 }}
     {{- include "zkp.databaseEgress" . | nindent 4 }}
+    {{- include "zkp.items" .Values.networkPolicies.coordinatorEgress | nindent 4 }}
 ---
 {{ include "zkp.policy" (list "api-gateway" "Ingress" "Egress") }}
   ingress:
@@ -87,6 +92,7 @@ spec:
   egress:
     {{- include "zkp.egress" (list "coordinator" 9090) | nindent 4 }}
     {{- include "zkp.databaseEgress" . | nindent 4 }}
+    {{- include "zkp.items" .Values.networkPolicies.gatewayEgress | nindent 4 }}
 ---
 {{ include "zkp.policy" (list "worker" "Ingress" "Egress") }}
   {{- include "zkp.workerRules" . | nindent 2 }}

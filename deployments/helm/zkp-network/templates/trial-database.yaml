@@ -58,9 +58,8 @@ spec:
               command: [pg_isready, --host=127.0.0.1, --username=zkp_user, --dbname=zkp_network]
             periodSeconds: 3
             timeoutSeconds: 5
-          resources:
-            requests: {cpu: 100m, memory: 256Mi}
-            limits: {memory: 2Gi}
+          {{- $resources := "{requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 2Gi}}" }}
+          {{- include "zkp.resources" (list $resources .Values.database.trialResources) | nindent 10 }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/postgresql/data}
             - {name: secret, mountPath: /run/secrets/database, readOnly: true}

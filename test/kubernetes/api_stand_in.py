@@ -1,0 +1,68 @@
+"""Stands in for Kubernetes' API, so that Helm and Traefik can read objects without a cluster. The objects never change."""
+
+import json
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from urllib.parse import parse_qs, urlsplit
+
+from rendering import Object
+
+# Helm asks for the names of these kinds before it looks them up.
+DISCOVERED = {"v1": ["ConfigMap", "Pod", "Secret"], "apps/v1": ["StatefulSet"]}
+
+
+def plural(kind: str) -> str:
+    return kind.lower() + ("es" if kind.endswith("s") else "s")
+
+
+def answer_to(path: str, objects: list[Object]) -> Object | None:
+    words = path.strip("/").split("/")
+    if words == ["version"]:
+        return {"major": "1", "minor": "34", "gitVersion": "v1.34.0"}
+    split = 2 if words[0] == "api" else 3
+    version, rest = "/".join(words[1:split]), words[split:]
+    if not rest:
+        resources = [{"name": plural(kind), "kind": kind, "namespaced": True, "verbs": ["get"]} for kind in DISCOVERED.get(version, [])]
+        return {"groupVersion": version, "resources": resources}
+    if rest[0] == "namespaces" and len(rest) > 2:
+        rest = rest[2:]
+    found = [one for one in objects if (one["apiVersion"], plural(one["kind"])) == (version, rest[0])]
+    if len(rest) == 1:
+        return {"metadata": {"resourceVersion": "1"}, "items": found}
+    return next((one for one in found if one["metadata"]["name"] == rest[1]), None)
+
+
+@contextmanager
+def serving(objects: list[Object], kubeconfig: Path) -> Iterator[dict[str, str]]:
+    """Yields the environment for a client."""
+    ended = threading.Event()
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            url = urlsplit(self.path)
+            answer = answer_to(url.path, objects)
+            self.send_response(404 if answer is None else 200)
+            self.send_header("Content-Type", "application/json")
+            self.end_headers()
+            if "watch" in parse_qs(url.query):
+                ended.wait()
+            elif answer:
+                self.wfile.write(json.dumps(answer).encode())
+
+        def log_message(self, *_: object) -> None:
+            """The clients report what fails."""
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        clusters = [{"name": "test", "cluster": {"server": f"http://127.0.0.1:{server.server_port}"}}]
+        contexts = [{"name": "test", "context": {"cluster": "test"}}]
+        kubeconfig.write_text(json.dumps({"clusters": clusters, "contexts": contexts, "current-context": "test"}))
+        kubeconfig.chmod(0o600)
+        threading.Thread(target=server.serve_forever).start()
+        try:
+            yield {"KUBECONFIG": str(kubeconfig), "KUBERNETES_SERVICE_HOST": "", "KUBE_FEATURE_WatchListClient": "false"}
+        finally:
+            ended.set()
+            server.shutdown()

@@ -1,0 +1,30 @@
+"""Renders the chart without a cluster, and finds things in the result."""
+
+import json
+from pathlib import Path
+from subprocess import CompletedProcess
+from typing import Any
+
+import yaml
+from harness import attempt
+from kube import CHART, name_of
+
+Object = dict[str, Any]
+DATABASE = {"database": {"existingSecret": "database"}}
+
+
+def template(*values: Object, folder: Path, helm: str = "helm", chart: Path = CHART) -> CompletedProcess[str]:
+    files = [folder / f"values-{number}.json" for number in range(len(values))]
+    for file, content in zip(files, values, strict=True):
+        file.write_text(json.dumps(content))
+    return attempt(helm, "template", "zkp", chart, "--namespace=zkp-production", *(f"--values={file}" for file in files))
+
+
+def objects_for(*values: Object, **options: Any) -> list[Object]:
+    done = template(*values, **options)
+    assert (done.returncode, done.stderr) == (0, "")
+    return [one for one in yaml.safe_load_all(done.stdout) if one]
+
+
+def find(objects: list[Object], kind: str, name: str) -> Object:
+    return next(one for one in objects if (one["kind"], name_of(one)) == (kind, name))
