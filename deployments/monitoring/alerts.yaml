@@ -103,6 +103,30 @@ groups:
           summary: "Workers that get no tasks, because they sent a wrong proof or key: {{ $value }}"
           runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpworkerquarantined"
 
+      - alert: ZkpWorkerStalled
+        expr: max by (worker) (zkp_worker_condition{condition="stalled"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The worker {{ $labels.worker }} answers, but its work or its disk has stalled
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpworkerstalled"
+
+      - alert: ZkpWorkerSlow
+        expr: max by (worker) (zkp_worker_condition{condition="slow"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The worker {{ $labels.worker }} is much slower than the others, or has a slow disk
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpworkerslow"
+
+      - alert: ZkpWorkerDeclining
+        expr: max by (worker) (zkp_worker_condition{condition="declining"})
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The worker {{ $labels.worker }} keeps declining tasks
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpworkerdeclining"
+
       - alert: ZkpGatewayErrors
         expr: >-
           sum(rate(zkp_http_requests_total{route=~"/api/.*", status=~"5.."}[5m]))

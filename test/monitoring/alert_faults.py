@@ -9,6 +9,7 @@ import threading
 
 import pytest
 from harness import COORDINATORS, program, run, wait_until
+from harness.sickness import FOREVER_S, slow_disk
 
 
 def status_of(api, *request):
@@ -178,6 +179,16 @@ def a_worker_lies(cluster):
 
 
 @contextlib.contextmanager
+def a_worker_lacks_the_key_of_inputs(cluster):
+    """The other worker proves the tasks that it declines."""
+    api, key = cluster.api(), cluster.scratch / "other.pem"
+    run("openssl", "genpkey", "-algorithm", "X25519", "-out", key)
+    with with_settings(cluster, "worker-1", ZKP_INPUTS_PRIVATE_KEYS=str(key)), concurrent.futures.ThreadPoolExecutor(16) as clients:
+        with repeatedly(lambda _: list(clients.map(prove, [api] * 16, range(16)))):
+            yield
+
+
+@contextlib.contextmanager
 def a_disk_is_nearly_full(cluster):
     """The data folder of a worker is on a small disk of its own."""
     if os.geteuid() != 0:
@@ -234,6 +245,9 @@ FAULTS = {
     "ZkpTaskFitsNoPool": all_pools_are_too_small,
     "ZkpTasksFail": all_workers_are_too_small,
     "ZkpWorkerQuarantined": a_worker_lies,
+    "ZkpWorkerStalled": lambda cluster: slow_disk(cluster, "worker-1", FOREVER_S),
+    "ZkpWorkerSlow": lambda cluster: slow_disk(cluster, "worker-1", 1.5),
+    "ZkpWorkerDeclining": a_worker_lacks_the_key_of_inputs,
     "ZkpDiskNearlyFull": a_disk_is_nearly_full,
     "ZkpCertificateExpires": a_certificate_expires,
 }

@@ -53,3 +53,21 @@ tests:
         expr: *firing
         exp_samples:
           - {labels: '{alertname="ZkpNoWorker"}', value: 1}
+
+  - name: an unwell worker is named
+    interval: 1m
+    input_series:
+      - {series: 'up{job="zkp-gateway"}', values: 1+0x5}
+      - {series: zkp_build_info, values: 1+0x5}
+      - {series: zkp_raft_is_leader, values: 1+0x5}
+      - {series: 'zkp_worker_condition{worker="a", condition="healthy"}', values: 1+0x5}
+      - {series: 'zkp_worker_condition{worker="b", condition="stalled"}', values: 1+0x5}
+      - {series: 'zkp_worker_condition{worker="c", condition="slow"}', values: 1+0x5}
+      - {series: 'zkp_worker_condition{worker="d", condition="declining"}', values: 1+0x5}
+    promql_expr_test:
+      - eval_time: 3m
+        expr: count by (alertname, worker) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="ZkpWorkerStalled", worker="b"}', value: 1}
+          - {labels: '{alertname="ZkpWorkerSlow", worker="c"}', value: 1}
+          - {labels: '{alertname="ZkpWorkerDeclining", worker="d"}', value: 1}

@@ -12,6 +12,13 @@ std::string whole_number_at(const Json& object, const char* name) {
   return number ? fmt::format("{:.0f}", *number) : "";
 }
 
+// Returns why a worker gets fewer tasks or none, or an empty string.
+std::string reason_of(const Json& worker) {
+  const std::string reason = text_at(worker, "reason"), condition = text_at(worker, "condition");
+  const bool is_unwell = condition != "healthy" && text_at(worker, "state") != "dead";
+  return reason.empty() && is_unwell ? condition : reason;
+}
+
 }  // namespace
 
 std::string describe_cluster(const Json& cluster, std::size_t width) {
@@ -39,7 +46,7 @@ std::string describe_workers(const Json& cluster, std::size_t width) {
                            number_at(worker, "slots").value_or(0)),
                memory ? bytes_text(*memory) : "", text_at(worker, "kernels"),
                text_at(worker, "version"), joined(list_at(worker, "proof_systems")),
-               text_at(worker, "reason")});
+               reason_of(worker)});
   }
   return table.empty() ? "There are no workers.\n" : table.text(width);
 }

@@ -169,6 +169,10 @@ class GrpcLink final : public CoordinatorLink {
 
   base::Status fetch(const std::string& digest, std::uint64_t offset, const Sink& sink,
                      std::stop_token stop) override {
+    const Sink take = [&](base::ByteView piece) {
+      handler_.on_transfer(digest);
+      return sink(piece);
+    };
     ZKP_TRY(const Files files, current_files());
     grpc::ClientContext context;
     const std::stop_callback cancel(stop, [&] { context.TryCancel(); });
@@ -185,7 +189,7 @@ class GrpcLink final : public CoordinatorLink {
       if (chunk.has_link()) {
         linked = chunk;
       } else {
-        sink_status = sink(base::as_bytes(chunk.data()));
+        sink_status = take(base::as_bytes(chunk.data()));
       }
     }
     if (!sink_status.ok()) context.TryCancel();
@@ -193,7 +197,7 @@ class GrpcLink final : public CoordinatorLink {
     if (!sink_status.ok()) return sink_status;
     if (!status.ok()) return files.error_of(status);
     base::Status fetched;
-    if (linked && options_.storage) fetched = download_link(*linked, offset, sink, stop);
+    if (linked && options_.storage) fetched = download_link(*linked, offset, take, stop);
     report_storage_status(digest, fetched);
     return fetched;
   }
@@ -212,6 +216,7 @@ class GrpcLink final : public CoordinatorLink {
       const auto piece = file.subspan(offset, std::min(kChunkBytes, file.size() - offset));
       chunk.set_data(piece.data(), piece.size());
       open = writer->Write(chunk);
+      if (open) handler_.on_transfer("");
       chunk.clear_total_bytes();
     }
     writer->WritesDone();

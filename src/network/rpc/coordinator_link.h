@@ -30,6 +30,9 @@ class LinkHandler {
   virtual void on_instruction(v1::Instruction instruction) = 0;  // The link handles Redirects.
   // `reason` says why the stream failed or could not be opened. It is empty after a normal end.
   virtual void on_disconnected(const std::string& reason) = 0;
+  // A piece of this file has been downloaded, or a piece of a new file has been uploaded if the
+  // name is empty. Unlike the other functions, this one runs on the thread that transfers the file.
+  virtual void on_transfer(const std::string& /*name*/) {}
 };
 
 class CoordinatorLink {

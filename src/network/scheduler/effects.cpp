@@ -64,6 +64,12 @@ struct Describe {
   std::string operator()(const SendCancel& e) const {
     return fmt::format("cancel {} {}", text(e.ref), e.worker.value);
   }
+  std::string operator()(const SendRecall& e) const {
+    return fmt::format("recall {} {}", text(e.ref), e.worker.value);
+  }
+  std::string operator()(const ConditionChanged& e) const {
+    return fmt::format("condition {} {}", e.worker.value, name_of(e.condition));
+  }
   std::string operator()(const SendAck& e) const {
     return fmt::format("ack {} {}", text(e.ref), e.worker.value);
   }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "network/scheduler/events.h"
+#include "network/scheduler/vitals.h"
 
 // The scheduler's outputs. Effects on the store may be carried out at any time and in any order.
 // Those that have an answer (events.h) are retried until the store answers, so nothing is lost
@@ -85,6 +86,10 @@ struct SendCancel {
   WorkerId worker;
   AttemptRef ref;
 };
+struct SendRecall {  // AttemptReturned answers it, unless the attempt has started.
+  WorkerId worker;
+  AttemptRef ref;
+};
 struct SendAck {  // Tells the worker that its result was handled, so that it may delete it.
   WorkerId worker;
   AttemptRef ref;
@@ -113,10 +118,16 @@ struct Quarantined {  // The worker gets no more tasks.
   std::optional<base::Duration> duration;  // If empty, only an operator can end the quarantine.
 };
 
-using Effect = std::variant<ReadQueues, ListInFlight, Claim, RecordStart, ReportProgress, Verify,
-                            Release, Fail, Survey, FailOverdue, PublishSetup, FailCircuit,
-                            RemoveFinished, Welcome, SendAssign, SendCancel, SendAck, SendSetup,
-                            SendCancelSetup, SendDrain, Disconnect, Quarantined>;
+struct ConditionChanged {
+  WorkerId worker;
+  Condition condition = Condition::healthy;
+};
+
+using Effect =
+    std::variant<ReadQueues, ListInFlight, Claim, RecordStart, ReportProgress, Verify, Release,
+                 Fail, Survey, FailOverdue, PublishSetup, FailCircuit, RemoveFinished, Welcome,
+                 SendAssign, SendCancel, SendRecall, SendAck, SendSetup, SendCancelSetup, SendDrain,
+                 Disconnect, Quarantined, ConditionChanged>;
 using Effects = std::vector<Effect>;
 
 // Returns one line for traces, without inputs or proofs. Equal effects give equal lines.

@@ -17,6 +17,15 @@ constexpr base::Duration kMaxSuspension = std::chrono::hours(1);
 
 }  // namespace
 
+Need Scheduler::need_of(const Flight& flight) {
+  return {.proof_system = flight.proof_system,
+          .memory_bytes = flight.key_memory_bytes,
+          .memory_floor_bytes = flight.memory_floor_bytes,
+          .key_digest = flight.key_digest,
+          .previous_worker = flight.worker,
+          .extra_memory_bytes = flight.extra_memory_bytes};
+}
+
 Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {
   const task::Task& task = entry.task;
   Flight flight;
@@ -31,6 +40,8 @@ Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {
   flight.key_digest = entry.key_digest;
   flight.proof_system = entry.proof_system;
   flight.key_memory_bytes = entry.key_memory_bytes;
+  flight.kind = kind_of(task, entry.key_digest);
+  flight.has_upload = task.has_upload;
   return flight;
 }
 
@@ -91,6 +102,7 @@ void Scheduler::drop(const TaskId& task) {
 
 // Drops the attempt of a task that no longer needs one, and tells its worker to stop.
 void Scheduler::withdraw(const TaskId& task) {
+  cancel_strays(task);
   const auto found = flights_.find(task);
   if (found == flights_.end()) return;
   Flight& flight = found->second;
@@ -113,6 +125,7 @@ void Scheduler::release(Flight& flight, base::Time not_before,
 }
 
 void Scheduler::fail(Flight& flight, task::Failure failure) {
+  cancel_strays(flight.ref.task);
   end(flight);
   emit(Fail{flight.ref, std::move(failure)});
 }
@@ -120,6 +133,7 @@ void Scheduler::fail(Flight& flight, task::Failure failure) {
 // Handles a reported failure, which counts towards the task's limit unless the worker declined.
 void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
   if (failure.code == task::FailureCode::declined) return end_declined(flight, std::move(failure));
+  if (Worker* worker = workers_.find(flight.worker)) worker->counts.failed += 1;
   if (!is_retryable(failure.code)) {
     fail(flight, std::move(failure));
     return;
@@ -140,13 +154,15 @@ void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
 }
 
 void Scheduler::end_declined(Flight& flight, task::Failure failure) {
-  workers_.avoid({flight.proof_system, flight.key_memory_bytes, flight.memory_floor_bytes,
-                  flight.key_digest, flight.worker},
-                 lease_now_);
+  workers_.avoid(need_of(flight), lease_now_);
   const std::uint64_t attempts = flight.ref.attempt.value;
   const base::Duration pause = attempts < kManyAttempts
                                    ? task::back_off(static_cast<int>(attempts), random_.next_u64())
                                    : kPauseAfterManyAttempts;
+  if (Worker* worker = workers_.find(flight.worker)) {
+    worker->counts.declined += 1;
+    worker->vitals.note_decline(flight.key_digest, pause, lease_now_);
+  }
   release(flight, now_ + pause, std::move(failure));
 }
 
@@ -168,6 +184,7 @@ void Scheduler::lose(Flight& flight, bool has_lost_worker) {
 
 void Scheduler::lose_worker(const WorkerId& worker) {
   for (const AttemptRef& ref : attempts_at(worker)) lose(*find(ref), true);
+  keep_strays(worker, {});
   setups_.on_lost(worker, effects_);
   if (connected(worker)) emit(Disconnect{worker, "it sent nothing for a whole lease"});
   workers_.lose(worker);

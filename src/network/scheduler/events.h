@@ -128,6 +128,9 @@ struct WorkerJoined {
   std::vector<AttemptRef> running, finished;  // `finished` have an unacknowledged result.
   std::vector<CircuitId> setups_running;
   bool draining = false;
+  std::vector<AttemptRef> queued = {};  // These attempts of `running` still wait for a slot.
+  bool accepts_recall = false;
+  std::string process_id = {};  // It changes when the worker restarts.
 };
 struct WorkerLeft {  // The worker's connection is gone.
   WorkerId worker;
@@ -143,8 +146,18 @@ struct Heartbeat {
   WorkerId worker;
   std::vector<Progress> progress;  // One entry for each attempt whose result has not been sent.
   std::vector<CircuitId> setups;   // The circuits whose keys the worker is making.
+  // How long the attempts in slots and the first setup have made no progress, and how long the disk
+  // takes to store a small file. A worker of release 4 reports none of these.
+  std::map<AttemptRef, base::Duration> idle = {};
+  base::Duration setup_idle{0}, disk_delay{0};
+  std::size_t keys_in_memory = 0;  // Release 4 does not report this either.
 };
 struct AttemptStarted {
+  WorkerId worker;
+  AttemptRef ref;
+};
+struct
+    AttemptReturned {  // The worker has dropped the attempt after SendRecall, without starting it.
   WorkerId worker;
   AttemptRef ref;
 };
@@ -186,8 +199,8 @@ struct Tick {};
 using Event = std::variant<TookOver, QueuesRead, Claimed, InFlightListed, ListFailed, AttemptEnded,
                            ProofVerified, Surveyed, OverdueFailed, SetupChecked, CircuitFailed,
                            FinishedRemoved, TaskSubmitted, TaskEnded, CircuitChanged, WorkerJoined,
-                           WorkerLeft, WorkerDraining, Heartbeat, AttemptStarted, AttemptSucceeded,
-                           AttemptFailed, SetupSucceeded, SetupFailed, DrainRequested,
-                           ReleaseRequested, Tick>;
+                           WorkerLeft, WorkerDraining, Heartbeat, AttemptStarted, AttemptReturned,
+                           AttemptSucceeded, AttemptFailed, SetupSucceeded, SetupFailed,
+                           DrainRequested, ReleaseRequested, Tick>;
 
 }  // namespace zkp::network::scheduler

@@ -25,6 +25,13 @@ void Scheduler::check_invariants() const {
     use.attempts += 1;
     use.bytes += flight.memory_bytes();
   }
+  for (const auto& [id, stray] : strays_) {
+    ZKP_ASSERT(workers_.all().at(id.second).alive);  // (4)
+    if (!stray.holds_slot) continue;
+    Use& use = used[id.second.value];
+    use.attempts += 1;
+    use.bytes += stray.memory_bytes;
+  }
   for (const auto& [id, worker] : workers_.all()) {
     const auto found = used.find(id.value);
     const Use use = found == used.end() ? Use{} : found->second;

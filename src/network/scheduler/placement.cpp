@@ -3,7 +3,7 @@
 #include "network/scheduler/scheduler.h"
 
 // The part of Scheduler that chooses tasks for free slots and claims them. A task is claimed only
-// for a worker that can start it, so all other tasks stay pending in the store.
+// for a worker that can start it now or soon (ahead.cpp), so all other tasks stay pending in the store.
 namespace zkp::network::scheduler {
 namespace {
 
@@ -18,6 +18,8 @@ constexpr std::size_t kMaxOpenProofs = 1024;
 constexpr base::Duration kReadRetryDelay = std::chrono::milliseconds(500);
 // The minimum time between two Survey effects.
 constexpr base::Duration kSurveyInterval = std::chrono::milliseconds(100);
+// A task whose deadline is nearer than this is not used to probe a worker.
+constexpr base::Duration kMinTimeForProbe = std::chrono::minutes(1);
 
 }  // namespace
 
@@ -76,7 +78,8 @@ void Scheduler::fill_slots() {
 
 // Returns the queue of the task that got a slot, or null.
 const Queues::Queue* Scheduler::fill_one_slot() {
-  if (open_proofs_ >= kMaxOpenProofs || workers_.free_slots(1, lease_now_) == 0) return nullptr;
+  if (open_proofs_ >= kMaxOpenProofs) return nullptr;
+  if (!workers_.has_free_slot(lease_now_)) return assign_one_ahead();
   Workers::Reserved reserved;
   const std::vector<ProjectId> order = fair_queuing_.order();
   for (std::size_t place = 0; place < order.size(); ++place) {
@@ -84,12 +87,7 @@ const Queues::Queue* Scheduler::fill_one_slot() {
     for (Queues::Queue* queue : queues_.sorted_queues(order[place])) {
       const task::QueuedTask& first = queue->head.front();
       if (!has_room_for_inputs(first.task)) continue;
-      const Need need{.proof_system = first.proof_system,
-                      .memory_bytes = first.memory_bytes,
-                      .memory_floor_bytes = first.task.memory_floor_bytes,
-                      .key_digest = first.key_digest,
-                      .previous_worker = first.task.worker,
-                      .extra_memory_bytes = extra_memory_bytes_of(first.task)};
+      const Need need = need_of(first);
       if (const WorkerId* worker = choose_or_reserve(need, reserved)) {
         fair_queuing_.serve(order, place);
         claim(first, *worker);
@@ -99,7 +97,24 @@ const Queues::Queue* Scheduler::fill_one_slot() {
     }
   }
   fair_queuing_.serve_nobody(order);
-  return nullptr;
+  return assign_one_ahead();
+}
+
+Need Scheduler::need_of(const task::QueuedTask& queued) const {
+  const task::Task& task = queued.task;
+  const TaskKind kind = kind_of(task, queued.key_digest);
+  const bool may_lose_time =
+      task.attempt.value == 0 && (!task.deadline_at || *task.deadline_at - now_ > kMinTimeForProbe);
+  return {.proof_system = queued.proof_system,
+          .memory_bytes = queued.memory_bytes,
+          .memory_floor_bytes = task.memory_floor_bytes,
+          .key_digest = queued.key_digest,
+          .previous_worker = task.worker,
+          .extra_memory_bytes = extra_memory_bytes_of(task),
+          .duration = timings_.duration(kind),
+          .waited = std::max(now_ - task.not_before, base::Duration(0)),
+          .passed_over = timings_.sole_worker(kind, queued.memory_bytes),
+          .may_probe = may_lose_time};
 }
 
 // Chooses a worker. If none has room now, reserves one so that later tasks do not take it. A task
@@ -132,7 +147,10 @@ void Scheduler::claim(const task::QueuedTask& queued, const WorkerId& worker) {
   flight.ref.attempt = flight.ref.attempt.next();
   flight.worker = worker;
   set_phase(flight, Phase::claiming);
+  flight.is_queued = workers_.find(worker)->used >= workers_.find(worker)->slots;
+  workers_.note_claim(worker, timings_.duration(flight.kind), lease_now_);
   workers_.take_slot(worker, flight.memory_bytes());
+  timings_.note_claim(flight.kind, worker);
   emit(Claim{flight.ref, worker, flight.project, queued.task.statement, queued.task.not_before,
              flight.input_bytes});
 }
@@ -147,6 +165,7 @@ void Scheduler::handle(Claimed& event) {
     set_phase(flight, Phase::assigned);
     flight.lease_until = lease_now_ + options_.delivery(input_bytes_);
     counters_.tasks_assigned += 1;
+    note_sent(flight);
     emit(SendAssign{flight.worker, event.ref, std::move(event.instruction)});
     return;
   }

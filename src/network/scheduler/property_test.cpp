@@ -164,6 +164,8 @@ class RandomScenario {
     std::vector<AttemptRef>& attempts = world_.heartbeating[worker];
     std::erase_if(attempts, [&](const AttemptRef&) { return draw(3) == 0; });
     hello.running = attempts;
+    hello.accepts_recall = draw(4) != 0;
+    if (draw(3) == 0) hello.queued = attempts;
     hello.setups_running = {{"c1/1"}};
     if (draw(5) == 0) hello.running.push_back(TestWorld::ref(1, 1 + draw(3)));
     connected_.insert(worker);
@@ -178,13 +180,18 @@ class RandomScenario {
     std::vector<AttemptRef>& attempts = world_.heartbeating[worker];
     if (attempts.empty() || draw(4) == 0) {
       Heartbeat beat{.worker = worker, .setups = {{"c0/1"}}};
-      for (const AttemptRef& ref : attempts) beat.progress.push_back({ref, 0.1});
+      for (const AttemptRef& ref : attempts) {
+        beat.progress.push_back({ref, 0.1});
+        if (draw(3) == 0) beat.idle[ref] = base::Duration(draw(20'000));
+      }
+      if (draw(4) == 0) beat.progress.push_back({TestWorld::ref(1, 1), 0.1});
+      if (draw(8) == 0) beat.setup_idle = beat.disk_delay = base::Duration(draw(20'000));
       feed(std::move(beat));
       feed(SetupSucceeded{worker, {"c0/1"}, "r1cs", "zkey"});
       return;
     }
     const AttemptRef ref = attempts[draw(attempts.size())];
-    const std::size_t action = draw(6);
+    const std::size_t action = draw(7);
     if (action < 2) {
       feed(AttemptStarted{worker, ref});
       return;
@@ -194,8 +201,11 @@ class RandomScenario {
       constexpr std::array kCodes = {FailureCode::internal, FailureCode::out_of_memory,
                                      FailureCode::unsatisfied, FailureCode::declined};
       feed(AttemptFailed{worker, ref, {kCodes[draw(kCodes.size())], "it broke"}});
+    } else if (action == 3) {
+      feed(AttemptReturned{worker, ref});
     } else {
-      feed(AttemptSucceeded{worker, ref, {.proof_json = draw(12) == 0 ? "wrong" : "good"}});
+      const task::Stages stages{.proof = base::Duration(draw(1000))};
+      feed(AttemptSucceeded{worker, ref, {.proof_json = draw(12) == 0 ? "wrong" : "good"}, stages});
     }
   }
 

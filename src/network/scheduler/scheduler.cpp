@@ -59,11 +59,16 @@ std::vector<WorkerView> Scheduler::workers() const {
                      .version = worker.version,
                      .kernels = worker.kernels,
                      .slots = worker.slots,
-                     .used = worker.used,
+                     .used = std::min(worker.used, worker.slots),
                      .memory_bytes = worker.memory_bytes,
                      .proof_systems = worker.proof_systems,
-                     .loaded_keys = worker.loaded_keys.size(),
-                     .last_heard = worker.last_heard});
+                     .loaded_keys = worker.keys_in_memory > 0 ? worker.keys_in_memory
+                                                              : worker.loaded_keys.size(),
+                     .last_heard = worker.last_heard,
+                     .condition = worker.vitals.condition(),
+                     .relative_speed = worker.vitals.relative_speed(),
+                     .disk_delay = worker.vitals.disk_delay(),
+                     .counts = worker.counts});
   }
   return views;
 }
@@ -93,6 +98,8 @@ void Scheduler::pass_time(base::Time now) {
 void Scheduler::run_timers() {
   if (now_ >= lease_check_at_) {
     expire_leases();
+    review_workers();
+    recall_late_attempts();
     lease_check_at_ = now_ + options_.between_lease_checks();
   }
   if (due_at_ && now_ >= *due_at_) {
@@ -126,6 +133,13 @@ void Scheduler::expire_leases() {
     lose(flight, !hears(flight.worker));
   }
   setups_.expire(lease_now_, effects_);
+}
+
+void Scheduler::review_workers() {
+  timings_.expire(lease_now_);
+  for (const WorkerId& id : workers_.review(lease_now_)) {
+    emit(ConditionChanged{id, workers_.find(id)->vitals.condition()});
+  }
 }
 
 void Scheduler::fail_overdue() {
@@ -207,6 +221,7 @@ void Scheduler::handle(ProofVerified& event) {
       flight != nullptr && flight->phase == Phase::verifying && flight->worker == event.worker;
   switch (event.verdict) {
     case Verdict::completed:
+      if (Worker* worker = workers_.find(event.worker)) worker->counts.completed += 1;
       if (flight != nullptr) workers_.note_key(event.worker, flight->key_digest);
       withdraw(event.ref.task);
       return;
@@ -277,6 +292,7 @@ void Scheduler::handle(FinishedRemoved& event) {
 void Scheduler::handle(TaskSubmitted&) { queues_outdated_ = survey_due_ = true; }
 
 void Scheduler::handle(TaskEnded& event) {
+  cancel_strays(event.task);
   const auto found = flights_.find(event.task);
   if (found != flights_.end() && !is_ending(found->second.phase)) withdraw(event.task);
 }

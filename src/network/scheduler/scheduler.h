@@ -14,6 +14,7 @@
 #include "network/scheduler/fair_queuing.h"
 #include "network/scheduler/queues.h"
 #include "network/scheduler/setups.h"
+#include "network/scheduler/timings.h"
 #include "network/scheduler/workers.h"
 
 namespace zkp::network::scheduler {
@@ -62,6 +63,10 @@ struct WorkerView {
   statement::ProofSystems proof_systems;
   std::size_t loaded_keys = 0;
   base::Time last_heard{};
+  Condition condition = Condition::healthy;
+  std::optional<double> relative_speed = {};  // See Vitals.
+  base::Duration disk_delay{0};
+  AttemptCounts counts = {};
 };
 
 // Decides what the leader does: which tasks it claims, which worker gets each task, and what
@@ -74,8 +79,8 @@ struct WorkerView {
 //  1. A task has at most one attempt in flight.
 //  2. An attempt has a worker, or is ending. It stays until its claim is answered.
 //  3. A connected worker uses a slot, and the memory of a proof and its inputs, for each attempt
-//     that is being claimed, assigned or running.
-//  4. A worker whose lease has ended has no attempt.
+//     that is being claimed, assigned or running, and one for each stray that holds a slot.
+//  4. A worker whose lease has ended has no attempt and no stray.
 //  5. No attempt outlives its lease by more than half a heartbeat.
 //  6. If an attempt is in the phase `verifying`, its proof is being verified.
 //  7. input_bytes_ is the size of the inputs of the attempts that are being claimed or assigned.
@@ -120,10 +125,27 @@ class Scheduler {
     WorkerId worker;
     LeaseTime slot_since{}, lease_until{};
     double fraction = 0;  // The progress that was last reported, from 0 to 1.
+    TaskKind kind;
+    bool has_upload = false, has_stalled = false;
+    bool is_queued = false,
+         is_recalled = false;  // While assigned, it waits at its worker for a slot.
+    // These describe the sending of the attempt. `sent_at` is empty if its time cannot be measured.
+    std::optional<LeaseTime> sent_at;
+    bool had_key = false;
+    std::size_t load = 0;
 
     [[nodiscard]] std::uint64_t memory_bytes() const {
       return key_memory_bytes + extra_memory_bytes;
     }
+  };
+  // An attempt that has ended in the store, but that its worker still runs.
+  struct Stray {
+    bool is_wanted =
+        false;  // It has stalled, but may still complete its task. Others are cancelled.
+    bool holds_slot = false;
+    std::uint64_t memory_bytes = 0;
+    LeaseTime cancelled_at{};
+    base::Duration stall_time{0};  // It counts as stalled after this time without progress.
   };
   static std::uint64_t extra_memory_bytes_of(const task::Task& task);
   static Flight flight_of(const TaskInFlight& entry);
@@ -163,10 +185,13 @@ class Scheduler {
   void handle(WorkerDraining& event);
   void handle(Heartbeat& event);
   void handle(AttemptStarted& event);
+  void handle(AttemptReturned& event);
   void handle(AttemptSucceeded& event);
   void handle(AttemptFailed& event);
   void handle(SetupSucceeded& event);
   void handle(SetupFailed& event);
+  void note_sent(Flight& flight);
+  void note_success(const Flight& flight, const std::optional<task::Stages>& stages);
   // These handle events from operators and the timer.
   void handle(DrainRequested& event);
   void handle(ReleaseRequested& event);
@@ -176,6 +201,7 @@ class Scheduler {
   void pass_time(base::Time now);
   void run_timers();
   void expire_leases();
+  void review_workers();
   void fail_overdue();
   void compare();
 
@@ -184,10 +210,28 @@ class Scheduler {
   void read_queues();
   void fill_slots();
   const Queues::Queue* fill_one_slot();
+  [[nodiscard]] Need need_of(const task::QueuedTask& queued) const;
+  // Returns what the attempt's task would need from another worker.
+  static Need need_of(const Flight& flight);
   const WorkerId* choose_or_reserve(const Need& need, Workers::Reserved& reserved);
   [[nodiscard]] bool has_room_for_inputs(const task::Task& task) const;
   void claim(const task::QueuedTask& queued, const WorkerId& worker);
   void survey();
+
+  // These assign tasks beyond a worker's slots, and take them back (ahead.cpp).
+  const Queues::Queue* assign_one_ahead();
+  void recall_late_attempts();
+
+  // These move stalled attempts, and track strays (stalls.cpp).
+  void check_progress(const Heartbeat& event);
+  [[nodiscard]] base::Duration stall_time_of(const Flight& flight) const;
+  void move_stalled(Flight& flight, base::Duration idle);
+  bool check_strays(const Heartbeat& event);
+  // Forgets the worker's strays that are not in `kept`.
+  void keep_strays(const WorkerId& worker, const std::set<AttemptRef>& kept);
+  void forget_stray(const AttemptRef& ref, const WorkerId& worker);
+  void cancel_strays(const TaskId& task);
+  [[nodiscard]] bool has_stray_in_slot(const WorkerId& worker) const;
 
   // These find and end attempts (endings.cpp).
   Flight* find(const AttemptRef& ref);
@@ -226,7 +270,9 @@ class Scheduler {
   Setups setups_;
   Queues queues_;
   FairQueuing fair_queuing_;
+  Timings timings_;
   std::map<TaskId, Flight> flights_;
+  std::map<std::pair<AttemptRef, WorkerId>, Stray> strays_;
   std::uint64_t input_bytes_ = 0;                  // The inputs being read or sent (invariant 7).
   std::size_t open_claims_ = 0, open_proofs_ = 0;  // The flights being claimed and verified.
   // The workers that get an acknowledgement once the store has recorded the end of the attempt.

@@ -70,8 +70,10 @@ void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects
     auto& [circuit, job] = *next;
     std::vector<WorkerId> avoided = busy;
     avoided.insert(avoided.end(), job.failed_on.begin(), job.failed_on.end());
+    avoided.insert(avoided.end(), job.stalled_on.begin(), job.stalled_on.end());
     const WorkerId* worker = workers.choose_for_setup(avoided, lease_now);
-    const std::vector<WorkerId> tried(job.failed_on.begin(), job.failed_on.end());
+    std::vector<WorkerId> tried(job.failed_on.begin(), job.failed_on.end());
+    tried.insert(tried.end(), job.stalled_on.begin(), job.stalled_on.end());
     if (worker == nullptr && workers.choose_for_setup(tried, lease_now) != nullptr) {
       // Waits for a busy worker that has not failed this setup, and may have more memory.
       job.not_before = lease_now + options_.lease;
@@ -121,10 +123,35 @@ void Setups::on_heartbeat(const Heartbeat& event, LeaseTime lease_now, Effects& 
   for (const CircuitId& circuit : event.setups) {
     if (Job* job = find_at_worker(circuit, event.worker)) {
       job->lease_until = lease_now + options_.lease;
-    } else {
+    } else if (find_stalled_at(circuit, event.worker) == nullptr) {
       effects.push_back(SendCancelSetup{event.worker, circuit});
     }
   }
+}
+
+// Each stall quadruples the time that the next worker gets, because the setup may be the cause.
+bool Setups::check_progress(const Heartbeat& event, const Workers& workers, LeaseTime lease_now) {
+  const base::Duration stall_time = 2 * options_.lease;
+  if (event.setup_idle < stall_time) return false;
+  for (const CircuitId& circuit : event.setups) {
+    Job* job = find_at_worker(circuit, event.worker);
+    if (job == nullptr) continue;
+    const std::size_t stalls = std::min<std::size_t>(job->stalled_on.size(), 4);
+    if (event.setup_idle < stall_time * (1U << (2 * stalls))) continue;
+    std::vector<WorkerId> tried(job->stalled_on.begin(), job->stalled_on.end());
+    tried.push_back(event.worker);
+    if (workers.choose_for_setup(tried, lease_now) == nullptr) continue;
+    job->stalled_on.insert(event.worker);
+    job->state = Job::State::waiting;
+  }
+  return true;
+}
+
+Setups::Job* Setups::find_stalled_at(const CircuitId& circuit, const WorkerId& worker) {
+  const auto found = jobs_.find(circuit);
+  if (found == jobs_.end() || !found->second.stalled_on.contains(worker)) return nullptr;
+  const Job::State state = found->second.state;
+  return state == Job::State::waiting || state == Job::State::running ? &found->second : nullptr;
 }
 
 void Setups::on_lost(const WorkerId& worker, Effects& effects) {
@@ -146,6 +173,7 @@ void Setups::count_loss(const CircuitId& circuit, Job& job, Effects& effects) {
 
 void Setups::take_from(const WorkerId& worker) {
   for (auto& [circuit, job] : jobs_) {
+    job.stalled_on.erase(worker);
     if (job.state == Job::State::running && job.worker == worker) job.state = Job::State::waiting;
   }
 }
@@ -158,6 +186,7 @@ Setups::Job* Setups::find_at_worker(const CircuitId& circuit, const WorkerId& wo
 
 void Setups::on_succeeded(const SetupSucceeded& event, Effects& effects) {
   Job* job = find_at_worker(event.circuit, event.worker);
+  if (job == nullptr) job = find_stalled_at(event.circuit, event.worker);
   if (job == nullptr) return;
   job->state = Job::State::checking;
   effects.push_back(

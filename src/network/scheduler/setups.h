@@ -36,10 +36,13 @@ class Setups {
   // Adopts the setups that a newly connected worker runs, and requeues those that it has lost.
   void on_joined(const WorkerJoined& event, LeaseTime lease_now, Effects& effects);
   void on_heartbeat(const Heartbeat& event, LeaseTime lease_now, Effects& effects);
+  // Requeues the worker's setup if it makes no progress and another worker can take it. The first
+  // worker goes on, and the first key wins. Returns whether a setup of this worker is stalled.
+  bool check_progress(const Heartbeat& event, const Workers& workers, LeaseTime lease_now);
   void on_lost(const WorkerId& worker, Effects& effects);
   // Requeues the worker's setup without counting a failure or a loss.
   void take_from(const WorkerId& worker);
-  // These ignore the event unless it comes from the worker that runs the setup.
+  // These ignore the event unless it comes from a worker that runs the setup.
   void on_succeeded(const SetupSucceeded& event, Effects& effects);
   void on_failed(const SetupFailed& event, Effects& effects);
 
@@ -55,12 +58,15 @@ class Setups {
     LeaseTime lease_until{};
     LeaseTime not_before{};
     int failures = 0, losses = 0;
-    std::set<WorkerId> failed_on;  // The setup has failed on these workers.
+    std::set<WorkerId> failed_on;   // The setup has failed on these workers.
+    std::set<WorkerId> stalled_on;  // These workers have stalled, but may still make the key.
   };
   // Returns the waiting job of the project that has waited longest for a turn, or jobs_.end().
   std::map<CircuitId, Job>::iterator take_turn(LeaseTime lease_now);
   // Returns the job if this worker runs it, or else null.
   Job* find_at_worker(const CircuitId& circuit, const WorkerId& worker);
+  // Returns the job if it has stalled on this worker and still needs a key, or else null.
+  Job* find_stalled_at(const CircuitId& circuit, const WorkerId& worker);
   static void count_loss(const CircuitId& circuit, Job& job, Effects& effects);
   void count_failure(const CircuitId& circuit, Job& job, const WorkerId& worker,
                      const std::string& message, Effects& effects);

@@ -52,6 +52,7 @@ class TestWorld {
   // Lets time pass tick by tick, and settles after each. Workers in `heartbeating` send heartbeats
   // with the attempts that were assigned to them.
   void pass(base::Duration duration);
+  void send_heartbeats();
 
   // Adds a task to the store, notifies the scheduler, and returns the task's number.
   int submit(Row row);
@@ -71,6 +72,8 @@ class TestWorld {
   std::deque<Effect> calls;
   std::vector<std::string> trace;  // A list of all effects.
   std::map<WorkerId, std::vector<AttemptRef>> heartbeating;
+  // Since when these attempts have made no progress. They ignore cancellations.
+  std::map<AttemptRef, base::Time> hanging;
   Fault fault = Fault::none;  // The fault applies to the next answer only.
 
  private:

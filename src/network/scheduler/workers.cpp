@@ -11,6 +11,15 @@ constexpr base::Duration kDeadRetention = std::chrono::minutes(10);
 // A worker that has declined a task gets no tasks with the same key for this long.
 constexpr base::Duration kAvoidDuration = std::chrono::seconds(10);
 constexpr std::size_t kMaxKeys = 64;  // The number of keys that are remembered for each worker.
+// Workers get tasks ahead while their tasks take at most this long. Longer ones hide a claim's time.
+constexpr base::Duration kMaxShortTask = std::chrono::milliseconds(1500);
+// The time that is assumed for a task of a kind that no worker has run recently.
+constexpr base::Duration kUnknownDuration = std::chrono::seconds(1);
+// At least this many other tasks come between two probes, so that probes do not move the median.
+// The smaller number applies while the evidence about a worker is changing.
+constexpr std::uint64_t kTasksBetweenProbes = 10, kTasksBetweenUrgentProbes = 3;
+// A probe does not make a worker load a key whose proof needs more memory than this.
+constexpr std::uint64_t kMaxProbeLoadBytes = 256 << 20;
 
 std::uint64_t free_bytes_of(const Worker& worker) {
   return worker.memory_bytes - std::min(worker.used_bytes, worker.memory_bytes);
@@ -25,7 +34,21 @@ std::size_t free_slots_of(const Worker& worker) {
   return worker.slots > worker.used ? worker.slots - worker.used : 0;
 }
 
-bool has_free_slot(const Worker& worker) { return worker.alive && free_slots_of(worker) > 0; }
+bool lives_with_free_slot(const Worker& worker) {
+  return worker.alive && free_slots_of(worker) > 0;
+}
+
+// Returns how many more tasks may wait at the worker: one for every two slots.
+std::size_t room_ahead_of(const Worker& worker) {
+  if (!worker.alive || !worker.short_tasks_until || worker.used < worker.slots) return 0;
+  const std::size_t max = worker.slots + (worker.slots + 1) / 2;
+  return max - std::min(worker.used, max);
+}
+
+bool has_memory_for(const Worker& worker, const Need& need) {
+  const std::uint64_t extra_bytes = worker.used > 0 ? need.extra_memory_bytes : 0;
+  return worker.used_bytes < kAllMemory && free_bytes_of(worker) >= need.memory_bytes + extra_bytes;
+}
 
 }  // namespace
 
@@ -55,14 +78,19 @@ void Workers::change(const WorkerId& id, const Edit& edit) {
   const auto found = workers_.find(id);
   if (found == workers_.end()) return;
   with_free_slot_.erase(&*found);
+  with_room_ahead_.erase(&*found);
   edit(found->second);
-  if (has_free_slot(found->second)) with_free_slot_.insert(&*found);
+  if (lives_with_free_slot(found->second)) with_free_slot_.insert(&*found);
+  if (room_ahead_of(found->second) > 0) with_room_ahead_.insert(&*found);
 }
 
 void Workers::check_invariants() const {
-  const auto listed = [](const Entry& entry) { return has_free_slot(entry.second); };
+  const auto listed = [](const Entry& entry) { return lives_with_free_slot(entry.second); };
   ZKP_ASSERT(std::ranges::count_if(workers_, listed) == std::ssize(with_free_slot_));
   ZKP_ASSERT(std::ranges::is_sorted(with_free_slot_, MostFreeFirst{}));
+  const auto has_room = [](const Entry& entry) { return room_ahead_of(entry.second) > 0; };
+  ZKP_ASSERT(std::ranges::count_if(workers_, has_room) == std::ssize(with_room_ahead_));
+  ZKP_ASSERT(std::ranges::is_sorted(with_room_ahead_, MostFreeFirst{}));
 }
 
 // Evicts a dead worker if the table is full, quarantined ones last. Returns whether there is room.
@@ -101,6 +129,7 @@ bool Workers::join(const WorkerJoined& event, LeaseTime lease_now, base::Time no
   workers_.try_emplace(event.worker);
   change(event.worker, [&](Worker& worker) {
     WorkerRecord record = std::move(worker.record);
+    Vitals vitals = worker.process_id == event.process_id ? std::move(worker.vitals) : Vitals();
     worker = Worker{.version = event.version,
                     .kernels = event.kernels,
                     .slots = event.slots,
@@ -113,7 +142,14 @@ bool Workers::join(const WorkerJoined& event, LeaseTime lease_now, base::Time no
                     .draining = event.draining || record.draining,
                     .record = std::move(record),
                     .suspended_until = worker.suspended_until,
-                    .suspensions = worker.suspensions};
+                    .suspensions = worker.suspensions,
+                    .process_id = event.process_id,
+                    .accepts_recall = event.accepts_recall,
+                    .counts = worker.counts,
+                    .vitals = std::move(vitals),
+                    .logged_condition = worker.logged_condition,
+                    .claimed_at = worker.claimed_at,
+                    .claim_number = worker.claim_number};
   });
   for (const std::string& digest : event.loaded_keys) note_key(event.worker, digest);
   return true;
@@ -155,6 +191,28 @@ void Workers::free_slot(const WorkerId& id, std::uint64_t memory_bytes) {
   });
 }
 
+void Workers::note_claim(const WorkerId& id, std::optional<base::Duration> duration,
+                         LeaseTime lease_now) {
+  Worker& worker = workers_.at(id);
+  const bool is_probe = is_due_for_probe(worker, lease_now);
+  worker.claim_number = ++claims_;
+  if (is_probe) last_probe_ = claims_;
+  worker.claimed_at = lease_now;
+  if (!duration || *duration > kMaxShortTask) end_short_tasks(id);
+}
+
+void Workers::note_duration(const WorkerId& id, base::Duration duration, LeaseTime lease_now) {
+  if (duration > kMaxShortTask) return;
+  change(id, [&](Worker& worker) {
+    worker.last_short_task = duration;
+    worker.short_tasks_until = lease_now + duration + std::chrono::milliseconds(100);
+  });
+}
+
+void Workers::end_short_tasks(const WorkerId& id) {
+  change(id, [](Worker& worker) { worker.short_tasks_until.reset(); });
+}
+
 void Workers::lose(const WorkerId& id) {
   abilities_.reset();
   change(id, [](Worker& worker) { worker.alive = worker.connected = false; });
@@ -185,6 +243,19 @@ std::vector<WorkerId> Workers::expire(LeaseTime lease_now) {
   return expired;
 }
 
+std::vector<WorkerId> Workers::review(LeaseTime lease_now) {
+  std::vector<WorkerId> changed;
+  to_probe_.clear();
+  for (auto& [id, worker] : workers_) {
+    if (worker.short_tasks_until && *worker.short_tasks_until < lease_now) end_short_tasks(id);
+    worker.vitals.expire(lease_now);
+    if (worker.vitals.probe_interval()) to_probe_.push_back(id);
+    const Condition condition = worker.vitals.condition();
+    if (std::exchange(worker.logged_condition, condition) != condition) changed.push_back(id);
+  }
+  return changed;
+}
+
 Health Workers::health(const Worker& worker, LeaseTime lease_now) const {
   if (!worker.alive) return Health::dead;
   if (worker.record.quarantined || lease_now < worker.suspended_until) return Health::quarantined;
@@ -206,25 +277,106 @@ bool Workers::can_run(const Worker& worker, const Need& need, LeaseTime lease_no
          (avoided == worker.avoided_until.end() || avoided->second <= lease_now);
 }
 
+// A task takes a slow worker once it has waited for as long as it would lose there. It then takes at
+// most twice as long as with the better choice, and with a backlog every worker has work.
+bool Workers::helps(const Entry& entry, const Need& need, LeaseTime lease_now) const {
+  const Vitals& vitals = entry.second.vitals;
+  const int handicap = vitals.handicap();
+  if (handicap == 0) return true;
+  const bool has_stalled_here = handicap == 2 && entry.first == need.previous_worker;
+  const base::Duration delay = vitals.delay_of(need.duration.value_or(kUnknownDuration),
+                                               has_key(entry.second, need.key_digest));
+  if (need.waited >= delay && !has_stalled_here) return true;
+  return std::ranges::none_of(workers_, [&](const Entry& other) {
+    return other.second.vitals.handicap() < handicap && can_run(other.second, need, lease_now);
+  });
+}
+
+bool Workers::has_substitute(const Need& need, LeaseTime lease_now) const {
+  return std::ranges::any_of(workers_, [&](const Entry& other) {
+    return other.first != need.previous_worker &&
+           other.second.vitals.condition() != Condition::stalled &&
+           can_run(other.second, need, lease_now);
+  });
+}
+
+bool Workers::is_due_for_probe(const Worker& worker, LeaseTime lease_now) const {
+  const std::optional<base::Duration> interval = worker.vitals.probe_interval();
+  if (!interval || worker.used > 0 || lease_now - worker.claimed_at < *interval) return false;
+  return claims_ - std::max(last_probe_, worker.claim_number) >=
+         (interval->count() == 0 ? kTasksBetweenUrgentProbes : kTasksBetweenProbes);
+}
+
+// Chooses the worker that has been without a task for the longest time.
+const WorkerId* Workers::choose_for_probe(const Need& need, const Reserved& reserved,
+                                          LeaseTime lease_now) const {
+  const Entry* best = nullptr;
+  for (const WorkerId& id : to_probe_) {
+    const auto found = workers_.find(id);
+    if (found == workers_.end()) continue;
+    const Worker& worker = found->second;
+    if (!is_due_for_probe(worker, lease_now) || reserved.contains(&worker)) continue;
+    if (!can_run(worker, need, lease_now)) continue;
+    if (need.memory_bytes > kMaxProbeLoadBytes && !has_key(worker, need.key_digest)) continue;
+    if (best == nullptr || worker.claim_number < best->second.claim_number) best = &*found;
+  }
+  return best == nullptr ? nullptr : &best->first;
+}
+
 // Ties go to the worker with the most free slots. The search stops at an ideal worker.
 const WorkerId* Workers::choose(const Need& need, const Reserved& reserved,
                                 LeaseTime lease_now) const {
-  const std::pair ideal(true, !need.key_digest.empty());
+  if (need.may_probe) {
+    if (const WorkerId* probed = choose_for_probe(need, reserved, lease_now)) return probed;
+  }
+  using Rank = std::tuple<bool, int, bool, bool, bool>;
+  const Rank ideal(true, 0, true, !need.key_digest.empty(), true);
   const WorkerId* best = nullptr;
-  std::pair<bool, bool> best_rank;
+  Rank best_rank;
   for (const Entry* entry : with_free_slot_) {
     const auto& [id, worker] = *entry;
-    const std::uint64_t extra_bytes = worker.used > 0 ? need.extra_memory_bytes : 0;
-    if (worker.used_bytes >= kAllMemory) continue;
-    if (free_bytes_of(worker) < need.memory_bytes + extra_bytes) continue;
-    const std::pair rank(id != need.previous_worker, has_key(worker, need.key_digest));
+    if (!has_memory_for(worker, need)) continue;
+    const Rank rank(id != need.previous_worker, -worker.vitals.handicap(),
+                    need.passed_over == nullptr || id != *need.passed_over,
+                    has_key(worker, need.key_digest), !worker.vitals.lags());
     if (best != nullptr && rank <= best_rank) continue;
     if (reserved.contains(&worker) || !can_run(worker, need, lease_now)) continue;
+    if (!helps(*entry, need, lease_now)) continue;
     if (rank == ideal) return &id;
     best = &id;
     best_rank = rank;
   }
   return best;
+}
+
+bool Workers::takes_tasks_ahead(const Worker& worker, LeaseTime lease_now) const {
+  return worker.accepts_recall && lease_now <= *worker.short_tasks_until &&
+         worker.vitals.handicap() == 0 && health(worker, lease_now) == Health::active;
+}
+
+std::vector<const WorkerId*> Workers::with_room_ahead(LeaseTime lease_now) const {
+  std::vector<const WorkerId*> ids;
+  for (const Entry* entry : with_room_ahead_) {
+    if (takes_tasks_ahead(entry->second, lease_now)) ids.push_back(&entry->first);
+  }
+  return ids;
+}
+
+// A task does not wait behind much longer ones, because its project is charged for that time.
+const WorkerId* Workers::choose_ahead(const Need& need, bool may_wait,
+                                      std::vector<const WorkerId*>& candidates,
+                                      LeaseTime lease_now) const {
+  for (const WorkerId* id : candidates) {
+    const Worker& worker = workers_.at(*id);
+    if (may_wait && need.duration && worker.last_short_task <= 3 * *need.duration &&
+        *id != need.previous_worker && has_memory_for(worker, need) &&
+        can_run(worker, need, lease_now)) {
+      return id;
+    }
+  }
+  std::erase_if(candidates,
+                [&](const WorkerId* id) { return can_run(workers_.at(*id), need, lease_now); });
+  return nullptr;
 }
 
 // Ties are broken by id, so that the choice does not change with the number of free slots.
@@ -233,6 +385,7 @@ void Workers::reserve(const Need& need, Reserved& reserved, LeaseTime lease_now,
   const Entry* best = nullptr;
   for (const Entry* entry : with_free_slot_) {
     if (spared.contains(&entry->second) || !can_run(entry->second, need, lease_now)) continue;
+    if (!helps(*entry, need, lease_now)) continue;
     if (best == nullptr || std::forward_as_tuple(free_bytes_of(entry->second), best->first) >
                                std::forward_as_tuple(free_bytes_of(best->second), entry->first)) {
       best = entry;
@@ -255,11 +408,11 @@ void Workers::avoid(const Need& need, LeaseTime lease_now) {
 const WorkerId* Workers::choose_for_setup(const std::vector<WorkerId>& busy,
                                           LeaseTime lease_now) const {
   const WorkerId* best = nullptr;
-  std::tuple<std::uint64_t, std::size_t> best_rank;
+  std::tuple<int, std::uint64_t, std::size_t> best_rank;
   for (const auto& [id, worker] : workers_) {
     if (health(worker, lease_now) != Health::active) continue;
     if (std::ranges::find(busy, id) != busy.end() || worker.used_bytes >= kAllMemory) continue;
-    const std::tuple rank(free_bytes_of(worker), free_slots_of(worker));
+    const std::tuple rank(-worker.vitals.handicap(), free_bytes_of(worker), free_slots_of(worker));
     if (best != nullptr && rank <= best_rank) continue;
     best = &id;
     best_rank = rank;
@@ -281,10 +434,20 @@ task::Abilities Workers::abilities(LeaseTime lease_now) const {
   return all;
 }
 
+bool Workers::has_free_slot(LeaseTime lease_now) const {
+  return std::ranges::any_of(with_free_slot_, [&](const Entry* entry) {
+    return health(entry->second, lease_now) == Health::active;
+  });
+}
+
 std::size_t Workers::free_slots(std::size_t max, LeaseTime lease_now) const {
   std::size_t free = 0;
   for (const Entry* entry : with_free_slot_) {
     if (health(entry->second, lease_now) == Health::active) free += free_slots_of(entry->second);
+    if (free >= max) return max;
+  }
+  for (const Entry* entry : with_room_ahead_) {
+    if (takes_tasks_ahead(entry->second, lease_now)) free += room_ahead_of(entry->second);
     if (free >= max) return max;
   }
   return free;

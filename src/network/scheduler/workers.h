@@ -8,12 +8,9 @@
 #include <vector>
 
 #include "network/scheduler/events.h"
+#include "network/scheduler/vitals.h"
 
 namespace zkp::network::scheduler {
-
-// The clock for leases, which counts from the leader's start. It stands still while the leader's
-// process is paused, because no heartbeat can arrive then.
-using LeaseTime = base::Duration;
 
 enum class Health {
   active,       // The worker gets tasks.
@@ -26,7 +23,9 @@ const char* name_of(Health health);
 
 struct Worker {
   std::string version, kernels;
-  std::size_t slots = 0, used = 0;                 // Only Workers may change these and `alive`.
+  // Only Workers may change these, `alive` and `short_tasks_until`. Tasks that are assigned ahead
+  // make `used` exceed `slots`.
+  std::size_t slots = 0, used = 0;
   std::uint64_t memory_bytes = 0, used_bytes = 0;  // `used_bytes` is predicted for its attempts.
   statement::ProofSystems proof_systems;
   std::vector<std::string> loaded_keys;  // The most recently used key comes last.
@@ -40,6 +39,19 @@ struct Worker {
   // A suspension is a timed quarantine, which is used when may_quarantine() allows no lasting one.
   LeaseTime suspended_until{};
   int suspensions = 0;
+
+  std::string process_id;
+  bool accepts_recall = false;
+  std::size_t keys_in_memory = 0;  // The number in its last heartbeat, or 0 if that had none.
+  AttemptCounts counts;
+  Vitals vitals;
+  Condition logged_condition = Condition::healthy;
+  // When it last got a task, and how many tasks all workers had got by then.
+  LeaseTime claimed_at{};
+  std::uint64_t claim_number = 0;
+  // Until this time its slots are expected to become free soon, as after its last short task.
+  std::optional<LeaseTime> short_tasks_until;
+  base::Duration last_short_task{0};
 };
 
 // The requirements and preferences of a task for its worker.
@@ -51,6 +63,11 @@ struct Need {
   WorkerId previous_worker;              // The task goes back to this worker only as a last resort.
   // Memory that must also be free unless the worker is idle, so it never keeps a task from running.
   std::uint64_t extra_memory_bytes = 0;
+  std::optional<base::Duration> duration =
+      {};                                 // The time that a healthy worker is expected to take.
+  base::Duration waited{0};               // The time that the task has waited for a slot.
+  const WorkerId* passed_over = nullptr;  // Another worker is preferred, even one without the key.
+  bool may_probe = false;  // The task may lose time to show whether a worker has recovered.
 };
 // The value of extra_memory_bytes for a task that must have a worker to itself.
 inline constexpr std::uint64_t kAllMemory = std::uint64_t{1} << 50;
@@ -70,7 +87,7 @@ class Workers {
   void restore(const WorkerRecords& records, LeaseTime lease_now, base::Time now);
   // Returns the records of all workers that are alive or quarantined.
   [[nodiscard]] WorkerRecords records() const;
-  // Returns false if the table is full. A rejoining worker keeps only its record and suspensions.
+  // Returns false if the table is full. A rejoining worker keeps its record, suspensions and counts, and its vitals unless it has restarted.
   bool join(const WorkerJoined& event, LeaseTime lease_now, base::Time now);
   // Returns null if the worker is unknown.
   Worker* find(const WorkerId& id);
@@ -82,6 +99,11 @@ class Workers {
   void take_slot(const WorkerId& id, std::uint64_t memory_bytes);
   // Does nothing if the worker uses no slot.
   void free_slot(const WorkerId& id, std::uint64_t memory_bytes);
+  // Records that the worker gets a task, which is expected to take this long. take_slot() follows.
+  void note_claim(const WorkerId& id, std::optional<base::Duration> duration, LeaseTime lease_now);
+  // Records that a task has taken the worker this long. If that is short, it gets tasks ahead.
+  void note_duration(const WorkerId& id, base::Duration duration, LeaseTime lease_now);
+  void end_short_tasks(const WorkerId& id);
   // Ends the worker's lease.
   void lose(const WorkerId& id);
   // Returns whether this worker may be quarantined. The first one always may. Further ones may
@@ -91,10 +113,23 @@ class Workers {
   // Returns the workers whose lease has just ended. Removes those that died long ago.
   std::vector<WorkerId> expire(LeaseTime lease_now);
 
+  // Drops old evidence about the workers. Returns those whose condition has changed since the last call.
+  std::vector<WorkerId> review(LeaseTime lease_now);
+
   using Reserved = std::set<const Worker*>;
-  // Returns the best worker with a free slot and enough free memory, or null if there is none.
+  // Returns the best worker with a free slot and enough free memory, or null if there is none. A slow
+  // or stalled worker is chosen only if that helps the task, or as a probe.
   [[nodiscard]] const WorkerId* choose(const Need& need, const Reserved& reserved,
                                        LeaseTime lease_now) const;
+  // Returns the healthy workers whose slots are all used, and that can take a task ahead.
+  [[nodiscard]] std::vector<const WorkerId*> with_room_ahead(LeaseTime lease_now) const;
+  // Returns a candidate at which the task can wait for a slot. If there is none, returns null, and
+  // removes the candidates that could run the task in a free slot.
+  [[nodiscard]] const WorkerId* choose_ahead(const Need& need, bool may_wait,
+                                             std::vector<const WorkerId*>& candidates,
+                                             LeaseTime lease_now) const;
+  // Returns whether a worker other than `need.previous_worker` can run the task, and is not stalled.
+  [[nodiscard]] bool has_substitute(const Need& need, LeaseTime lease_now) const;
   // Reserves a worker for a task that waits for memory: of those that could run it and are not in
   // `spared`, the one with the most free memory. Otherwise smaller tasks would take all memory as
   // it becomes free.
@@ -108,7 +143,8 @@ class Workers {
                                                  LeaseTime lease_now) const;
   // Returns what the active and suspect workers can run. The result may be a heartbeat old.
   [[nodiscard]] task::Abilities abilities(LeaseTime lease_now) const;
-  // Counts the free slots of the active workers, up to `max`.
+  [[nodiscard]] bool has_free_slot(LeaseTime lease_now) const;
+  // Counts the free slots of the active workers and their room for tasks ahead, up to `max`.
   [[nodiscard]] std::size_t free_slots(std::size_t max, LeaseTime lease_now) const;
 
   // Returns whether the worker is connected and sends heartbeats.
@@ -116,7 +152,7 @@ class Workers {
   [[nodiscard]] Health health(const Worker& worker, LeaseTime lease_now) const;
   [[nodiscard]] const std::map<WorkerId, Worker>& all() const { return workers_; }
 
-  // Asserts that with_free_slot_ is complete and sorted.
+  // Asserts that with_free_slot_ and with_room_ahead_ are complete and sorted.
   void check_invariants() const;
 
  private:
@@ -124,17 +160,26 @@ class Workers {
   struct MostFreeFirst {
     bool operator()(const Entry* a, const Entry* b) const;
   };
-  // Calls edit(Worker&) if the worker is known, and keeps with_free_slot_ in order.
+  // Calls edit(Worker&) if the worker is known, and keeps the sets of entries in order.
   template <class Edit>
   void change(const WorkerId& id, const Edit& edit);
   bool make_room();
   // Returns whether the worker could take the task, now or once its other tasks have ended.
   [[nodiscard]] bool can_run(const Worker& worker, const Need& need, LeaseTime lease_now) const;
+  [[nodiscard]] bool helps(const Entry& entry, const Need& need, LeaseTime lease_now) const;
+  [[nodiscard]] bool takes_tasks_ahead(const Worker& worker, LeaseTime lease_now) const;
+  [[nodiscard]] bool is_due_for_probe(const Worker& worker, LeaseTime lease_now) const;
+  [[nodiscard]] const WorkerId* choose_for_probe(const Need& need, const Reserved& reserved,
+                                                 LeaseTime lease_now) const;
 
   const Options options_;
   std::map<WorkerId, Worker> workers_;
   // The live workers that have a free slot. Choices search only these, so busy ones cost no time.
   std::set<const Entry*, MostFreeFirst> with_free_slot_;
+  // The live workers that have short tasks, no free slot, and room for a task ahead.
+  std::set<const Entry*, MostFreeFirst> with_room_ahead_;
+  std::vector<WorkerId> to_probe_;  // The workers that needed probes at the last review().
+  std::uint64_t claims_ = 0, last_probe_ = 0;  // `last_probe_` is the number of that claim.
   // This cache lasts for a heartbeat, or until a worker joins or is lost.
   mutable std::optional<task::Abilities> abilities_;
   mutable LeaseTime abilities_until_{};

@@ -17,7 +17,7 @@ bool is_for_worker(const Effect& effect) {
          std::holds_alternative<SendAck>(effect) || std::holds_alternative<SendSetup>(effect) ||
          std::holds_alternative<SendCancelSetup>(effect) ||
          std::holds_alternative<SendDrain>(effect) || std::holds_alternative<Disconnect>(effect) ||
-         std::holds_alternative<Quarantined>(effect);
+         std::holds_alternative<SendRecall>(effect) || std::holds_alternative<Quarantined>(effect);
 }
 
 bool is_for_store(const Effect& effect) {
@@ -155,7 +155,7 @@ void TestWorld::feed(Event event) {
     if (const auto* assign = std::get_if<SendAssign>(&effect)) {
       heartbeating[assign->worker].push_back(assign->ref);
     } else if (const auto* cancel = std::get_if<SendCancel>(&effect)) {
-      if (heartbeating.contains(cancel->worker))
+      if (heartbeating.contains(cancel->worker) && !hanging.contains(cancel->ref))
         std::erase(heartbeating[cancel->worker], cancel->ref);
     }
     if (is_for_store(effect)) calls.push_back(std::move(effect));
@@ -210,11 +210,18 @@ void TestWorld::pass(base::Duration duration) {
     tell(Tick{});
     if (now - beat_at < std::chrono::seconds(1)) continue;
     beat_at = now;
-    for (const auto& [worker, refs] : heartbeating) {
-      Heartbeat beat{.worker = worker};
-      for (const AttemptRef& ref : refs) beat.progress.push_back({ref, 0.5});
-      tell(std::move(beat));
+    send_heartbeats();
+  }
+}
+
+void TestWorld::send_heartbeats() {
+  for (const auto& [worker, refs] : heartbeating) {
+    Heartbeat beat{.worker = worker};
+    for (const AttemptRef& ref : refs) {
+      beat.progress.push_back({ref, 0.5});
+      if (hanging.contains(ref)) beat.idle[ref] = now - hanging.at(ref);
     }
+    tell(std::move(beat));
   }
 }
 

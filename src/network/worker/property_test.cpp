@@ -13,7 +13,8 @@
 namespace zkp::network::worker {
 namespace {
 
-constexpr std::array kFromLeader = {"assign", "cancel", "acknowledge", "reconnect", "restart"};
+constexpr std::array kFromLeader = {"assign",      "cancel",    "recall",
+                                    "acknowledge", "reconnect", "restart"};
 
 // Simulates a worker whose leader sends any message at any time.
 class RandomScenario {
@@ -24,7 +25,7 @@ class RandomScenario {
   void step() {
     const AttemptRef ref = test_ref(static_cast<int>(1 + draw(5)));
     const CircuitId circuit{draw(2) == 0 ? "test/1" : "test/2"};
-    switch (draw(14)) {
+    switch (draw(15)) {
       case 0:
       case 1:
       case 2:
@@ -37,7 +38,7 @@ class RandomScenario {
         break;
       case 4:
         note("acknowledge", ref);
-        if (phase_of(ref) == "unacknowledged") results_.erase(ref);
+        results_.erase(ref);
         shell_.feed(Acknowledged{ref});
         break;
       case 5:
@@ -63,8 +64,12 @@ class RandomScenario {
         if (shell_.setup) end_setup();
         break;
       case 10:
-        shell_.now += std::chrono::milliseconds(draw(60));
+        shell_.now += std::chrono::milliseconds(draw(2000));
         shell_.feed(Tick{});
+        break;
+      case 13:
+        note("recall", ref);
+        shell_.feed(Recalled{ref});
         break;
       case 11:
       case 12:
@@ -79,31 +84,15 @@ class RandomScenario {
     const auto hello = shell_.machine.hello({});
     RC_ASSERT(shell_.in_slots.size() <= kSlots);
     // The shell holds the inputs of exactly the attempts that are not over.
-    std::set<AttemptRef> open = shell_.inputs;
-    for (const Effect& effect : shell_.disk_queue) {
-      if (const auto* store = std::get_if<StoreResult>(&effect)) open.insert(store->ref);
-    }
-    RC_ASSERT(open == std::set<AttemptRef>(hello.running.begin(), hello.running.end()));
-    // No result is lost, and none is sent before its write to disk has ended.
-    for (const AttemptRef& ref : results_) {
-      RC_ASSERT(std::ranges::count(hello.finished, ref) + std::ranges::count(hello.running, ref) ==
-                1);
-    }
-    for (; checked_ < shell_.sent.size(); ++checked_) {
-      const Message& message = shell_.sent[checked_];
-      if (const auto* proof = std::get_if<scheduler::AttemptSucceeded>(&message)) {
-        RC_ASSERT(phase_of(proof->ref) == "unacknowledged");
-      } else if (const auto* failure = std::get_if<scheduler::AttemptFailed>(&message)) {
-        RC_ASSERT(phase_of(failure->ref) == "unacknowledged");
-      }
-    }
+    RC_ASSERT(shell_.inputs == std::set<AttemptRef>(hello.running.begin(), hello.running.end()));
+    // No result is lost.
+    RC_ASSERT(results_ == std::set<AttemptRef>(hello.finished.begin(), hello.finished.end()));
   }
 
   // Ends all attempts and setups, and acknowledges every result.
   void finish() {
     while (shell_.setup) end_setup();
     while (!shell_.in_slots.empty()) end_attempt();
-    while (!shell_.disk_queue.empty()) shell_.advance_disk();
     for (const AttemptRef& ref : shell_.machine.hello({}).finished) shell_.feed(Acknowledged{ref});
     while (!shell_.disk_queue.empty()) shell_.advance_disk();
     RC_ASSERT(shell_.machine.is_idle());
@@ -120,11 +109,12 @@ class RandomScenario {
     if (shell_.stopped.contains(ref)) return "stopping";
     if (shell_.in_slots.contains(ref)) return "running";
     if (shell_.inputs.contains(ref)) return "queued";
+    if (!results_.contains(ref)) return "unknown";
     for (const Effect& effect : shell_.disk_queue) {
       const auto* store = std::get_if<StoreResult>(&effect);
       if (store != nullptr && store->ref == ref) return "storing";
     }
-    return results_.contains(ref) ? "unacknowledged" : "unknown";
+    return "unacknowledged";
   }
   void note(const char* event, const AttemptRef& ref) {
     seen_.insert(std::string(event) + " " + phase_of(ref));
@@ -133,7 +123,6 @@ class RandomScenario {
   // Reconnects, and checks that every unacknowledged result is sent again.
   void reconnect() {
     shell_.sent.clear();
-    checked_ = 0;
     const auto hello = shell_.machine.hello({});
     shell_.feed(Welcomed{{1}, std::chrono::milliseconds(20)});
     RC_ASSERT(shell_.sent.size() == hello.finished.size());
@@ -142,8 +131,13 @@ class RandomScenario {
     const AttemptRef ref =
         *std::next(shell_.in_slots.begin(), static_cast<int>(draw(shell_.in_slots.size())));
     const bool succeeds = draw(2) == 0;
-    if (succeeds || !shell_.stopped.contains(ref)) results_.insert(ref);
-    shell_.end(ref, succeeds ? AttemptResult(task::Proof{}) : AttemptResult(task::Failure{}));
+    const bool has_result = succeeds || !shell_.stopped.contains(ref);
+    if (has_result) results_.insert(ref);
+    shell_.effects();
+    shell_.end(ref, succeeds ? AttemptResult(Success{}) : AttemptResult(task::Failure{}));
+    // The result is sent at once, whatever the disk does.
+    const std::string sending = succeeds ? "send proof" : "send failure";
+    RC_ASSERT(shell_.effects().starts_with(sending) == has_result);
   }
   void end_setup() {
     using Key = base::Result<KeyDigests>;
@@ -155,7 +149,6 @@ class RandomScenario {
   base::SeededRandom random_;
   std::set<std::string>& seen_;
   std::set<AttemptRef> results_;  // The results that have not been acknowledged.
-  std::size_t checked_ = 0;
 };
 
 TEST(WorkerProperties, HoldWhateverTheLeaderSaysInWhicheverPhase) {

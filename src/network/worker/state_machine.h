@@ -18,15 +18,19 @@
 //
 // An attempt goes through these phases:
 //
-//   queued -> running -> storing -> unacknowledged -> removed, when the leader acknowledges it
+//   queued -> running -> unacknowledged -> removed, when the leader acknowledges it
 //     |          |          ^
 //     |          v          |  the proof was finished anyway
 //     |       stopping -----+
 //     v          v
-//     removed, when it is cancelled
+//     removed, when it is cancelled (or recalled while it is queued)
 //
-// A result is sent only after it has been written to disk (or the write has failed), and again
-// after each Welcomed, until the leader acknowledges it. A new process loads the results from disk.
+// A result is sent at once, and again after each Welcomed, until the leader acknowledges it. It is
+// written to disk only if there is no leader or the acknowledgement is late, and nothing waits for
+// that write. A new process loads the results from disk.
+//
+// A heartbeat says how long each attempt has made no progress, and how slow the disk is. What
+// follows from that is the leader's decision, because only the leader knows the other workers.
 namespace zkp::network::worker {
 
 using scheduler::AttemptRef;
@@ -35,7 +39,12 @@ using task::WorkerId;
 
 using Time = std::chrono::steady_clock::time_point;
 
-using AttemptResult = std::variant<task::Proof, task::Failure>;
+struct Success {
+  task::Proof proof;
+  std::optional<task::Stages> stages = {};  // A result file of release 4 has none.
+  friend bool operator==(const Success&, const Success&) = default;
+};
+using AttemptResult = std::variant<Success, task::Failure>;
 
 // The digests of a circuit's new key files, which have already been uploaded to the leader.
 struct KeyDigests {
@@ -57,6 +66,9 @@ struct Assigned {
 struct Cancelled {
   AttemptRef ref;
 };
+struct Recalled {  // The leader wants the attempt back, unless it has started.
+  AttemptRef ref;
+};
 struct Acknowledged {  // The leader has recorded the result.
   AttemptRef ref;
 };
@@ -69,31 +81,32 @@ struct SetupCancelled {
 struct DrainRequested {};  // The event may also come from this machine's operator.
 
 // These events come from the shell.
-struct AttemptEnded {
+struct AttemptEnded {  // The machine adds the time in its queue to the stages of a success.
   AttemptRef ref;
   AttemptResult result;
 };
-struct ResultStored {  // The result is on disk, or the write has failed.
-  AttemptRef ref;
-};
+struct DiskWritten {};  // A StoreResult or ProbeDisk has ended, perhaps with an error.
 struct SetupEnded {
   CircuitId circuit;
   base::Result<KeyDigests> key;
 };
 using scheduler::Progress;
+struct Advanced {                 // Work has made progress that has no fraction.
+  std::optional<AttemptRef> ref;  // If it is empty, the work is the running setup.
+};
 struct Tick {};  // The time that next_tick() returned has come.
 
-using Event = std::variant<Welcomed, Disconnected, Assigned, Cancelled, Acknowledged,
+using Event = std::variant<Welcomed, Disconnected, Assigned, Cancelled, Recalled, Acknowledged,
                            SetupRequested, SetupCancelled, DrainRequested, AttemptEnded,
-                           ResultStored, SetupEnded, Progress, Tick>;
+                           DiskWritten, SetupEnded, Progress, Advanced, Tick>;
 
 // --- effects --------------------------------------------------------------------------------
 
 // A message to the leader, where it becomes an event of the scheduler.
 using Message =
     std::variant<scheduler::Heartbeat, scheduler::WorkerDraining, scheduler::AttemptStarted,
-                 scheduler::AttemptSucceeded, scheduler::AttemptFailed, scheduler::SetupSucceeded,
-                 scheduler::SetupFailed>;
+                 scheduler::AttemptReturned, scheduler::AttemptSucceeded, scheduler::AttemptFailed,
+                 scheduler::SetupSucceeded, scheduler::SetupFailed>;
 
 struct Send {  // Messages follow the Hello in order, and are dropped if there is no stream.
   Message message;
@@ -107,14 +120,15 @@ struct StopAttempt {  // Interrupts the attempt. AttemptEnded still follows, as 
 struct DiscardAttempt {  // The attempt will not start, so the shell may erase its inputs.
   AttemptRef ref;
 };
-struct StoreResult {  // ResultStored answers it. Effects on the disk are carried out in order.
+struct StoreResult {  // DiskWritten answers it. Effects on the disk are carried out in order.
   AttemptRef ref;
   AttemptResult result;
 };
 struct RemoveResult {  // The effect deletes the result from the disk.
   AttemptRef ref;
 };
-struct StartSetup {  // SetupEnded answers it. One setup runs at a time, and uses no slot.
+struct ProbeDisk {};  // Writes a small file durably, and deletes it. DiskWritten answers.
+struct StartSetup {   // SetupEnded answers it. One setup runs at a time, and uses no slot.
   CircuitId circuit;
 };
 struct StopSetup {  // Interrupts the setup. SetupEnded still follows, as soon as possible.
@@ -122,7 +136,7 @@ struct StopSetup {  // Interrupts the setup. SetupEnded still follows, as soon a
 };
 
 using Effect = std::variant<Send, StartAttempt, StopAttempt, DiscardAttempt, StoreResult,
-                            RemoveResult, StartSetup, StopSetup>;
+                            RemoveResult, ProbeDisk, StartSetup, StopSetup>;
 using Effects = std::vector<Effect>;
 
 // --- the machine ----------------------------------------------------------------------------
@@ -142,6 +156,7 @@ struct Summary {
   std::size_t slots_used = 0;
   std::size_t unacknowledged = 0;  // The results that the leader has not acknowledged yet.
   std::size_t succeeded = 0, failed = 0, cancelled = 0;  // The counts of this process's attempts.
+  bool is_stalled = false;  // An attempt, the setup or the disk has long made no progress.
 };
 
 // The same options, results and events give the same effects. It is not thread-safe.
@@ -168,11 +183,18 @@ class StateMachine {
   void check_invariants() const;
 
  private:
-  enum class Phase { queued, running, stopping, storing, unacknowledged };
+  enum class Phase { queued, running, stopping, unacknowledged };
   struct Attempt {
     Phase phase = Phase::queued;
     double fraction = 0;                  // The progress of the proof.
-    std::optional<AttemptResult> result;  // The result is set when storing or unacknowledged.
+    std::optional<AttemptResult> result;  // The result is set when it is unacknowledged.
+    Time since{};                         // The time of its assignment, last progress or result.
+    task::Stages::Duration queued{0};     // The time that it waited for a slot.
+    bool is_stored = false;               // The result is on disk, or on its way there.
+
+    [[nodiscard]] bool has_slot() const {
+      return phase == Phase::running || phase == Phase::stopping;
+    }
   };
   struct Setup {
     CircuitId circuit;
@@ -183,20 +205,27 @@ class StateMachine {
   void handle(Disconnected& event);
   void handle(Assigned& event);
   void handle(Cancelled& event);
+  void handle(Recalled& event);
   void handle(Acknowledged& event);
   void handle(SetupRequested& event);
   void handle(SetupCancelled& event);
   void handle(DrainRequested& event);
   void handle(AttemptEnded& event);
-  void handle(ResultStored& event);
+  void handle(DiskWritten& event);
   void handle(SetupEnded& event);
   void handle(Progress& event);
+  void handle(Advanced& event);
   void handle(Tick& event);
 
   Attempt* find(const AttemptRef& ref);
   [[nodiscard]] std::size_t count(Phase phase) const;
   [[nodiscard]] std::size_t slots_used() const;
   void fill_slots();
+  void discard_queued(const AttemptRef& ref);
+  void start_setup();
+  void use_disk();
+  [[nodiscard]] base::Duration disk_delay() const;
+  [[nodiscard]] base::Duration time_since(Time time) const;
   void send(Message message) { effects_.emplace_back(Send{std::move(message)}); }
   void send_result(const AttemptRef& ref, const AttemptResult& result);
 
@@ -213,6 +242,12 @@ class StateMachine {
   std::map<AttemptRef, Attempt> attempts_;
   std::deque<AttemptRef> queue_;  // The queued attempts, oldest first.
   std::deque<Setup> setups_;      // The first one is running.
+  Time setup_advanced_at_{};
+
+  std::optional<Time> writing_since_;  // At most one StoreResult or ProbeDisk is outstanding.
+  Time probe_at_{};
+  base::Duration last_write_{0}, write_before_last_{0};  // The durations of those writes.
+
   std::size_t succeeded_ = 0, failed_ = 0, cancelled_ = 0;
 };
 

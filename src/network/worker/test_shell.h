@@ -28,6 +28,7 @@ struct DescribeEffect {
   std::string operator()(const DiscardAttempt& e) const { return "forget " + name(e.ref); }
   std::string operator()(const StoreResult& e) const { return "store " + name(e.ref); }
   std::string operator()(const RemoveResult& e) const { return "remove " + name(e.ref); }
+  std::string operator()(const ProbeDisk& /*e*/) const { return "probe"; }
   std::string operator()(const StartSetup& e) const { return "start " + e.circuit.to_string(); }
   std::string operator()(const StopSetup& e) const { return "stop " + e.circuit.to_string(); }
   std::string operator()(const Send& e) const { return "send " + std::visit(*this, e.message); }
@@ -35,6 +36,9 @@ struct DescribeEffect {
   std::string operator()(const scheduler::WorkerDraining& /*m*/) const { return "draining"; }
   std::string operator()(const scheduler::AttemptStarted& m) const {
     return "started " + name(m.ref);
+  }
+  std::string operator()(const scheduler::AttemptReturned& m) const {
+    return "returned " + name(m.ref);
   }
   std::string operator()(const scheduler::AttemptSucceeded& m) const {
     return "proof of " + name(m.ref);
@@ -96,7 +100,9 @@ struct TestShell {
     disk_queue.pop_front();
     if (const auto* store = std::get_if<StoreResult>(&effect)) {
       if (!refuses) disk[store->ref] = store->result;
-      feed(ResultStored{store->ref});
+      feed(DiskWritten{});
+    } else if (std::holds_alternative<ProbeDisk>(effect)) {
+      feed(DiskWritten{});
     } else {
       disk.erase(std::get<RemoveResult>(effect).ref);
     }
@@ -118,6 +124,7 @@ struct TestShell {
   void carry_out(const DiscardAttempt& e) { inputs.erase(e.ref); }
   void carry_out(const StoreResult& e) { disk_queue.emplace_back(e); }
   void carry_out(const RemoveResult& e) { disk_queue.emplace_back(e); }
+  void carry_out(const ProbeDisk& e) { disk_queue.emplace_back(e); }
   void carry_out(const StartSetup& e) { setup = e.circuit; }
   void carry_out(const StopSetup& /*e*/) {}
 };

@@ -25,6 +25,20 @@ std::size_t& count_of(ClusterState::Workers& counts, Health health) {
   ZKP_ASSERT(false);
 }
 
+v1::WorkerVitals write_vitals(const scheduler::WorkerView& view) {
+  v1::WorkerVitals vitals;
+  vitals.set_condition(name_of(view.condition));
+  vitals.set_relative_speed(view.relative_speed.value_or(0));
+  vitals.set_disk_delay_ms(static_cast<std::uint64_t>(view.disk_delay.count()));
+  vitals.set_completed(view.counts.completed);
+  vitals.set_failed(view.counts.failed);
+  vitals.set_declined(view.counts.declined);
+  vitals.set_stalled(view.counts.stalled);
+  vitals.set_keys_in_memory(view.loaded_keys);
+  vitals.set_last_heard_unix_ms(base::to_unix_ms(view.last_heard));
+  return vitals;
+}
+
 }  // namespace
 
 ClusterState describe_cluster(const consensus::Consensus& consensus, std::string problem,
@@ -94,6 +108,7 @@ v1::ClusterDescription write_description(const ClusterState& state) {
     worker.set_slots(view.slots);
     worker.set_used(view.used);
     worker.set_memory_bytes(view.memory_bytes);
+    *worker.mutable_vitals() = write_vitals(view);
     for (const std::string& system : view.proof_systems) worker.add_proof_systems(system);
   }
   for (auto& [id, worker] : workers) {

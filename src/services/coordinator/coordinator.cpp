@@ -433,6 +433,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
                              e.worker.value);
               sessions_.send(e.worker, write_cancel(e.ref));
             },
+            [&](scheduler::SendRecall& e) { sessions_.send(e.worker, write_recall(e.ref)); },
             [&](scheduler::SendAck& e) { sessions_.send(e.worker, write_ack(e.ref)); },
             [&](scheduler::SendSetup& e) {
               base::log_info("Key of {} asked of worker {}", e.circuit.to_string(), e.worker.value);
@@ -451,9 +452,19 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
               sessions_.close(e.worker);
             },
             [&](scheduler::Quarantined& e) { log_quarantine(e); },
+            [&](scheduler::ConditionChanged& e) { log_condition(e); },
             [&](auto& e) { term_work_->carry_out(std::move(e)); },
         },
         effect);
+  }
+
+  static void log_condition(const scheduler::ConditionChanged& e) {
+    if (e.condition == scheduler::Condition::healthy) {
+      base::log_info("Worker {} is healthy again", e.worker.value);
+    } else {
+      base::log_warning("Worker {} is {}. `zkp doctor` says what to do", e.worker.value,
+                        name_of(e.condition));
+    }
   }
 
   static void log_quarantine(const scheduler::Quarantined& e) {

@@ -68,10 +68,14 @@ Result<std::vector<CircuitId>> read_circuits(const Field& field) {
 
 Result<scheduler::Event> read_heartbeat(const WorkerId& worker, const v1::Heartbeat& heartbeat) {
   if (heartbeat.progress_size() > kMaxListed) return invalid_message("it lists too many attempts");
-  scheduler::Heartbeat event{.worker = worker};
+  scheduler::Heartbeat event{.worker = worker,
+                             .setup_idle = base::Duration(heartbeat.setup_idle_ms()),
+                             .disk_delay = base::Duration(heartbeat.disk_delay_ms()),
+                             .keys_in_memory = heartbeat.keys_in_memory()};
   for (const v1::Heartbeat::Progress& progress : heartbeat.progress()) {
     ZKP_TRY(const auto ref, read_ref(progress.ref()));
     event.progress.push_back({ref, progress.fraction()});
+    if (progress.idle_ms() > 0) event.idle[ref] = base::Duration(progress.idle_ms());
   }
   ZKP_TRY(event.setups, read_circuits(heartbeat.setups()));
   return scheduler::Event(std::move(event));
@@ -115,12 +119,15 @@ Result<scheduler::WorkerJoined> read_hello(const v1::Hello& hello) {
       .slots = hello.slots(),
       .memory_bytes = hello.memory_bytes(),
       .proof_systems = statement::announced_systems(hello.proof_systems()),
-      .draining = hello.draining()};
+      .draining = hello.draining(),
+      .accepts_recall = hello.accepts_recall(),
+      .process_id = truncate_utf8(hello.process_id(), kMaxNameBytes)};
   for (const std::string& digest : hello.loaded_keys()) {
     if (!is_name(digest)) return invalid_message("that is no key's digest");
     event.loaded_keys.push_back(digest);
   }
   ZKP_TRY(event.running, read_refs(hello.running()));
+  ZKP_TRY(event.queued, read_refs(hello.queued()));
   ZKP_TRY(event.finished, read_refs(hello.finished()));
   ZKP_TRY(event.setups_running, read_circuits(hello.setups_running()));
   return event;
@@ -133,6 +140,10 @@ Result<scheduler::Event> read_event(const WorkerId& worker, v1::WorkerEvent even
     case v1::WorkerEvent::kStarted: {
       ZKP_TRY(const auto ref, read_ref(event.started().ref()));
       return scheduler::Event(scheduler::AttemptStarted{worker, ref});
+    }
+    case v1::WorkerEvent::kReturned: {
+      ZKP_TRY(const auto ref, read_ref(event.returned().ref()));
+      return scheduler::Event(scheduler::AttemptReturned{worker, ref});
     }
     case v1::WorkerEvent::kSucceeded: {
       v1::Succeeded& succeeded = *event.mutable_succeeded();
@@ -180,6 +191,12 @@ v1::AttemptRef write_ref(const scheduler::AttemptRef& ref) {
 v1::Instruction write_cancel(const scheduler::AttemptRef& ref) {
   v1::Instruction instruction;
   *instruction.mutable_cancel()->mutable_ref() = write_ref(ref);
+  return instruction;
+}
+
+v1::Instruction write_recall(const scheduler::AttemptRef& ref) {
+  v1::Instruction instruction;
+  *instruction.mutable_recall()->mutable_ref() = write_ref(ref);
   return instruction;
 }
 

@@ -17,6 +17,7 @@ base::Result<network::scheduler::Event> read_event(const network::task::WorkerId
 
 v1::AttemptRef write_ref(const network::scheduler::AttemptRef& ref);
 v1::Instruction write_cancel(const network::scheduler::AttemptRef& ref);
+v1::Instruction write_recall(const network::scheduler::AttemptRef& ref);
 v1::Instruction write_ack(const network::scheduler::AttemptRef& ref);
 v1::Instruction write_setup(const statement::CircuitId& circuit);
 v1::Instruction write_cancel_setup(const statement::CircuitId& circuit);

@@ -22,6 +22,17 @@ base::Result<std::string> ready_json(const Coordinator& coordinator, network::st
                                                       : "it has not caught up with the leader"};
 }
 
+// Each live worker has one series, so that an alert can name it.
+void add_conditions(const ClusterState& state, status::Metrics& metrics) {
+  metrics.add("zkp_worker_condition",
+              "1 for each live worker's condition: healthy, slow, declining or stalled",
+              status::Metrics::Type::Gauge);
+  for (const auto& worker : state.workers) {
+    if (worker.health == network::scheduler::Health::dead) continue;
+    metrics.value(1, {{"worker", worker.id.value}, {"condition", name_of(worker.condition)}});
+  }
+}
+
 }  // namespace
 
 std::string health_json(const ClusterState& state, const std::string& version) {
@@ -84,6 +95,7 @@ status::Metrics metrics_of(const ClusterState& state) {
   metrics.value(workers.draining, {{"state", "draining"}});
   metrics.value(workers.quarantined, {{"state", "quarantined"}});
   metrics.value(workers.dead, {{"state", "dead"}});
+  add_conditions(state, metrics);
   metrics.add("zkp_slots", "Slots of workers that are there", Type::Gauge);
   metrics.value(state.capacity.total, {{"state", "total"}});
   metrics.value(state.capacity.used, {{"state", "used"}});

@@ -42,6 +42,9 @@ TEST_F(StatusTest, HealthDescribesTheClusterInOneLine) {
   EXPECT_THAT(metrics, testing::HasSubstr("\nzkp_raft_is_leader 1\n"));
   EXPECT_THAT(metrics, testing::HasSubstr("\nzkp_able_to_act 1\n"));
   EXPECT_THAT(metrics, testing::HasSubstr("\nzkp_workers{state=\"active\"} 1\n"));
+  EXPECT_THAT(
+      metrics,
+      testing::HasSubstr("\nzkp_worker_condition{worker=\"worker-1\",condition=\"healthy\"} 1\n"));
   EXPECT_THAT(metrics, testing::HasSubstr("# TYPE zkp_scheduler_tasks_assigned_total counter\n"));
 }
 

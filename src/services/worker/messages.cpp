@@ -1,8 +1,11 @@
 #include "services/worker/messages.h"
 
+#include <algorithm>
 #include <chrono>
+#include <limits>
 
 #include "network/rpc/protocol.h"
+#include "network/rpc/stages_message.h"
 
 namespace zkp::services::worker {
 namespace {
@@ -28,6 +31,11 @@ base::Result<AttemptRef> read_ref(const v1::AttemptRef& ref) {
       task, {ref.attempt()}, base::Trace::parse(ref.traceparent()).value_or(base::Trace())};
 }
 
+std::uint32_t write_ms(base::Duration time) {
+  return static_cast<std::uint32_t>(
+      std::min<std::int64_t>(time.count(), std::numeric_limits<std::uint32_t>::max()));
+}
+
 struct WriteMessage {
   v1::WorkerEvent operator()(const scheduler::Heartbeat& message) const {
     v1::WorkerEvent event;
@@ -36,7 +44,11 @@ struct WriteMessage {
       v1::Heartbeat::Progress& written = *heartbeat.add_progress();
       *written.mutable_ref() = write_ref(progress.ref);
       written.set_fraction(progress.fraction);
+      const auto idle = message.idle.find(progress.ref);
+      if (idle != message.idle.end()) written.set_idle_ms(write_ms(idle->second));
     }
+    heartbeat.set_setup_idle_ms(write_ms(message.setup_idle));
+    heartbeat.set_disk_delay_ms(write_ms(message.disk_delay));
     for (const CircuitId& circuit : message.setups) heartbeat.add_setups(circuit.to_string());
     return event;
   }
@@ -50,8 +62,13 @@ struct WriteMessage {
     *event.mutable_started()->mutable_ref() = write_ref(message.ref);
     return event;
   }
+  v1::WorkerEvent operator()(const scheduler::AttemptReturned& message) const {
+    v1::WorkerEvent event;
+    *event.mutable_returned()->mutable_ref() = write_ref(message.ref);
+    return event;
+  }
   v1::WorkerEvent operator()(const scheduler::AttemptSucceeded& message) const {
-    return write_result(message.ref, message.proof);
+    return write_result(message.ref, Success{message.proof, message.stages});
   }
   v1::WorkerEvent operator()(const scheduler::AttemptFailed& message) const {
     return write_result(message.ref, message.failure);
@@ -86,9 +103,11 @@ v1::Hello write_hello(const scheduler::WorkerJoined& hello) {
   message.set_slots(static_cast<std::uint32_t>(hello.slots));
   message.set_memory_bytes(hello.memory_bytes);
   message.set_draining(hello.draining);
+  message.set_accepts_recall(hello.accepts_recall);
   for (const std::string& system : hello.proof_systems) message.add_proof_systems(system);
   for (const std::string& digest : hello.loaded_keys) message.add_loaded_keys(digest);
   for (const AttemptRef& ref : hello.running) *message.add_running() = write_ref(ref);
+  for (const AttemptRef& ref : hello.queued) *message.add_queued() = write_ref(ref);
   for (const AttemptRef& ref : hello.finished) *message.add_finished() = write_ref(ref);
   for (const auto& circuit : hello.setups_running) message.add_setups_running(circuit.to_string());
   return message;
@@ -108,6 +127,10 @@ base::Result<machine::Event> read_instruction(const v1::Instruction& instruction
     case v1::Instruction::kCancel: {
       ZKP_TRY(const AttemptRef ref, read_ref(instruction.cancel().ref()));
       return Event(machine::Cancelled{ref});
+    }
+    case v1::Instruction::kRecall: {
+      ZKP_TRY(const AttemptRef ref, read_ref(instruction.recall().ref()));
+      return Event(machine::Recalled{ref});
     }
     case v1::Instruction::kAck: {
       ZKP_TRY(const AttemptRef ref, read_ref(instruction.ack().ref()));
@@ -130,11 +153,13 @@ base::Result<machine::Event> read_instruction(const v1::Instruction& instruction
 
 v1::WorkerEvent write_result(const AttemptRef& ref, const AttemptResult& result) {
   v1::WorkerEvent event;
-  if (const auto* proof = std::get_if<task::Proof>(&result)) {
-    *event.mutable_succeeded()->mutable_ref() = write_ref(ref);
-    event.mutable_succeeded()->set_proof_json(proof->proof_json);
-    event.mutable_succeeded()->set_public_signals_json(proof->public_signals_json);
-    event.mutable_succeeded()->set_receipt(proof->receipt);
+  if (const auto* success = std::get_if<Success>(&result)) {
+    v1::Succeeded& succeeded = *event.mutable_succeeded();
+    *succeeded.mutable_ref() = write_ref(ref);
+    succeeded.set_proof_json(success->proof.proof_json);
+    succeeded.set_public_signals_json(success->proof.public_signals_json);
+    succeeded.set_receipt(success->proof.receipt);
+    if (success->stages) network::rpc::write_stages(*success->stages, succeeded);
   } else {
     const auto& failure = std::get<task::Failure>(result);
     *event.mutable_failed()->mutable_ref() = write_ref(ref);
@@ -148,10 +173,11 @@ base::Result<std::pair<AttemptRef, AttemptResult>> read_result(v1::WorkerEvent e
   if (event.has_succeeded()) {
     v1::Succeeded& succeeded = *event.mutable_succeeded();
     ZKP_TRY(const AttemptRef ref, read_ref(succeeded.ref()));
-    return std::pair(ref,
-                     AttemptResult(task::Proof{std::move(*succeeded.mutable_proof_json()),
-                                               std::move(*succeeded.mutable_public_signals_json()),
-                                               std::move(*succeeded.mutable_receipt())}));
+    task::Proof proof{std::move(*succeeded.mutable_proof_json()),
+                      std::move(*succeeded.mutable_public_signals_json()),
+                      std::move(*succeeded.mutable_receipt())};
+    return std::pair(
+        ref, AttemptResult(Success{std::move(proof), network::rpc::read_stages(succeeded)}));
   }
   if (event.has_failed()) {
     v1::Failed& failed = *event.mutable_failed();

@@ -11,6 +11,7 @@ namespace zkp::services::worker {
 
 using network::worker::AttemptRef;
 using network::worker::AttemptResult;
+using network::worker::Success;
 
 v1::WorkerEvent write_message(const network::worker::Message& message);
 v1::Hello write_hello(const network::scheduler::WorkerJoined& hello);

@@ -55,6 +55,13 @@ void Outbox::remove(const AttemptRef& ref) const {
   std::filesystem::remove(file_of(ref), error);
 }
 
+void Outbox::probe() const {
+  const std::filesystem::path file = folder_ / "probe";
+  if (!base::write_file(file, base::as_bytes(kSuffix)).ok()) return;
+  std::error_code error;
+  std::filesystem::remove(file, error);
+}
+
 std::filesystem::path Outbox::file_of(const AttemptRef& ref) const {
   return folder_ / fmt::format("{}-{}{}", ref.task.to_string(), ref.attempt.value, kSuffix);
 }

@@ -21,6 +21,8 @@ class Outbox {
   // After this call has succeeded, the result is durable.
   [[nodiscard]] base::Status write(const AttemptRef& ref, const AttemptResult& result) const;
   void remove(const AttemptRef& ref) const;
+  // Takes as long as a write, but leaves nothing behind.
+  void probe() const;
 
  private:
   explicit Outbox(std::filesystem::path folder) : folder_(std::move(folder)) {}

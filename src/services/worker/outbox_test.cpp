@@ -17,7 +17,9 @@ TEST(Outbox, KeepsResultsForTheNextProcess) {
   const auto task = *network::task::TaskId::parse("0190b0a0-0000-7000-8000-000000000001");
   const AttemptRef first{task, {1}}, second{task, {2}};
   const AttemptResult failure = network::task::Failure{.message = "why"};
-  const AttemptResult proof = network::task::Proof{"a proof", "[]", "a receipt"};
+  const AttemptResult proof = Success{
+      {"a proof", "[]", "a receipt"},
+      network::task::Stages{.proof = std::chrono::microseconds(67'001), .is_key_prepared = true}};
   {
     const Outbox outbox = Outbox::open(folder.path()).value();
     ASSERT_TRUE(outbox.write(first, failure).ok());
@@ -33,9 +35,9 @@ TEST(Outbox, ADiskThatFailsChangesNothing) {
   const base::TemporaryFolder folder;
   const Outbox outbox = Outbox::open(folder.path()).value();
   const AttemptRef ref{{}, {1}};
-  ASSERT_TRUE(outbox.write(ref, network::task::Proof{"a proof", "[]"}).ok());
-  base::expect_harmless_faults(
-      folder.path(), [&] { return outbox.write(ref, network::task::Proof{"another", "[]"}); });
+  ASSERT_TRUE(outbox.write(ref, Success{{"a proof", "[]"}}).ok());
+  base::expect_harmless_faults(folder.path(),
+                               [&] { return outbox.write(ref, Success{{"another", "[]"}}); });
 }
 
 TEST(Outbox, KeepsAFileThatCannotBeRead) {

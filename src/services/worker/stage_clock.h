@@ -1,7 +1,9 @@
 #pragma once
 
 #include <chrono>
+#include <optional>
 
+#include "network/task/stages.h"
 #include "prover/prover.h"
 #include "services/status/durations.h"
 
@@ -13,25 +15,56 @@ class StageClock {
   // REQUIRES: `durations` outlives this object.
   explicit StageClock(status::Durations& durations) : durations_(durations) {}
 
-  // Notes that the proof is in this stage. If the stage is new, records the previous one's time.
-  void enter(prover::Stage stage) {
-    if (stage == stage_) return;
-    end();
-    stage_ = stage;
-    began_ = Clock::now();
+  // Notes the prover's progress. If the stage is new, records the previous one's time.
+  void note(prover::Stage stage, double fraction) {
+    if (stage != stage_) {
+      end_stage();
+      stage_ = stage;
+    }
+    if (stage == prover::Stage::proof && fraction >= 1 && !proved_at_) proved_at_ = Clock::now();
   }
-  // Records the time of the current stage. It is not called for a stage that fails.
-  void end() {
-    if (stage_ == prover::Stage::queued) return;
-    durations_.observe(Clock::now() - began_, {{"stage", name_of(stage_)}});
+  // Records the time of the last stage, and returns all times. The prover has no stage for its
+  // verification, which is what follows the last progress of a proof. It is not called after a failure.
+  network::task::Stages end() {
+    end_stage();
+    if (proved_at_) stages_.verification = std::chrono::floor<Duration>(began_ - *proved_at_);
+    stages_.proof -= stages_.verification;
+    return stages_;
   }
   [[nodiscard]] prover::Stage stage() const { return stage_; }
 
  private:
   using Clock = std::chrono::steady_clock;
+  using Duration = network::task::Stages::Duration;
+
+  void end_stage() {
+    const Clock::time_point now = Clock::now();
+    const Duration time = std::chrono::ceil<Duration>(now - began_);
+    began_ = now;
+    switch (stage_) {
+      case prover::Stage::queued:
+        return;
+      case prover::Stage::key:
+        stages_.key += time;
+        break;
+      case prover::Stage::program:
+        stages_.program += time;
+        break;
+      case prover::Stage::witness:
+        stages_.witness += time;
+        break;
+      case prover::Stage::proof:
+        stages_.proof += time;
+        break;
+    }
+    durations_.observe(time, {{"stage", name_of(stage_)}});
+  }
+
   status::Durations& durations_;
+  network::task::Stages stages_;
   prover::Stage stage_ = prover::Stage::queued;
   Clock::time_point began_{};
+  std::optional<Clock::time_point> proved_at_;
 };
 
 }  // namespace zkp::services::worker

@@ -11,6 +11,9 @@ using nlohmann::ordered_json;
 
 base::Result<std::string> ready_json(const WorkerState& state) {
   if (!state.welcomed) return Error{ErrorCode::unavailable, "no leader has welcomed this worker"};
+  if (state.is_stalled) {
+    return Error{ErrorCode::unavailable, "a task, a setup or the disk makes no progress"};
+  }
   return ordered_json{{"status", "ready"}, {"term", state.term}}.dump();
 }
 

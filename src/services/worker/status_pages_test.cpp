@@ -65,6 +65,12 @@ TEST_F(WorkerStatusTest, IsReadyWhileItIsConnectedToALeader) {
   EXPECT_THAT(client_.get("/metrics").body, testing::HasSubstr("\nzkp_worker_welcomed 0\n"));
 }
 
+TEST_F(WorkerStatusTest, IsNotReadyWhileItIsStalled) {
+  worker_.fake_state.is_stalled = true;
+  EXPECT_EQ(client_.get("/ready").status, 503U);
+  EXPECT_EQ(client_.get("/health").status, 200U);
+}
+
 TEST_F(WorkerStatusTest, MetricsHaveTheWorkersState) {
   worker_.fake_state.draining = true;
   const std::string metrics = client_.get("/metrics").body;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <atomic>
 #include <condition_variable>
+#include <cstdlib>
 #include <map>
 #include <mutex>
 #include <thread>
@@ -12,6 +13,7 @@
 #include "base/crypto/base64.h"
 #include "base/log/log.h"
 #include "base/os/format_version.h"
+#include "base/pause.h"
 #include "network/rpc/statement_message.h"
 #include "network/store/artifact_store.h"
 #include "services/input_seal/sealed_parts.h"
@@ -21,6 +23,7 @@
 #include "services/worker/first_keys.h"
 #include "services/worker/messages.h"
 #include "services/worker/outbox.h"
+#include "services/worker/progress_watch.h"
 #include "services/worker/stage_clock.h"
 #include "services/worker/work_queue.h"
 
@@ -35,6 +38,17 @@ namespace machine = network::worker;
 // checks that, because a gateway of release 3 accepts a witness of any size.
 constexpr std::uint64_t kHarmlessWitnessBytes = 16 << 20;
 constexpr std::chrono::milliseconds kPublishRetryDelay{200}, kStorageRetryDelay{3000};
+constexpr std::chrono::seconds kMaxShutdownTime{20};
+
+void exit_unless_stopped_in_time(const std::stop_token& stop) {
+  base::pause(kMaxShutdownTime, stop);
+  if (stop.stop_requested()) return;
+  base::log_error(
+      "A thread has not stopped within {} s, perhaps because the disk hangs. The process ends "
+      "without it",
+      kMaxShutdownTime.count());
+  std::_Exit(EXIT_FAILURE);
+}
 
 base::Error wrong_upload(const std::string& message) {
   return {base::ErrorCode::invalid_argument, message, base::Reason::none, base::Subject::wtns};
@@ -48,6 +62,7 @@ struct Job {
   const AttemptRef ref;
   const v1::Instruction assignment;
   std::stop_source stop;
+  KeyPreparer::Sources sources;  // Only the attempt's slot uses this.
 };
 
 struct Setup {
@@ -107,11 +122,13 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   }
 
   ~GrpcWorker() override {
+    const std::jthread watchdog(exit_unless_stopped_in_time);
     ending_ = true;
     if (link_) link_->stop();
     for (std::jthread& thread : threads_) thread.request_stop();
     {
       const std::lock_guard lock(mutex_);
+      feed(machine::Disconnected{});  // From now on, every result goes to disk.
       for (const auto& [ref, job] : jobs_) job->stop.request_stop();
       setup_.stop.request_stop();
     }
@@ -137,6 +154,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
             .welcomed = summary.welcomed,
             .term = summary.term.value,
             .draining = summary.draining,
+            .is_stalled = summary.is_stalled,
             .slots = options_.slots,
             .slots_used = summary.slots_used,
             .unacknowledged = summary.unacknowledged,
@@ -164,12 +182,17 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
     if (is_awaited) changed_.notify_all();
   }
-  void carry_out(const machine::Send& effect) { link_->send(write_message(effect.message)); }
+  void carry_out(const machine::Send& effect) {
+    v1::WorkerEvent event = write_message(effect.message);
+    if (event.has_heartbeat()) event.mutable_heartbeat()->set_keys_in_memory(keys_in_memory_);
+    link_->send(std::move(event));
+  }
   void carry_out(const machine::StartAttempt& effect) { slots_.push(jobs_.at(effect.ref)); }
   void carry_out(const machine::StopAttempt& effect) { jobs_.at(effect.ref)->stop.request_stop(); }
   void carry_out(const machine::DiscardAttempt& effect) { jobs_.erase(effect.ref); }
   void carry_out(const machine::StoreResult& effect) { disk_.push(effect); }
   void carry_out(const machine::RemoveResult& effect) { disk_.push(effect); }
+  void carry_out(const machine::ProbeDisk& effect) { disk_.push(effect); }
   void carry_out(const machine::StartSetup& effect) {
     setup_ = {effect.circuit, {}};
     setups_.push(setup_);
@@ -229,11 +252,13 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
   }
 
+  void on_transfer(const std::string& name) override { watch_.note_transfer(name); }
+
   // --- One thread for each slot -----------------------------------------------------------------
 
   void run_slot(const std::stop_token& stop) {
     while (const auto next = slots_.pop(stop)) {
-      const Job& job = **next;
+      Job& job = **next;
       base::log_info(log_fields(job.ref), "Executing task");
       AttemptResult result = run_attempt(job);
       if (const auto* failure = std::get_if<network::task::Failure>(&result)) {
@@ -245,24 +270,33 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       } else {
         base::log_info(log_fields(job.ref), "The proof is finished");
       }
-      const std::lock_guard lock(mutex_);
-      jobs_.erase(job.ref);
-      feed(machine::AttemptEnded{job.ref, std::move(result)});
+      const bool has_proof = std::holds_alternative<Success>(result);
+      {
+        const std::lock_guard lock(mutex_);
+        jobs_.erase(job.ref);
+        feed(machine::AttemptEnded{job.ref, std::move(result)});
+      }
+      // This uses the disk, so it follows the sending of the result.
+      if (has_proof)
+        circuits_->preparer().count_proof(job.assignment.assign().zkey_digest(), job.sources);
+      keys_in_memory_ = static_cast<std::uint32_t>(circuits_->loaded_keys().size());
     }
   }
 
-  AttemptResult run_attempt(const Job& job) {
+  AttemptResult run_attempt(Job& job) {
+    ProgressWatch::Work work(watch_, job.ref);
     const v1::Assign& assign = job.assignment.assign();
     const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
-    KeyPreparer::Sources sources{.r1cs_digest = assign.r1cs_digest(),
-                                 .program_digest = assign.program_digest(),
-                                 .references_digest = assign.references_digest()};
+    KeyPreparer::Sources& sources = job.sources;
+    sources = {.r1cs_digest = assign.r1cs_digest(),
+               .program_digest = assign.program_digest(),
+               .references_digest = assign.references_digest()};
     std::atomic<bool> is_declined = false;  // The error is this worker's fault.
     bool is_upload_wrong = false;           // No other worker would do better with this upload.
-    const auto get_file = [&](prover::FileKind kind, std::stop_token stop) {
-      const bool is_key = kind == prover::FileKind::key;
-      auto file = circuits_->get(kind, is_key ? assign.zkey_digest() : assign.program_digest(),
-                                 std::move(stop), sources);
+    const auto get_file = [&](prover::FileKind kind, const std::stop_token& stop) {
+      const std::string& digest =
+          kind == prover::FileKind::key ? assign.zkey_digest() : assign.program_digest();
+      auto file = work.await(digest, [&] { return circuits_->get(kind, digest, stop, sources); });
       if (!file.ok() && worker::should_decline(file.error())) is_declined = true;
       return file;
     };
@@ -273,7 +307,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                     .started_at = base::SystemClock().now()};
     StageClock clock(stages_);
     const auto on_progress = [&](prover::Stage stage, double fraction) {
-      clock.enter(stage);
+      clock.note(stage, fraction);
       const std::lock_guard lock(mutex_);
       feed(machine::Progress{job.ref, fraction});
     };
@@ -289,7 +323,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
         if (const statement::Shape* shape = statement.circuit.shape()) {
           ZKP_CHECK(first_keys_.check(*shape, assign.zkey_digest()));
         }
-        auto inputs = decrypt_inputs(job, statement.circuit);
+        auto inputs = decrypt_inputs(job, statement.circuit, work);
         is_upload_wrong = !inputs.ok() && inputs.error().subject == base::Subject::wtns;
         is_declined = !inputs.ok() && (inputs.error().code != base::ErrorCode::data_loss ||
                                        worker::should_decline(inputs.error()));
@@ -312,13 +346,12 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       return network::task::Failure{network::task::FailureCode::declined, proof.error().message};
     }
     if (!proof.ok()) return failure_of(proof.error(), clock.stage());
-    clock.end();
-    circuits_->preparer().count_proof(assign.zkey_digest(), sources);
-    return *proof;
+    return Success{*proof, clock.end()};
   }
 
   // An error with the subject `wtns` means that the task's upload is unusable.
-  base::Result<base::SecretBytes> decrypt_inputs(const Job& job, const CircuitId& circuit) {
+  base::Result<base::SecretBytes> decrypt_inputs(const Job& job, const CircuitId& circuit,
+                                                 ProgressWatch::Work& work) {
     const v1::Assign& assign = job.assignment.assign();
     const InputOwner owner{
         job.ref.task, {assign.project()}, circuit, assign.zkey_digest(), assign.program_digest()};
@@ -330,8 +363,9 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                                       parts->size_bytes, circuit.id_in_project()));
     }
     return open_parts(inputs_, owner, *parts, [&](std::size_t number) -> base::Result<base::Bytes> {
-      auto part = fetch_to_memory(*link_, network::store::part_name(job.ref.task, number),
-                                  job.stop.get_token());
+      const std::string name = network::store::part_name(job.ref.task, number);
+      auto part =
+          work.await(name, [&] { return fetch_to_memory(*link_, name, job.stop.get_token()); });
       if (part.ok() || part.error().code != base::ErrorCode::not_found ||
           should_decline(part.error()))
         return part;
@@ -382,13 +416,15 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
         outbox_.remove(remove->ref);
         continue;
       }
-      const auto& store = std::get<machine::StoreResult>(*next);
-      if (const auto status = outbox_.write(store.ref, store.result); !status.ok()) {
-        base::log_warning(log_fields(store.ref), "The result is kept in memory only: {}",
+      const auto* store = std::get_if<machine::StoreResult>(&*next);
+      if (store == nullptr) {
+        outbox_.probe();
+      } else if (const auto status = outbox_.write(store->ref, store->result); !status.ok()) {
+        base::log_warning(log_fields(store->ref), "The result is kept in memory only: {}",
                           status.error().message);
       }
       const std::lock_guard lock(mutex_);
-      feed(machine::ResultStored{store.ref});
+      feed(machine::DiskWritten{});
     }
   }
 
@@ -414,13 +450,14 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       return base::Error{base::ErrorCode::invalid_argument,
                          "only a built-in circuit gets its key from a worker"};
     }
+    ProgressWatch::Work work(watch_, std::nullopt);
     const KeyPreparer::Computation computation(circuits_->preparer(), 0);
     return catch_bad_alloc([&]() -> base::Result<machine::KeyDigests> {
       ZKP_TRY(const prover::NewKey key,
               prover_.make_key(*circuit.shape(), {.threads = options_.threads, .stop = stop}));
       machine::KeyDigests digests;
-      ZKP_TRY(digests.r1cs, publish(key.constraints, stop));
-      ZKP_TRY(digests.zkey, publish(key.key, stop));
+      ZKP_TRY(digests.r1cs, work.await("", [&] { return publish(key.constraints, stop); }));
+      ZKP_TRY(digests.zkey, work.await("", [&] { return publish(key.key, stop); }));
       return digests;
     });
   }
@@ -446,6 +483,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     while (!stop.stop_requested()) {
       const machine::Time next = machine_.next_tick();
       changed_.wait_until(lock, stop, next, [&] { return machine_.next_tick() != next; });
+      for (const ProgressWatch::Owner& owner : watch_.take_advanced())
+        feed(machine::Advanced{owner});
       feed(machine::Tick{});
     }
   }
@@ -458,9 +497,11 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   const std::string process_id_;
   const Outbox outbox_;  // Only the disk's thread writes to it.
   FirstKeys first_keys_;
+  ProgressWatch watch_;
   status::Durations stages_ = status::stage_durations();
   std::unique_ptr<CircuitCache> circuits_;
-  std::atomic<bool> ending_ = false;  // The worker itself is closing the link.
+  std::atomic<std::uint32_t> keys_in_memory_ = 0;  // Heartbeats never wait for circuits_.
+  std::atomic<bool> ending_ = false;               // The worker itself is closing the link.
   std::unique_ptr<CoordinatorLink> link_;
 
   // This mutex guards machine_, jobs_ and setup_. It is never held during I/O.
@@ -472,7 +513,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 
   WorkQueue<std::shared_ptr<Job>> slots_;
   WorkQueue<Setup> setups_;
-  WorkQueue<std::variant<machine::StoreResult, machine::RemoveResult>> disk_;
+  WorkQueue<std::variant<machine::StoreResult, machine::RemoveResult, machine::ProbeDisk>> disk_;
   std::vector<std::jthread> threads_;
   std::jthread disk_thread_;
 };

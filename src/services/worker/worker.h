@@ -52,6 +52,7 @@ struct WorkerState {
   bool welcomed = false;   // A leader has accepted the current connection.
   std::uint64_t term = 0;  // The term of the last leader that welcomed the worker.
   bool draining = false;
+  bool is_stalled = false;  // An attempt, a setup or the disk has made no progress for 30 s.
   std::size_t slots = 0, slots_used = 0;
   std::size_t unacknowledged = 0;  // The number of results that the leader has yet to acknowledge.
   std::size_t keys_in_memory = 0;
@@ -68,7 +69,8 @@ class Worker {
   static base::Result<std::unique_ptr<Worker>> start(WorkerOptions options,
                                                      const WorkerPorts& deps);
   // Stops all attempts. Results that are not acknowledged stay in the data folder, and the next
-  // process sends them.
+  // process sends them. If a thread does not end within 20 s, as with a disk that hangs, this ends
+  // the whole process, because the thread uses objects that are about to be destroyed.
   virtual ~Worker() = default;
 
   // Tells the leader to send no more work, and waits until all results are acknowledged. Returns

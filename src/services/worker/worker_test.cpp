@@ -79,6 +79,7 @@ class UnreachableArtifacts final : public network::store::ArtifactStore {
 class StuckDisk {
  public:
   StuckDisk() {
+    is_used_ = false;
     is_stuck_ = true;
     base::injected_file_calls = &kCalls;
   }
@@ -437,28 +438,38 @@ TEST_F(WorkerTest, KeepsAResultUntilItIsAcknowledgedOverReconnectsAndRestarts) {
   EXPECT_EQ(restart_worker().finished_size(), 0);
 }
 
-TEST_F(WorkerTest, HeartbeatsComeWhileAResultIsWrittenToASlowDisk) {
+TEST_F(WorkerTest, ResultsAndHeartbeatsComeWhileTheDiskHangs) {
   const v1::SetupSucceeded key = make_key("test/1");
   const std::string inputs = R"({"public_inputs":["3"],"private_inputs":[]})";
   assign(1, "test/1", key.zkey_digest(), inputs);
   leader.wait_for(is_succeeded);  // The key is now loaded.
-  acknowledge(1);
 
-  const std::size_t from = leader.event_count();
   StuckDisk disk;
+  disk.wait_until_used();  // No acknowledgement comes, so the result goes to disk.
+  const std::size_t from = leader.event_count();
   assign(2, "test/1", key.zkey_digest(), inputs);
-  disk.wait_until_used();
-  std::size_t seen = leader.event_count();
-  for (int i = 0; i < 3; ++i) {
-    const auto heartbeat = leader.wait_for([](const auto& e) { return e.has_heartbeat(); }, seen);
-    ASSERT_EQ(heartbeat.heartbeat().progress_size(), 1);
-    EXPECT_EQ(heartbeat.heartbeat().progress(0).ref().attempt(), 2U);
-    seen = leader.event_count();
-  }
-  EXPECT_EQ(worker->state().unacknowledged, 1U);
-  EXPECT_FALSE(leader.has(is_succeeded, from));  // The result is not on disk yet.
-  disk.release();
   EXPECT_EQ(leader.wait_for(is_succeeded, from).succeeded().ref().attempt(), 2U);
+  leader.wait_for(is_idle, leader.event_count());
+  EXPECT_EQ(worker->state().unacknowledged, 2U);
+  acknowledge(1);
+  acknowledge(2);
+  EXPECT_TRUE(worker->drain(base::kTestTimeout));
+}
+
+TEST_F(WorkerTest, ReportsThatADownloadHangsOnTheDisk) {
+  const v1::SetupSucceeded key = make_key("test/1");
+  StuckDisk disk;
+  assign(1, "test/1", key.zkey_digest(), R"({"public_inputs":["3"],"private_inputs":[]})");
+  leader.wait_for([](const auto& event) {
+    return event.heartbeat().progress_size() == 1 && event.heartbeat().progress(0).idle_ms() > 100;
+  });
+  disk.release();
+  const v1::Succeeded result = leader.wait_for(is_succeeded).succeeded();
+  EXPECT_GT(result.key_ms(), 100);
+  EXPECT_EQ(result.program_ms(), 0);  // A built-in circuit has no program.
+  EXPECT_GT(result.witness_ms(), 0);
+  EXPECT_GT(result.prove_ms(), 0);
+  EXPECT_GT(result.verify_ms(), 0);
 }
 
 TEST_F(WorkerTest, SendsNoResultOfACancelledAttempt) {

@@ -9,6 +9,7 @@ using task::Status;
 // Limits on how long something may be wrong while a leader is able to act.
 constexpr auto kMaxTimeToNotice = 2s;  // The leader must notice an ended lease, and tell the store.
 constexpr auto kMaxTimeToFindAttempts = network::scheduler::Options{}.compare;
+constexpr auto kMaxTimeInQueue = 3s + kMaxTimeToNotice;
 constexpr auto kMaxTimeWithoutProgress = 10min;  // No backoff is this long.
 
 }  // namespace
@@ -32,10 +33,12 @@ void Simulation::check() {
   const auto leader = find_leader();
   if (!leader) {
     unattended_.clear();
+    queued_since_.clear();
     idle_since_.clear();
     return;
   }
   check_attempts(*leader);
+  check_queued_attempts(*leader);
   check_queue(*leader);
 }
 
@@ -76,6 +79,19 @@ void Simulation::check_attempts(const Leader& leader) {  // (2)
   unattended_ = std::move(unattended);
 }
 
+void Simulation::check_queued_attempts(const Leader& leader) {  // (8)
+  const auto in_flight = store_->tasks().in_flight().value();
+  for (const task::Task& task : in_flight) {
+    const AttemptRef ref{task.id, task.attempt};
+    const auto& worker = *std::ranges::find(workers_, task.worker.value, &SimulatedWorker::name);
+    if (!worker.has_queued(ref) || worker.is_receiving()) continue;
+    const auto since = queued_since_.try_emplace(ref, schedule_.now()).first->second;
+    if (schedule_.now() - std::max(since, leader.since) > kMaxTimeInQueue) {
+      report_violation(fmt::format("{} waits at {}", task.id.to_string(), worker.name()));
+    }
+  }
+}
+
 void Simulation::check_queue(const Leader& leader) {  // (3) and (4)
   for (const auto& view : leader.state.workers) {
     const SimulatedWorker& worker =
@@ -83,7 +99,8 @@ void Simulation::check_queue(const Leader& leader) {  // (3) and (4)
     const bool is_quarantined = view.health == network::scheduler::Health::quarantined;
     if (is_quarantined && worker.traits().honest)
       report_violation(worker.name() + " is quarantined");
-    if (is_quarantined || worker.is_receiving() || !could_run_more(worker)) {
+    const bool is_healthy = view.condition == network::scheduler::Condition::healthy;
+    if (is_quarantined || !is_healthy || worker.is_receiving() || !could_run_more(worker)) {
       idle_since_.erase(worker.name());
       continue;
     }

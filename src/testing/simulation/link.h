@@ -59,6 +59,8 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
     Schedule::Moment& last = schedule_.chance(0.5) ? to_worker_ : to_coordinator_;
     last = std::max(last, schedule_.now() + duration);
   }
+  // Delays each further message by this time, in both directions.
+  void set_latency(microseconds latency) { latency_ = latency; }
   // Returns whether an instruction is on its way to the worker.
   [[nodiscard]] bool is_delivering() const { return !broken_ && to_worker_ > schedule_.now(); }
   [[nodiscard]] bool goes_to(const std::shared_ptr<Port>& port) const { return port_ == port; }
@@ -89,7 +91,7 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
     port_->handler->on_closed(shared_from_this());
   }
   void deliver(Schedule::Moment& last, Schedule::Task task) {
-    last = std::max(last, schedule_.now() + schedule_.draw(100us, 5ms));
+    last = std::max(last, schedule_.now() + latency_ + schedule_.draw(100us, 5ms));
     schedule_.after(std::chrono::duration_cast<microseconds>(last - schedule_.now()),
                     [self = shared_from_this(), task = std::move(task)] {
                       if (!self->broken_) task();
@@ -101,6 +103,7 @@ class Link final : public network::rpc::Session, public std::enable_shared_from_
   const std::shared_ptr<Port> port_;
   const std::size_t bytes_per_ms_;
   Worker worker_;
+  microseconds latency_{0};
   bool closed_ = false;  // The coordinator has closed the stream.
   bool ended_ = false;   // The coordinator knows that the stream has ended.
   bool broken_ = false;

@@ -1,8 +1,11 @@
 #pragma once
 
+#include <array>
+#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -35,7 +38,19 @@ struct Environment {
   std::function<std::shared_ptr<Port>(const std::string& address)> find_port;
   std::function<void(const AttemptRef&)> on_start;  // The callback for the start of an attempt.
   std::function<void(const std::string&)> report_violation;
+  bool has_equal_tasks = false;  // Otherwise a witness takes from 10 ms to 15 s.
 };
+
+// The ways in which a worker can fail while it goes on sending heartbeats.
+enum class Sickness : std::uint8_t {
+  none,
+  hung_slot,     // Attempts and setups make no progress, and do not stop.
+  hanging_disk,  // No write ends, and neither does an attempt that must load its key.
+  slow_cpu,
+  slow_link,
+};
+inline constexpr std::array kSicknesses{Sickness::hung_slot, Sickness::hanging_disk,
+                                        Sickness::slow_cpu, Sickness::slow_link};
 
 // A machine with a worker: the state machine of a real worker, with a simulated connection, disk
 // and prover. The disk survives the process.
@@ -54,6 +69,13 @@ class SimulatedWorker {
 
   [[nodiscard]] const std::string& name() const { return name_; }
   [[nodiscard]] const Traits& traits() const { return traits_; }
+  [[nodiscard]] std::size_t starts() const { return starts_; }
+
+  void set_sickness(Sickness sickness) {
+    schedule_.note("{} has the sickness {}", name_, static_cast<int>(sickness));
+    sickness_ = sickness;
+    if (link_) link_->set_latency(latency());
+  }
 
   void start() {
     if (machine_) return;
@@ -72,6 +94,9 @@ class SimulatedWorker {
     process_.reset();
     machine_.reset();
     assignments_.clear();
+    runs_.clear();
+    keys_.clear();
+    disk_queue_.clear();
     tick_at_.reset();
     if (link_) std::exchange(link_, nullptr)->leave();
   }
@@ -92,8 +117,24 @@ class SimulatedWorker {
     const auto hello = machine_->hello({});
     return std::ranges::count(hello.running, ref) + std::ranges::count(hello.finished, ref) > 0;
   }
+  [[nodiscard]] bool has_queued(const AttemptRef& ref) const {
+    return machine_ && std::ranges::count(machine_->hello({}).queued, ref) > 0;
+  }
 
  private:
+  // An attempt in a slot.
+  struct Run {
+    task::Stages stages;
+    microseconds work_left;  // The time that it still needs on a healthy CPU.
+    bool is_stopped = false;
+  };
+  static constexpr microseconds kStep = 500ms;  // Work reports progress at least this often.
+
+  [[nodiscard]] microseconds latency() const {
+    return sickness_ == Sickness::slow_link ? 300ms : 0ms;
+  }
+  [[nodiscard]] int slowdown() const { return sickness_ == Sickness::slow_cpu ? 10 : 1; }
+
   // Runs the task later, unless the process ends first.
   void later(microseconds delay, Schedule::Task task) {
     schedule_.after(delay, [process = std::weak_ptr(process_), task = std::move(task)] {
@@ -118,6 +159,7 @@ class SimulatedWorker {
         Link::Worker{.on_instruction = [this](const auto& i) { on_instruction(i); },
                      .on_closed = [this] { on_closed(); },
                      .bytes_per_ms = traits_.bytes_per_ms});
+    link_->set_latency(latency());
     v1::WorkerEvent event;
     *event.mutable_hello() = write_hello(machine_->hello({}));
     event.mutable_hello()->set_process_id(fmt::format("{} {}", name_, *process_));
@@ -157,16 +199,45 @@ class SimulatedWorker {
   void carry_out(worker::StartAttempt& e) {
     schedule_.note("{} starts {}#{}", name_, e.ref.task.to_string(), e.ref.attempt.value);
     world_.on_start(e.ref);
-    const bool is_long = schedule_.chance(0.05);
-    later(is_long ? schedule_.draw(2s, 15s) : schedule_.draw(50ms, 2s),
-          [this, ref = e.ref] { end(ref, schedule_.chance(world_.faults.process_failure)); });
+    ++starts_;
+    microseconds witness =
+        schedule_.chance(0.05) ? schedule_.draw(2s, 15s) : schedule_.draw(10ms, 2s);
+    if (world_.has_equal_tasks) witness = 10ms;
+    constexpr microseconds kProof = 40ms;
+    runs_[e.ref] = std::make_shared<Run>(
+        Run{{.witness = witness * slowdown(), .proof = kProof * slowdown()}, witness + kProof});
+    work_on(e.ref);
+  }
+  [[nodiscard]] bool hangs(const AttemptRef& ref) const {
+    return sickness_ == Sickness::hung_slot ||
+           (sickness_ == Sickness::hanging_disk &&
+            !keys_.contains(assignments_.at(ref).zkey_digest()));
+  }
+  void work_on(const AttemptRef& ref) {
+    const std::shared_ptr<Run> run = runs_.at(ref);
+    const bool is_hung = hangs(ref);
+    if (!is_hung) {
+      if (run->is_stopped) return end(ref, true);
+      if (run->work_left == 0us) return end(ref, schedule_.chance(world_.faults.process_failure));
+      keys_.insert(assignments_.at(ref).zkey_digest());
+    }
+    const microseconds work = is_hung ? 0us : std::min(run->work_left, kStep / slowdown());
+    run->work_left -= work;
+    later(is_hung ? kStep : work * slowdown(), [this, ref, is_hung, alive = std::weak_ptr(run)] {
+      if (alive.expired()) return;
+      if (!is_hung) feed(worker::Advanced{ref});
+      work_on(ref);
+    });
   }
   void carry_out(worker::StopAttempt& e) {
-    later(schedule_.draw(0us, 50ms), [this, ref = e.ref] { end(ref, true); });
+    runs_.at(e.ref)->is_stopped = true;
+    later(schedule_.draw(0us, 50ms), [this, ref = e.ref, alive = std::weak_ptr(runs_.at(e.ref))] {
+      if (!alive.expired() && !hangs(ref)) end(ref, true);
+    });
   }
   void end(const AttemptRef& ref, bool has_failed) {
     const auto found = assignments_.extract(ref);
-    if (!found) return;  // The attempt was stopped, and has already ended.
+    const task::Stages stages = runs_.extract(ref).mapped()->stages;
     if (has_failed) {
       feed(worker::AttemptEnded{ref, task::Failure{task::FailureCode::internal, "it was stopped"}});
       return;
@@ -187,22 +258,26 @@ class SimulatedWorker {
     if (!traits_.honest && schedule_.chance(world_.faults.wrong_proof)) {
       proof.public_signals_json = "[2]";
     }
-    feed(worker::AttemptEnded{ref, std::move(proof)});
+    feed(worker::AttemptEnded{ref, worker::Success{std::move(proof), stages}});
   }
   void carry_out(worker::DiscardAttempt& e) { assignments_.erase(e.ref); }
   void carry_out(worker::StoreResult& e) {
-    later(disk_delay(), [this, e] {
+    use_disk([this, e] {
       disk_[e.ref] = e.result;
-      feed(worker::ResultStored{e.ref});
+      feed(worker::DiskWritten{});
     });
   }
   void carry_out(worker::RemoveResult& e) {
-    later(disk_delay(), [this, ref = e.ref] { disk_.erase(ref); });
+    use_disk([this, ref = e.ref] { disk_.erase(ref); });
+  }
+  void carry_out(worker::ProbeDisk& /*e*/) {
+    use_disk([this] { feed(worker::DiskWritten{}); });
   }
   void carry_out(worker::StartSetup& e) {
-    later(schedule_.draw(100ms, 2s), [this, circuit = e.circuit] {
+    later(schedule_.draw(100ms, 2s), [this, e]() mutable {
+      if (sickness_ == Sickness::hung_slot) return carry_out(e);
       feed(worker::SetupEnded{
-          circuit, worker::KeyDigests{publish(kSquareConstraints), publish(kSquareKey)}});
+          e.circuit, worker::KeyDigests{publish(kSquareConstraints), publish(kSquareKey)}});
     });
   }
   [[nodiscard]] std::string publish(const base::Bytes& file) const {
@@ -211,10 +286,19 @@ class SimulatedWorker {
     return upload->finish().value();
   }
   void carry_out(worker::StopSetup& /*e*/) {}
-  // Returns the delay of the next effect on the disk, which carries out its effects in order.
-  microseconds disk_delay() {
-    disk_free_at_ = std::max(disk_free_at_, schedule_.now()) + schedule_.draw(100us, 20ms);
-    return std::chrono::duration_cast<microseconds>(disk_free_at_ - schedule_.now());
+  // The disk carries out its effects in order.
+  void use_disk(Schedule::Task effect) {
+    disk_queue_.push_back(std::move(effect));
+    if (disk_queue_.size() == 1) advance_disk();
+  }
+  void advance_disk() {
+    later(sickness_ == Sickness::hanging_disk ? kStep : schedule_.draw(100us, 20ms), [this] {
+      if (sickness_ != Sickness::hanging_disk) {
+        disk_queue_.front()();
+        disk_queue_.pop_front();
+      }
+      if (!disk_queue_.empty()) advance_disk();
+    });
   }
 
   const Environment& world_;
@@ -222,7 +306,8 @@ class SimulatedWorker {
   const std::string name_;
   const Traits traits_;
   std::map<AttemptRef, worker::AttemptResult> disk_;
-  Schedule::Moment disk_free_at_{};
+  Sickness sickness_ = Sickness::none;
+  std::size_t starts_ = 0;
   std::uint64_t processes_ = 0;
 
   // These members belong to the current process.
@@ -231,6 +316,9 @@ class SimulatedWorker {
   std::shared_ptr<Link> link_;
   std::string leader_;  // The target of the last redirect.
   std::map<AttemptRef, v1::Assign> assignments_;
+  std::map<AttemptRef, std::shared_ptr<Run>> runs_;
+  std::set<std::string> keys_;  // The digests of the keys in memory.
+  std::deque<Schedule::Task> disk_queue_;
   std::optional<Schedule::Moment> tick_at_;
 };
 

@@ -23,12 +23,15 @@ namespace zkp::services::simulation {
 //  1. Every task ends exactly once: with one proof, unless it was cancelled, missed its deadline or
 //     used up its attempts. Only restoring a backup of the store removes a task, or undoes its end.
 //  2. No task is assigned or running for long unless a worker has the attempt or is receiving it.
-//  3. No worker idles while there is a task that it could run.
+//  3. No healthy worker idles while there is a task that it could run.
 //  4. No honest worker is quarantined.
 //  5. Without faults, each task is proved once, even if leadership is transferred meanwhile.
 //  6. A task gets the next free slot even if another project has a backlog.
 //  7. A task is assigned only to a worker that knows its proof system.
-// Properties 2, 3, 4 and 7 are checked while a leader is able to act and no faults happen.
+//  8. No task waits at a worker for a slot for more than a few seconds.
+//  9. A sick worker is named, and no other. It costs no failure and no usage, leaves the median
+//     latency below 1.5 times the usual one, and counts as healthy again after it has recovered.
+// Properties 2, 3, 4, 7 and 8 are checked while a leader is able to act and no faults happen.
 class Simulation {
  public:
   explicit Simulation(std::uint64_t seed);
@@ -38,6 +41,8 @@ class Simulation {
 
   // Runs the simulation. Returns the first violation, or an empty string if there is none.
   std::string run();
+  // Runs a steady load instead, whose only fault is this sickness of one worker.
+  std::string run_with_a_sick_worker(Sickness sickness);
   [[nodiscard]] std::string trace() const { return schedule_.trace.str(); }
   [[nodiscard]] std::chrono::duration<double> elapsed() const { return schedule_.elapsed(); }
 
@@ -73,10 +78,15 @@ class Simulation {
   void run_without_faults();
   void run_behind_a_backlog();
 
+  // sick_worker_test.cpp defines these two.
+  base::Duration run_steady_load(int tasks);
+  void check_conditions(const SimulatedWorker& sick, network::scheduler::Condition condition);
+
   // checks_test.cpp defines the functions below.
   void check();
   std::optional<Leader> find_leader();
   void check_attempts(const Leader& leader);
+  void check_queued_attempts(const Leader& leader);
   void check_queue(const Leader& leader);
   [[nodiscard]] bool could_run_more(const SimulatedWorker& worker) const;
   void check_end(const task::Task& task);
@@ -112,8 +122,9 @@ class Simulation {
   std::map<task::TaskId, int> starts_;  // How often each task was started without faults.
   std::uint64_t leaders_term_ = 0;
   Schedule::Moment leader_since_{};
-  std::map<AttemptRef, Schedule::Moment> unattended_;   // Since when no worker has the attempt.
-  std::map<std::string, Schedule::Moment> idle_since_;  // By the worker's name, for property 3.
+  std::map<AttemptRef, Schedule::Moment> unattended_;    // Since when no worker has the attempt.
+  std::map<AttemptRef, Schedule::Moment> queued_since_;  // For property 8.
+  std::map<std::string, Schedule::Moment> idle_since_;   // By the worker's name, for property 3.
 };
 
 }  // namespace zkp::services::simulation

@@ -223,12 +223,15 @@ void Simulation::disturb_coordinator(Machine& machine) {
 
 void Simulation::disturb_worker(SimulatedWorker& worker) {
   const microseconds duration = schedule_.draw(10ms, 12s);
-  switch (schedule_.draw(3)) {
+  switch (schedule_.draw(4)) {
     case 0:
       worker.crash();
       return schedule_.after(duration, [&worker] { worker.start(); });
     case 1:
       return worker.block_one_way(duration);
+    case 2:
+      worker.set_sickness(kSicknesses[schedule_.draw(kSicknesses.size())]);
+      return schedule_.after(3 * duration, [&worker] { worker.set_sickness(Sickness::none); });
     default:
       worker.lose_connection();
   }
@@ -269,7 +272,10 @@ void Simulation::end_faults() {
     raft_.reconnect(machine.id);
     start(machine);
   }
-  for (SimulatedWorker& worker : workers_) worker.start();
+  for (SimulatedWorker& worker : workers_) {
+    worker.set_sickness(Sickness::none);
+    worker.start();
+  }
   schedule_.run_for(20s);  // Slow calls and partitions end within this time.
 }
 
@@ -315,6 +321,12 @@ void Simulation::run_without_faults() {
 
 void Simulation::run_behind_a_backlog() {
   constexpr auto kNotificationDelay = 50ms;
+  // A slow worker may take an old task of the backlog while the new one waits for a faster worker.
+  const auto is_unwell = [](const auto& view) {
+    return view.condition != network::scheduler::Condition::healthy;
+  };
+  const std::optional<Leader> leader = find_leader();
+  if (leader && std::ranges::any_of(leader->state.workers, is_unwell)) return;
   std::vector<task::TaskId> backlog;
   for (int i = 0; i < 16; ++i) {
     backlog.push_back(submit({{"backlog"}, i % 4 == 0 ? "large" : "small"}));

@@ -1,6 +1,7 @@
 #include "services/gateway/cluster/cluster_handler.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "network/certificates/x509.h"
 #include "services/gateway/access/access.h"
@@ -24,6 +25,21 @@ ordered_json coordinators_json(const ClusterState& cluster) {
                     {"problem", node.problem}});
     if (!node.version.empty()) json.back()["version"] = node.version;
   }
+  return json;
+}
+
+ordered_json vitals_json(const ClusterState::Vitals& vitals) {
+  ordered_json json{{"condition", vitals.condition},
+                    {"disk_delay_ms", vitals.disk_delay.count()},
+                    {"attempts",
+                     {{"completed", vitals.completed},
+                      {"failed", vitals.failed},
+                      {"declined", vitals.declined},
+                      {"stalled", vitals.stalled}}},
+                    {"keys_in_memory", vitals.keys_in_memory},
+                    {"last_heard_at", base::to_rfc3339(vitals.last_heard)}};
+  if (vitals.relative_speed > 0)
+    json["relative_speed"] = std::ceil(vitals.relative_speed * 1000) / 1000;
   return json;
 }
 
@@ -75,6 +91,7 @@ ordered_json workers_json(const ClusterState& cluster) {
                     {"memory_bytes", worker.memory_bytes},
                     {"proof_systems", worker.proof_systems}});
     if (!worker.reason.empty()) json.back()["reason"] = worker.reason;
+    if (worker.vitals) json.back().update(vitals_json(*worker.vitals));
   }
   return json;
 }

@@ -27,6 +27,15 @@ struct ClusterState {
   struct WithoutVote {
     std::string id, reason;
   };
+  // How well a worker works. The counts of attempts begin with the leader's term.
+  struct Vitals {
+    std::string condition;         // The condition is "healthy", "slow", "declining" or "stalled".
+    double relative_speed = 0;     // It is at most 1, which is the others' speed, or 0 if unknown.
+    base::Duration disk_delay{0};  // The time that its disk takes to store a small file.
+    std::uint64_t completed = 0, failed = 0, declined = 0, stalled = 0;
+    std::uint64_t keys_in_memory = 0;
+    base::Time last_heard{};
+  };
   struct Worker {
     std::string id, version, kernels;  // `kernels` names the instruction set of its arithmetic.
     // The state is "active", "suspect", "draining", "quarantined" or "dead", or "unknown" if there
@@ -37,6 +46,7 @@ struct ClusterState {
     std::string reason;     // The reason why the worker is quarantined.
     bool draining = false;  // It gets no new tasks. If it is also dead, it left on purpose.
     statement::ProofSystems proof_systems = {statement::kGroth16};  // The set is empty if unknown.
+    std::optional<Vitals> vitals = {};  // Only a leader after release 4 reports them.
   };
   struct Certificate {
     std::string holder;  // An example is "coordinator-1".

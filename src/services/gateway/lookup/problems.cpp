@@ -111,6 +111,46 @@ void check_coordinators(const ClusterState& cluster, Problems& problems) {
 
 // --- Workers ------------------------------------------------------------------------------------
 
+// Returns what is known about the reasons why a worker is slow or stalled, as further sentences.
+std::string symptoms_of(const ClusterState::Vitals& vitals) {
+  std::string text;
+  if (vitals.relative_speed > 0 && vitals.relative_speed <= 0.5) {
+    text += fmt::format(" It takes {:.1f} times as long as other workers for the same tasks.",
+                        1 / vitals.relative_speed);
+  }
+  if (vitals.disk_delay >= std::chrono::seconds(1)) {
+    text += fmt::format(" Its disk takes at least {} s to store a small file.",
+                        vitals.disk_delay / std::chrono::seconds(1));
+  }
+  return text;
+}
+
+void check_condition(const std::string& id, const ClusterState::Vitals& vitals,
+                     Problems& problems) {
+  if (vitals.condition == "stalled") {
+    problems.push_back({"worker_stalled", Severity::warning,
+                        fmt::format("{} answers, but its work or its disk has stalled.{} Other "
+                                    "workers get its tasks if they can run them.",
+                                    id, symptoms_of(vitals)),
+                        "Check its disk, and its connections to the coordinators and the object "
+                        "storage. Then restart it."});
+  } else if (vitals.condition == "slow") {
+    problems.push_back(
+        {"worker_slow", Severity::warning,
+         fmt::format("{} is slow.{} It gets tasks only if the faster workers are busy.", id,
+                     symptoms_of(vitals)),
+         "Look for a busy or throttled processor, a slow disk or a slow network on its machine. If "
+         "that is just a smaller machine, nothing needs to be done."});
+  } else if (vitals.condition == "declining") {
+    problems.push_back(
+        {"worker_declining", Severity::warning,
+         fmt::format(
+             "{} keeps declining tasks, {} times so far. They wait, or go to other workers.", id,
+             vitals.declined),
+         "Search its log for `The attempt failed`. It lacks disk space, object storage or a key."});
+  }
+}
+
 // Without a leader, the states of workers are unknown.
 void check_workers(const NetworkState& state, Problems& problems) {
   const std::vector<Worker>& workers = state.cluster.workers;
@@ -148,6 +188,8 @@ void check_workers(const NetworkState& state, Problems& problems) {
            fmt::format("{} does not answer. Other workers get its tasks.", worker.id),
            "Check that it runs, and that it reaches the coordinators. Its log says why it is not "
            "connected."});
+    } else if (worker.vitals && worker.state != "dead") {
+      check_condition(worker.id, *worker.vitals, problems);
     }
   }
 }

@@ -147,6 +147,22 @@ TEST_F(ProblemsTest, AWorkerDoesNotAnswer) {
   }
 }
 
+TEST_F(ProblemsTest, AWorkerAnswersButIsUnwell) {
+  worker(0).vitals = {.condition = "healthy", .relative_speed = 0.5, .declined = 9, .stalled = 9};
+  worker(1).vitals = {.condition = "stalled", .disk_delay = 12s};
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning worker_stalled: worker-2"),
+                                            HasSubstr("at least 12 s"))));
+  worker(1).vitals = {.condition = "slow", .relative_speed = 0.125};
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning worker_slow: worker-2"),
+                                            HasSubstr("8.0 times as long"))));
+  worker(1).vitals = {.condition = "declining", .declined = 7};
+  EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning worker_declining: worker-2"),
+                                            HasSubstr("7 times"))));
+  worker(1).state = "dead";
+  worker(1).draining = true;
+  EXPECT_THAT(problems(), IsEmpty());
+}
+
 TEST_F(ProblemsTest, AfterAChangeOfLeaderWorkersHaveTimeToConnect) {
   for (auto& worker : state_.cluster.workers) worker = {.id = worker.id, .state = "suspect"};
   EXPECT_THAT(problems(), IsEmpty());

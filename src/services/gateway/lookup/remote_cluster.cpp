@@ -31,6 +31,18 @@ std::vector<ClusterState::WithoutVote> find_without_vote(
   return found;
 }
 
+ClusterState::Vitals read_vitals(const zkp::v1::WorkerVitals& vitals) {
+  return {.condition = vitals.condition(),
+          .relative_speed = vitals.relative_speed(),
+          .disk_delay = base::Duration(vitals.disk_delay_ms()),
+          .completed = vitals.completed(),
+          .failed = vitals.failed(),
+          .declined = vitals.declined(),
+          .stalled = vitals.stalled(),
+          .keys_in_memory = vitals.keys_in_memory(),
+          .last_heard = base::from_unix_ms(vitals.last_heard_unix_ms())};
+}
+
 }  // namespace
 
 ClusterState RemoteCluster::cluster() const {
@@ -99,6 +111,7 @@ ClusterState merge_descriptions(
          .draining = worker.draining(),
          .proof_systems = is_known ? statement::announced_systems(worker.proof_systems())
                                    : statement::ProofSystems()});
+    if (worker.has_vitals()) state.workers.back().vitals = read_vitals(worker.vitals());
   }
   return state;
 }

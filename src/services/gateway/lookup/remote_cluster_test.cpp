@@ -28,6 +28,19 @@ TEST(RemoteCluster, ALeaderOfRelease2HasWorkersForGroth16) {
   EXPECT_EQ(workers.at(2).proof_systems, statement::ProofSystems{"plonk"});
 }
 
+TEST(RemoteCluster, HasVitalsOnlyIfTheLeaderReportsThem) {
+  zkp::v1::ClusterDescription leader;
+  leader.set_role("leader");
+  leader.add_workers();
+  auto& vitals = *leader.add_workers()->mutable_vitals();
+  vitals.set_condition("slow");
+  vitals.set_disk_delay_ms(3000);
+  const auto workers = merge_descriptions({leader}).workers;
+  EXPECT_FALSE(workers.at(0).vitals.has_value());
+  EXPECT_EQ(workers.at(1).vitals.value().condition, "slow");
+  EXPECT_EQ(workers.at(1).vitals.value().disk_delay, std::chrono::seconds(3));
+}
+
 TEST(RemoteCluster, CombinesTheRepliesOfTheCoordinators) {
   Description leader = description("b", "leader", 7);
   auto& worker = *leader.add_workers();

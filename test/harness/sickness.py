@@ -1,0 +1,56 @@
+"""Ways to make a worker of a test's own cluster sick, while it goes on sending heartbeats."""
+
+import contextlib
+import os
+import shutil
+import signal
+import subprocess
+import threading
+from collections.abc import Iterator
+
+import pytest
+
+from .cluster import ClusterScript
+
+FOREVER_S = 3600
+
+
+def pid_of(cluster: ClusterScript, node: str) -> int:
+    return int((cluster.folder / "pids" / node).read_text())
+
+
+@contextlib.contextmanager
+def slow_disk(cluster: ClusterScript, node: str, delay_s: float) -> Iterator[None]:
+    """Each fsync of the node takes this long."""
+    if os.geteuid() != 0 or not shutil.which("strace"):
+        pytest.skip("this needs strace, and root to attach it")
+    delay = f"--inject=fsync:delay_enter={round(delay_s * 1e6)}"
+    command = ["strace", "--follow-forks", "--trace=fsync", delay, "--output=/dev/null", f"--attach={pid_of(cluster, node)}"]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as strace:
+        try:
+            assert strace.stderr
+            said = strace.stderr.readline()
+            assert "attached" in said, said
+            yield
+        finally:
+            strace.terminate()
+
+
+@contextlib.contextmanager
+def slow_cpu(cluster: ClusterScript, node: str) -> Iterator[None]:
+    """The node runs for a tenth of the time."""
+    pid, ended = pid_of(cluster, node), threading.Event()
+
+    def throttle() -> None:
+        while not ended.wait(0.01):
+            os.kill(pid, signal.SIGSTOP)
+            ended.wait(0.09)
+            os.kill(pid, signal.SIGCONT)
+
+    thread = threading.Thread(target=throttle)
+    thread.start()
+    try:
+        yield
+    finally:
+        ended.set()
+        thread.join()
