@@ -295,6 +295,9 @@ paths:
       operationId: listProofs
       security: [{apiKey: [read]}]
       summary: List tasks, newest first, without their results
+      description: >-
+        A task must match all filters. One request examines at most 10,000 tasks, so a page can be short or empty
+        although it has a next_cursor. Repeat the filters with each cursor.
       parameters:
         - name: status
           in: query
@@ -303,6 +306,21 @@ paths:
           in: query
           description: Without version and sizes
           schema: {type: string}
+        - $ref: "#/components/parameters/Label"
+        - name: worker_id
+          in: query
+          description: The worker of the latest attempt
+          schema: {type: string}
+        - name: created_after
+          in: query
+          description: Tasks that were created at this time or later, in any form of RFC 3339
+          schema: {type: string, format: date-time}
+          example: "2027-01-01T09:00:00+01:00"
+        - name: created_before
+          in: query
+          description: Tasks that were created before this time
+          schema: {type: string, format: date-time}
+          example: "2037-01-01T00:00:00Z"
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Cursor"
       responses:
@@ -322,6 +340,9 @@ paths:
         tasks are on disk before the response is sent. The body has the same limit as that of one task (5 MiB by
         default). Each new task counts as one request for the rate limits of the key and the token. All tasks with the
         same circuit_type get the same version.
+
+        With `wait`, the response comes when all accepted tasks have ended, or when the time is over. Tasks that have
+        ended then have their results. For those in `remaining`, go on with POST /api/v1/proofs/wait.
       parameters:
         - name: Idempotency-Key
           in: header
@@ -331,6 +352,7 @@ paths:
             (409). The keys are distinct from those of POST /api/v1/proof.
           schema: {type: string, minLength: 1, maxLength: 255, pattern: "^[!-~]+$"}
           example: import-4711
+        - $ref: "#/components/parameters/Wait"
       requestBody:
         required: true
         content:
@@ -350,7 +372,7 @@ paths:
                 value:
                   tasks:
                     - {circuit_type: addition, private_inputs: ["3", "4"]}
-                    - {circuit_type: vote, inputs: {root: "123"}, options: {priority: 2}}
+                    - {circuit_type: vote, inputs: {root: "123"}, options: {priority: 2}, labels: {order: "42"}}
       responses:
         "200":
           description: The results, also if all tasks were refused
@@ -365,6 +387,210 @@ paths:
         "422": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Later"}
         "503": {$ref: "#/components/responses/Later"}
+  /api/v1/proofs/wait:
+    post:
+      operationId: waitForProofs
+      security: [{apiKey: [read]}, {browserToken: []}]
+      summary: Wait for up to 1,000 tasks, and get their results
+      description: >-
+        Changes nothing. The response comes when all tasks have ended, or when the time of `wait` is over. Repeat the
+        request with `remaining` until that is empty.
+      parameters:
+        - $ref: "#/components/parameters/Wait"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [task_ids]
+              additionalProperties: false
+              properties:
+                task_ids: {type: array, minItems: 1, maxItems: 1000, items: {type: string, format: uuid}}
+      responses:
+        "200":
+          description: Each task is in one of the three lists, once, in the order of the request
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [tasks, remaining, not_found]
+                properties:
+                  tasks:
+                    description: The tasks that have ended, with `result` or `error`, and without `history`
+                    type: array
+                    items: {$ref: "#/components/schemas/Task"}
+                  remaining: {$ref: "#/components/schemas/Remaining"}
+                  not_found: {type: array, items: {type: string, format: uuid}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
+  /api/v1/results:
+    get:
+      operationId: listResults
+      security: [{apiKey: [read]}]
+      summary: Read the stream of the project's finished tasks
+      description: >-
+        Each task enters the stream once, when it has completed, failed or was cancelled. All readers get the same
+        order, and a cursor never skips a task. A task leaves the stream when it is deleted. Tasks that ended before the
+        upgrade from release 4 are not in it.
+
+        With `wait`, the response comes as soon as there is a result. Store next_cursor also after an empty page, since
+        it moves past the tasks that the filters leave out.
+      parameters:
+        - $ref: "#/components/parameters/StreamCursor"
+        - $ref: "#/components/parameters/From"
+        - $ref: "#/components/parameters/Label"
+        - $ref: "#/components/parameters/StreamCircuit"
+        - $ref: "#/components/parameters/StreamStatus"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Wait"
+      responses:
+        "200":
+          description: A page. It ends early at 4 MiB of results
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [results, next_cursor, has_more]
+                properties:
+                  results:
+                    type: array
+                    items:
+                      type: object
+                      required: [cursor, task]
+                      properties:
+                        cursor: {type: string, description: Continues after this task}
+                        task: {$ref: "#/components/schemas/Task", description: Without `history`}
+                  next_cursor: {type: string, description: Continues after this page}
+                  has_more: {type: boolean, description: False if the page has reached the stream's present end}
+                  warnings: {$ref: "#/components/schemas/QueryWarnings"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "410": {$ref: "#/components/responses/LostCursor"}
+  /api/v1/results/events:
+    get:
+      operationId: followResults
+      security: [{apiKey: [read]}]
+      summary: Receive the stream of the project's finished tasks as server-sent events
+      description: >-
+        The event "result" contains a task, and its id is the cursor after that task. The event "cursor" only has a new
+        id: it comes first, and after tasks that the filters leave out. "warnings" contains the warnings about the query.
+        The response ends after five minutes, or after an event "problem" with a problem document. Then connect again
+        with the last id, as EventSource does.
+      parameters:
+        - name: Last-Event-ID
+          in: header
+          description: A cursor. It takes precedence over `cursor` and `from`
+          schema: {type: string}
+        - $ref: "#/components/parameters/StreamCursor"
+        - $ref: "#/components/parameters/From"
+        - $ref: "#/components/parameters/Label"
+        - $ref: "#/components/parameters/StreamCircuit"
+        - $ref: "#/components/parameters/StreamStatus"
+      responses:
+        "200":
+          description: The events
+          content:
+            text/event-stream:
+              schema: {type: string}
+        "400": {$ref: "#/components/responses/Problem"}
+        "410": {$ref: "#/components/responses/LostCursor"}
+        "429": {$ref: "#/components/responses/Later"}
+  /api/v1/webhooks:
+    get:
+      operationId: listWebhooks
+      security: [{apiKey: [admin]}]
+      summary: List the webhooks of the project and their states, oldest first
+      responses:
+        "200":
+          description: The webhooks, without their secrets
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [webhooks]
+                properties:
+                  webhooks: {type: array, items: {$ref: "#/components/schemas/Webhook"}}
+                  warnings: {$ref: "#/components/schemas/QueryWarnings"}
+    post:
+      operationId: createWebhook
+      security: [{apiKey: [admin]}]
+      summary: Have each task that ends from now on sent to a URL
+      description: >-
+        Deliveries follow the Standard Webhooks specification. Each is a POST with the headers webhook-id (the task's
+        id), webhook-timestamp and webhook-signature. Its JSON has `type` (the event type), `timestamp` (when the task
+        ended) and `data` (the task with its result, without `history`). Tasks arrive at least once, in any order.
+
+        Without a status 2xx within 15 s, a delivery is repeated after about 5 s, 30 s, 5 minutes, 30 minutes, 2, 5 and
+        10 hours, and then daily until its task is deleted. Retry-After is obeyed, redirects are not followed, and 410
+        disables the webhook.
+
+        403: the operator has not allowed the URL (--webhook-destinations). 409: the project has 10 webhooks.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [url]
+              additionalProperties: false
+              properties:
+                url:
+                  description: With http or https, and without user, fragment and dot segments. It is stored unencrypted
+                  type: string
+                  maxLength: 2048
+                event_types: {$ref: "#/components/schemas/EventTypes"}
+                circuit_type: {type: string, description: "Only tasks of this circuit, without version and sizes"}
+                labels: {$ref: "#/components/schemas/Labels", description: Only tasks with all of these}
+            examples:
+              all:
+                value: {url: "https://shop.example/hooks/proofs"}
+      responses:
+        "201": {$ref: "#/components/responses/WebhookWithSecret"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
+  /api/v1/webhooks/{webhook_id}:
+    parameters:
+      - $ref: "#/components/parameters/WebhookId"
+    get:
+      operationId: getWebhook
+      security: [{apiKey: [admin]}]
+      summary: Get a webhook and its state
+      responses:
+        "200": {$ref: "#/components/responses/Webhook"}
+        "404": {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: deleteWebhook
+      security: [{apiKey: [admin]}]
+      summary: Delete a webhook. Its backlog is not delivered
+      responses:
+        "200": {$ref: "#/components/responses/Webhook"}
+        "404": {$ref: "#/components/responses/Problem"}
+  /api/v1/webhooks/{webhook_id}/secret:
+    parameters:
+      - $ref: "#/components/parameters/WebhookId"
+    post:
+      operationId: rotateWebhookSecret
+      security: [{apiKey: [admin]}]
+      summary: Replace the secret of a webhook
+      description: For 24 hours, deliveries also have a signature with the previous secret.
+      responses:
+        "200": {$ref: "#/components/responses/WebhookWithSecret"}
+        "404": {$ref: "#/components/responses/Problem"}
+  /api/v1/webhooks/{webhook_id}/resume:
+    parameters:
+      - $ref: "#/components/parameters/WebhookId"
+    post:
+      operationId: resumeWebhook
+      security: [{apiKey: [admin]}]
+      summary: Enable a webhook again, and repeat its failed deliveries now
+      responses:
+        "200": {$ref: "#/components/responses/Webhook"}
+        "404": {$ref: "#/components/responses/Problem"}
   /api/v1/proof/{id}:
     parameters:
       - $ref: "#/components/parameters/Id"
@@ -454,6 +680,7 @@ paths:
                         size_bytes: {type: integer}
                         part_bytes: {type: integer}
                         expires_at: {type: string, format: date-time}
+                  warnings: {$ref: "#/components/schemas/QueryWarnings"}
     post:
       operationId: beginUpload
       security: [{apiKey: [submit]}, {browserToken: []}]
@@ -626,6 +853,7 @@ paths:
                         - $ref: "#/components/schemas/Family"
                         - $ref: "#/components/schemas/Circuit"
                   next_cursor: {type: string, description: Missing on the last page}
+                  warnings: {$ref: "#/components/schemas/QueryWarnings"}
         "400": {$ref: "#/components/responses/Problem"}
   /api/v1/circuits/{type}:
     parameters:
@@ -986,6 +1214,7 @@ paths:
                 required: [keys]
                 properties:
                   keys: {type: array, items: {$ref: "#/components/schemas/ApiKey"}}
+                  warnings: {$ref: "#/components/schemas/QueryWarnings"}
     post:
       operationId: createApiKey
       security: [{apiKey: [admin]}]
@@ -1073,7 +1302,7 @@ paths:
     get:
       operationId: getAuditLog
       security: [{apiKey: [admin]}]
-      summary: Find out who changed the API keys and circuits of the project, newest first
+      summary: Find out who changed the API keys, circuits and webhooks of the project, newest first
       parameters:
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Cursor"
@@ -1100,6 +1329,7 @@ paths:
                           type: string
                         change: {type: string, description: For people}
                   next_cursor: {type: string, description: Missing on the last page}
+                  warnings: {$ref: "#/components/schemas/QueryWarnings"}
         "400": {$ref: "#/components/responses/Problem"}
   /api/v1/tokens:
     post:
@@ -1361,12 +1591,12 @@ components:
       description: >-
         A token from /api/v1/tokens, for the browsers of an application's visitors. It allows requests from pages of one
         origin, for some circuits, and only to submit tasks and to get them by their ids. Tasks can have 256 KiB, or
-        as much as the token says, and no options.
+        as much as the token says, and no options or labels.
   parameters:
     Wait:
       name: wait
       in: query
-      description: Wait until the task has ended, but at most this long ("30s", "500ms"; maximum 60s).
+      description: Wait for the end of tasks, but at most this long ("30s", "500ms"; maximum 60s).
       schema: {type: string, pattern: "^[0-9]+(s|ms)$"}
       example: 30s
     Limit:
@@ -1378,6 +1608,36 @@ components:
       name: cursor
       in: query
       description: next_cursor of the previous page
+      schema: {type: string}
+    Label:
+      name: label
+      in: query
+      description: KEY=VALUE. It can be repeated 16 times, and a task must have all of these labels
+      schema: {type: array, maxItems: 16, items: {type: string}}
+      example: [order=42]
+    StreamCursor:
+      name: cursor
+      in: query
+      description: Where to continue, from an earlier response for this project. It takes precedence over `from`
+      schema: {type: string}
+    From:
+      name: from
+      in: query
+      description: Where to begin without a cursor
+      schema: {enum: [oldest, now], default: oldest}
+    StreamCircuit:
+      name: circuit_type
+      in: query
+      description: Only tasks of this circuit, without version and sizes
+      schema: {type: string}
+    StreamStatus:
+      name: status
+      in: query
+      schema: {enum: [completed, failed, cancelled]}
+    WebhookId:
+      name: webhook_id
+      in: path
+      required: true
       schema: {type: string}
     Id:
       name: id
@@ -1436,6 +1696,40 @@ components:
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
+    LostCursor:
+      description: >-
+        The stream cannot continue at the cursor. The type urn:zkp:problem:cursor_expired means that the next tasks were
+        deleted. urn:zkp:problem:database_restored means that the database went back to a backup, so tasks can be lost or
+        end again
+      content:
+        application/problem+json:
+          schema:
+            allOf:
+              - $ref: "#/components/schemas/Problem"
+              - type: object
+                required: [next_cursor]
+                properties:
+                  next_cursor:
+                    description: Continues without skipping a task that still exists. After a restore, tasks can come again
+                    type: string
+    Webhook:
+      description: The webhook
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Webhook"}
+    WebhookWithSecret:
+      description: The webhook with its new secret, which no other response contains
+      headers:
+        Cache-Control: {description: no-store, schema: {type: string}}
+      content:
+        application/json:
+          schema:
+            allOf:
+              - $ref: "#/components/schemas/Webhook"
+              - type: object
+                required: [secret]
+                properties:
+                  secret: {type: string, pattern: "^whsec_[A-Za-z0-9+/]{43}=$"}
     NotModified:
       description: The browser has this file. It has sent the file's ETag in If-None-Match
     VerificationKey:
@@ -1487,6 +1781,66 @@ components:
             Instead of inputs: the complete upload of a witness or a share. The task gets this id, and a repeated
             request returns it. Not in a batch
         options: {$ref: "#/components/schemas/Options"}
+        labels: {$ref: "#/components/schemas/Labels"}
+    Labels:
+      description: >-
+        Up to 16 texts by which tasks can be found. They are stored unencrypted, and cannot be changed. A key has 1 to 63
+        letters, digits and `_-./:`. A value has at most 256 bytes, and no control characters. A request with a token
+        cannot have labels (403)
+      type: object
+      maxProperties: 16
+      propertyNames: {pattern: "^[A-Za-z0-9_./:-]{1,63}$"}
+      additionalProperties: {type: string, maxLength: 256}
+      examples: [{order: "42"}]
+    Remaining:
+      description: The ids of the tasks that have not ended, or whose results did not fit into the 4 MiB of this response
+      type: array
+      items: {type: string, format: uuid}
+    QueryWarnings:
+      description: The first 20 query parameters that were ignored, because they are unknown or repeated
+      type: array
+      items:
+        type: object
+        required: [parameter, detail]
+        properties:
+          parameter: {type: string}
+          detail: {type: string, description: "For people. It names the similar parameter, if there is one"}
+    EventTypes:
+      description: By default, all three
+      type: array
+      minItems: 1
+      items: {enum: [task.completed, task.failed, task.cancelled]}
+    Webhook:
+      type: object
+      required: [webhook_id, url, event_types, state, backlog, retrying, delivered, expired, created_at]
+      properties:
+        webhook_id: {type: string}
+        url: {type: string}
+        event_types: {$ref: "#/components/schemas/EventTypes"}
+        circuit_type: {type: string}
+        labels: {$ref: "#/components/schemas/Labels"}
+        state:
+          description: >-
+            failing: the latest delivery has failed. In the last three states, nothing is sent and the backlog grows.
+            disabled: the receiver has answered 410. not_allowed: the operator no longer allows the URL.
+            needs_new_secret: the operator has replaced the gateways' key, so rotate the secret
+          enum: [active, failing, disabled, not_allowed, needs_new_secret]
+        backlog:
+          description: The tasks that are not delivered yet, with those that the filters have yet to leave out
+          type: integer
+          minimum: 0
+        retrying: {type: integer, minimum: 0, description: The tasks of the backlog whose delivery has failed}
+        delivered: {type: integer, minimum: 0}
+        expired: {type: integer, minimum: 0, description: The tasks that were deleted before they could be delivered}
+        last_delivered_at: {type: string, format: date-time}
+        last_error:
+          type: object
+          required: [at, message]
+          properties:
+            at: {type: string, format: date-time}
+            message: {type: string, description: "The status of the answer, or why there was none"}
+        next_retry_at: {type: string, format: date-time}
+        created_at: {type: string, format: date-time}
     UploadKind:
       enum: [witness, share, zkey, r1cs, wasm, sym]
     Upload:
@@ -1515,6 +1869,7 @@ components:
           properties:
             circuit_type: {type: string, description: "A registered circuit, or a built-in one's id (merkle_tree/3,2)"}
             options: {$ref: "#/components/schemas/Options"}
+            labels: {$ref: "#/components/schemas/Labels"}
         witness: {type: string, format: binary, description: A witness (.wtns) that satisfies the circuit}
         share:
           type: string
@@ -1643,6 +1998,8 @@ components:
           description: The attempts to make the proof, oldest first. Missing in lists of tasks
           type: array
           items: {$ref: "#/components/schemas/Attempt"}
+        labels: {$ref: "#/components/schemas/Labels"}
+        trace_id: {type: string, pattern: "^[0-9a-f]{32}$", description: "From the submission's traceparent, or a new one"}
         circuit_digest: {$ref: "#/components/schemas/Digest"}
         verification_key: {type: string, description: URL of the verification key}
         worker_id: {type: string}
@@ -1687,8 +2044,9 @@ components:
             maxProperties: 1
             additionalProperties: false
             properties:
-              task: {$ref: "#/components/schemas/Task", description: Without `result` and `history`}
+              task: {$ref: "#/components/schemas/Task", description: "Without `history`, and with `result` only after `wait`"}
               problem: {$ref: "#/components/schemas/Problem"}
+        remaining: {$ref: "#/components/schemas/Remaining", description: Only with `wait`}
     Usage:
       type: object
       required: [proofs, failed, cancelled, worker_seconds, input_bytes]
@@ -1730,12 +2088,14 @@ components:
                 type: integer
                 minimum: 0
         next_cursor: {type: string, description: Missing on the last page}
+        warnings: {$ref: "#/components/schemas/QueryWarnings"}
     TaskPage:
       type: object
       required: [tasks]
       properties:
         tasks: {type: array, items: {$ref: "#/components/schemas/Task"}}
         next_cursor: {type: string, description: Missing on the last page}
+        warnings: {$ref: "#/components/schemas/QueryWarnings"}
     VerifyRequest:
       type: object
       required: [circuit_type, proof, public_signals]
