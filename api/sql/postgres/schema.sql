@@ -120,11 +120,21 @@ CREATE TABLE schema_version (only_row boolean NOT NULL DEFAULT true, version big
 CREATE TABLE storage_problems (program text NOT NULL, name text NOT NULL, message text NOT NULL,
   reported_at timestamptz NOT NULL DEFAULT now(), PRIMARY KEY (program, name));
 
+CREATE TABLE stream_chunks (project text COLLATE "C" NOT NULL, last_position bigint NOT NULL,
+  tag bigint NOT NULL DEFAULT (uuid_hash_extended(gen_random_uuid(), (0)::bigint) | (1)::bigint),
+  finished_at timestamptz NOT NULL, task_ids uuid[] NOT NULL, PRIMARY KEY (project, last_position));
+CREATE INDEX chunks_by_end ON stream_chunks (finished_at);
+
+CREATE TABLE stream_removals (project text COLLATE "C" NOT NULL, last_position bigint NOT NULL, PRIMARY KEY (project));
+
 CREATE TABLE task_counts (status text NOT NULL, shard integer NOT NULL, version bigint NOT NULL, tasks bigint NOT NULL,
   PRIMARY KEY (status, shard, version));
 
 CREATE TABLE task_inputs (task_id uuid NOT NULL, sealed bytea NOT NULL STORAGE EXTERNAL, expected_signals text NOT NULL,
   PRIMARY KEY (task_id), FOREIGN KEY (task_id) REFERENCES tasks(id) ON DELETE CASCADE);
+
+CREATE TABLE task_labels (project text COLLATE "C" NOT NULL, label text COLLATE "C" NOT NULL, task_id uuid NOT NULL,
+  PRIMARY KEY (project, label, task_id));
 
 CREATE TABLE tasks (id uuid NOT NULL, status text NOT NULL, project text NOT NULL, circuit_type text NOT NULL,
   circuit_id text NOT NULL, input_kind text NOT NULL, priority integer NOT NULL, max_attempts integer NOT NULL,
@@ -136,7 +146,7 @@ CREATE TABLE tasks (id uuid NOT NULL, status text NOT NULL, project text NOT NUL
   public_signals_json text, receipt text NOT NULL DEFAULT '', circuit_digest text NOT NULL DEFAULT '',
   key_digest text NOT NULL DEFAULT '', failure_code text, failure_message text, traceparent text NOT NULL DEFAULT '',
   losses integer NOT NULL DEFAULT 0, is_of_visitor boolean NOT NULL DEFAULT false, has_upload boolean,
-  values_digest text NOT NULL DEFAULT '', PRIMARY KEY (id), UNIQUE (project, idempotency_key),
+  values_digest text NOT NULL DEFAULT '', labels text, PRIMARY KEY (id), UNIQUE (project, idempotency_key),
   CHECK ((status = ANY (ARRAY['completed', 'failed', 'cancelled'])) = (finished_at IS NOT NULL)),
   CHECK ((status = 'completed') = (proof_json IS NOT NULL)), CHECK ((status = 'failed') = (failure_code IS NOT NULL)),
   CHECK (input_kind = ANY (ARRAY['signals', 'witness', 'share'])), CHECK (status = ANY (ARRAY['pending', 'assigned', 'running',
@@ -189,6 +199,21 @@ CREATE TABLE usage_totals (project text NOT NULL, day date NOT NULL, circuit_id 
   input_bytes bigint NOT NULL, PRIMARY KEY (circuit_id, project)) WITH (fillfactor=85);
 
 CREATE TABLE version_flaws (id text NOT NULL, flaw text NOT NULL, PRIMARY KEY (id));
+
+CREATE TABLE webhook_retries (webhook_id text COLLATE "C" NOT NULL, task_id uuid NOT NULL, failures bigint NOT NULL,
+  due_at timestamptz NOT NULL, PRIMARY KEY (webhook_id, task_id),
+  FOREIGN KEY (webhook_id) REFERENCES webhooks(id) ON DELETE CASCADE);
+CREATE INDEX retries_by_time ON webhook_retries (webhook_id, due_at);
+
+CREATE TABLE webhooks (id text COLLATE "C" NOT NULL, project text NOT NULL, url text NOT NULL, statuses text NOT NULL,
+  circuit_type text NOT NULL, labels text NOT NULL, created_at timestamptz NOT NULL, seed text NOT NULL,
+  key_check text NOT NULL, seed_made_at timestamptz NOT NULL, previous_seed text NOT NULL DEFAULT '',
+  holder text NOT NULL DEFAULT '', revision bigint NOT NULL DEFAULT 0, stream_position bigint NOT NULL,
+  retries bigint NOT NULL DEFAULT 0, delivered bigint NOT NULL DEFAULT 0, expired bigint NOT NULL DEFAULT 0,
+  failures_in_a_row bigint NOT NULL DEFAULT 0, is_failing boolean NOT NULL DEFAULT false,
+  is_disabled boolean NOT NULL DEFAULT false, paused_until timestamptz NOT NULL DEFAULT '1970-01-01 00:00:00+00'::timestamptz,
+  last_delivered_at timestamptz, last_error_at timestamptz, last_error text NOT NULL DEFAULT '',
+  PRIMARY KEY (id)) WITH (fillfactor=50);
 
 CREATE FUNCTION add_usage(ids uuid[]) RETURNS void LANGUAGE plpgsql SET plan_cache_mode=force_generic_plan SET
   enable_seqscan=off SET enable_bitmapscan=off AS $$
@@ -435,6 +460,11 @@ BEGIN
   SELECT array_agg(id) INTO ids FROM counted;
   IF ids IS NOT NULL THEN
     PERFORM add_usage(ids);
+    INSERT INTO stream_chunks (project, last_position, finished_at, task_ids)
+    SELECT e.project, stream_head(e.project) + max(e.number), max(e.finished_at), array_agg(e.id ORDER BY e.number)
+    FROM (SELECT t.project, t.id, t.finished_at, row_number() OVER (PARTITION BY t.project ORDER BY t.finished_at, t.id) AS number
+          FROM tasks t WHERE t.id = ANY (ids)) e
+    GROUP BY e.project, (e.number - 1) / 100;
   END IF;
   RETURN coalesce(cardinality(ids), 0) < most;
 END $$;
@@ -665,6 +695,12 @@ BEGIN
   END LOOP;
 END $$;
 
+CREATE FUNCTION has_room_for_webhook(of_project text, max_webhooks bigint) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM pg_advisory_xact_lock(7222, hashtext(of_project));
+  RETURN (SELECT count(*) FROM webhooks w WHERE w.project = of_project) < max_webhooks;
+END $$;
+
 CREATE FUNCTION held_input_bytes(of_project text) RETURNS bigint LANGUAGE plpgsql STABLE SET enable_seqscan=off AS $$
 BEGIN
   RETURN (SELECT coalesce(sum(u.size_bytes), 0) FROM uploads u
@@ -672,6 +708,10 @@ BEGIN
        + (SELECT coalesce(sum(t.input_bytes), 0) FROM tasks t
           WHERE t.project = of_project AND t.status IN ('pending', 'assigned', 'running') AND t.input_bytes > 65536);
 END $$;
+
+CREATE FUNCTION indexed_labels(labels text, has_upload boolean) RETURNS text[] LANGUAGE sql IMMUTABLE AS $$
+  SELECT string_to_array(labels, E'\n') || CASE WHEN has_upload THEN ARRAY['upload'] END
+$$;
 
 CREATE FUNCTION input_bytes_of(task uuid, own_bytes bigint) RETURNS bigint LANGUAGE sql STABLE AS $$
   SELECT coalesce((SELECT size_bytes FROM uploads WHERE id = task), own_bytes)
@@ -864,6 +904,29 @@ BEGIN
   RETURN NULL;
 END $$;
 
+CREATE FUNCTION read_stream(of_project text, first_position bigint, max_entries bigint) RETURNS TABLE(task_id uuid,
+  entry_position bigint, entry_tag bigint) LANGUAGE plpgsql STABLE SET plan_cache_mode=force_generic_plan SET enable_seqscan=off
+  SET enable_bitmapscan=off SET enable_sort=off SET jit=off AS $$
+DECLARE
+  chunk stream_chunks;
+  added bigint;
+BEGIN
+  entry_position := stream_head(of_project);
+  first_position := least(first_position, entry_position);
+  RETURN NEXT;
+  FOR chunk IN SELECT * FROM stream_chunks c WHERE c.project = of_project AND c.last_position >= first_position
+               ORDER BY c.last_position LOOP
+    RETURN QUERY
+    SELECT e.id, e.place, chunk.tag
+    FROM (SELECT u.id, chunk.last_position - cardinality(chunk.task_ids) + u.number AS place
+          FROM unnest(chunk.task_ids) WITH ORDINALITY u (id, number)) e
+    WHERE e.place >= first_position AND EXISTS (SELECT FROM tasks t WHERE t.id = e.id OFFSET 0) LIMIT max_entries;
+    GET DIAGNOSTICS added = ROW_COUNT;
+    max_entries := max_entries - added;
+    EXIT WHEN max_entries = 0;
+  END LOOP;
+END $$;
+
 CREATE FUNCTION register_circuit(of_project text, name text, new_circuit_digest text, new_key_digest text,
   new_program_digest text, new_verification_key text, new_setup_kind text, new_constraint_count bigint, new_memory_bytes bigint,
   now timestamptz, new_inputs text) RETURNS text LANGUAGE sql AS $$
@@ -956,19 +1019,35 @@ BEGIN
 END $$;
 
 CREATE FUNCTION remove_finished(acting_term bigint, ended_before timestamptz,
-  most bigint) RETURNS bigint LANGUAGE plpgsql AS $$
+  most bigint) RETURNS bigint LANGUAGE plpgsql SET plan_cache_mode=force_generic_plan SET enable_seqscan=off SET
+  enable_bitmapscan=off SET jit=off AS $$
 DECLARE
   counted_until timestamptz;
   removed bigint;
+  removed_until timestamptz;
 BEGIN
   PERFORM fence(acting_term);
   PERFORM count_usage(most);
   counted_until := coalesce((SELECT h.after FROM uncounted_history h), 'infinity');
-  DELETE FROM tasks WHERE id IN (
-    SELECT t.id FROM tasks t WHERE t.finished_at < ended_before AND t.finished_at <= counted_until
-      AND NOT EXISTS (SELECT FROM uncounted_tasks u WHERE u.finished_at = t.finished_at AND u.id = t.id OFFSET 0)
-    ORDER BY t.finished_at LIMIT most FOR UPDATE SKIP LOCKED);
-  GET DIAGNOSTICS removed = ROW_COUNT;
+  WITH gone AS (
+    DELETE FROM tasks WHERE id = ANY (ARRAY(
+      SELECT t.id FROM tasks t WHERE t.finished_at < ended_before AND t.finished_at <= counted_until
+        AND NOT EXISTS (SELECT FROM uncounted_tasks u WHERE u.finished_at = t.finished_at AND u.id = t.id OFFSET 0)
+      ORDER BY t.finished_at LIMIT most FOR UPDATE SKIP LOCKED))
+    RETURNING id, project, finished_at, labels, has_upload
+  ), unlabelled AS (
+    DELETE FROM task_labels WHERE ctid = ANY (ARRAY(
+      SELECT (SELECT l.ctid FROM task_labels l WHERE l.project = g.project AND l.label = own AND l.task_id = g.id)
+      FROM gone g, unnest(indexed_labels(g.labels, g.has_upload)) own))
+  )
+  SELECT count(*), max(g.finished_at) INTO removed, removed_until FROM gone g;
+  WITH emptied AS (
+    DELETE FROM stream_chunks WHERE ctid = ANY (ARRAY(
+      SELECT c.ctid FROM stream_chunks c WHERE c.finished_at <= removed_until
+        AND NOT EXISTS (SELECT FROM tasks t WHERE t.id = ANY (c.task_ids) OFFSET 0)))
+    RETURNING project, last_position)
+  INSERT INTO stream_removals AS r SELECT project, max(last_position) FROM emptied GROUP BY project
+  ON CONFLICT (project) DO UPDATE SET last_position = greatest(r.last_position, excluded.last_position);
   RETURN removed;
 END $$;
 
@@ -1076,6 +1155,62 @@ BEGIN
   END LOOP;
 END $$;
 
+CREATE FUNCTION search_tasks(of_project text, by_index text, first_id uuid, end_id uuid, max_found bigint, max_skipped bigint,
+  with_status text, with_type text, with_labels text[], with_worker text, created_from timestamptz,
+  created_until timestamptz) RETURNS TABLE(task tasks, is_match boolean) LANGUAGE plpgsql STABLE SET
+  plan_cache_mode=force_generic_plan SET enable_seqscan=off SET enable_bitmapscan=off SET enable_sort=off SET
+  enable_incremental_sort=off SET jit=off AS $$
+DECLARE
+  candidates refcursor;
+  candidate tasks;
+  rarest text := with_labels[1];
+BEGIN
+  IF created_from IS NOT NULL THEN
+    first_id := coalesce((
+      SELECT l.task_id FROM (SELECT u.task_id FROM task_labels u
+                             WHERE u.project = of_project AND u.label = 'upload' AND u.task_id < first_id
+                             ORDER BY u.task_id DESC LIMIT max_skipped) l
+      WHERE (SELECT t.created_at FROM tasks t WHERE t.id = l.task_id) >= created_from ORDER BY l.task_id LIMIT 1), first_id);
+  END IF;
+  IF cardinality(with_labels) > 1 THEN
+    rarest := (SELECT wanted FROM unnest(with_labels) wanted ORDER BY (
+      SELECT count(*) FROM (SELECT FROM task_labels l WHERE l.project = of_project AND l.label = wanted
+                            AND l.task_id < end_id LIMIT max_skipped) few) LIMIT 1);
+  END IF;
+  CASE by_index
+  WHEN 'labels' THEN
+    OPEN candidates NO SCROLL FOR
+    SELECT t.* FROM task_labels l, LATERAL (SELECT * FROM tasks o WHERE o.id = l.task_id OFFSET 0) t
+    WHERE l.project = of_project AND l.label = rarest AND l.task_id < end_id ORDER BY l.task_id DESC;
+  WHEN 'status' THEN
+    OPEN candidates NO SCROLL FOR SELECT * FROM tasks t
+    WHERE t.project = of_project AND (t.status, t.id) < (with_status, end_id) AND t.status >= with_status
+    ORDER BY t.status DESC, t.id DESC;
+  WHEN 'circuit_type' THEN
+    OPEN candidates NO SCROLL FOR SELECT * FROM tasks t
+    WHERE t.project = of_project AND (t.circuit_type, t.id) < (with_type, end_id) AND t.circuit_type >= with_type
+    ORDER BY t.circuit_type DESC, t.id DESC;
+  ELSE
+    OPEN candidates NO SCROLL FOR SELECT * FROM tasks t
+    WHERE (t.project, t.id) < (of_project, end_id) AND t.project >= of_project ORDER BY t.project DESC, t.id DESC;
+  END CASE;
+  WHILE max_found > 0 AND max_skipped > 0 LOOP
+    FETCH candidates INTO candidate;
+    EXIT WHEN NOT FOUND OR candidate.id < first_id;
+    -- A condition without a value is NULL.
+    is_match := (candidate.status = with_status AND candidate.circuit_type = with_type AND candidate.worker_id = with_worker
+                 AND candidate.created_at >= created_from AND candidate.created_at < created_until
+                 AND string_to_array(coalesce(candidate.labels, ''), E'\n') @> with_labels) IS NOT FALSE;
+    max_found := max_found - is_match::integer;
+    max_skipped := max_skipped - (NOT is_match)::integer;
+    IF is_match OR max_skipped = 0 THEN
+      task := candidate;
+      RETURN NEXT;
+    END IF;
+  END LOOP;
+  CLOSE candidates;
+END $$;
+
 CREATE FUNCTION set_current_version(of_project text, name text, from_version bigint,
   to_version bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
@@ -1164,10 +1299,23 @@ BEGIN
   END IF;
 END $$;
 
+CREATE FUNCTION stream_head(of_project text) RETURNS bigint LANGUAGE plpgsql STABLE SET plan_cache_mode=force_generic_plan SET
+  enable_seqscan=off SET enable_bitmapscan=off AS $$
+BEGIN
+  RETURN greatest(0, (SELECT c.last_position FROM stream_chunks c WHERE c.project = of_project ORDER BY 1 DESC LIMIT 1),
+                  (SELECT r.last_position FROM stream_removals r WHERE r.project = of_project));
+END $$;
+
 CREATE FUNCTION submit_batch(of_project text, batch new_task[], most_pending bigint, most_of_project bigint, most_new bigint,
   by_visitor boolean, max_bytes bigint) RETURNS TABLE(outcome text, earlier tasks, pending bigint, newly_wanted boolean,
-  held_bytes bigint) LANGUAGE plpgsql SET plan_cache_mode=force_generic_plan SET enable_seqscan=off SET enable_bitmapscan=off
-  SET enable_sort=off SET jit=off AS $$
+  held_bytes bigint) LANGUAGE sql AS $$
+  SELECT * FROM submit_batch(of_project, batch, most_pending, most_of_project, most_new, by_visitor, max_bytes, NULL)
+$$;
+
+CREATE FUNCTION submit_batch(of_project text, batch new_task[], most_pending bigint, most_of_project bigint, most_new bigint,
+  by_visitor boolean, max_bytes bigint, new_labels text[]) RETURNS TABLE(outcome text, earlier tasks, pending bigint,
+  newly_wanted boolean, held_bytes bigint) LANGUAGE plpgsql SET plan_cache_mode=force_generic_plan SET enable_seqscan=off SET
+  enable_bitmapscan=off SET enable_sort=off SET jit=off AS $$
 DECLARE
   more_bytes bigint := (SELECT sum(octet_length(b.sealed)) FROM unnest(batch) b WHERE octet_length(b.sealed) > 65536);
   of_own bigint;
@@ -1192,16 +1340,21 @@ BEGIN
   ), added AS (
     INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, max_attempts, queue_rank,
                        created_at, not_before, deadline_at, idempotency_key, request_digest, values_digest, input_bytes,
-                       traceparent, is_of_visitor, has_upload)
+                       traceparent, is_of_visitor, has_upload, labels)
     SELECT c.id, 'pending', of_project, c.circuit_type, c.circuit_id, c.input_kind, c.priority, c.max_attempts,
            c.queue_rank, c.created_at, c.created_at, c.deadline_at, c.idempotency_key, split_part(c.request_digest, ' ', 1),
-           split_part(c.request_digest, ' ', 2), octet_length(c.sealed), c.traceparent, by_visitor, false
+           split_part(c.request_digest, ' ', 2), octet_length(c.sealed), c.traceparent, by_visitor, false, new_labels[c.ordinality]
     FROM chosen c ON CONFLICT DO NOTHING RETURNING id
   ), inputs AS (
     INSERT INTO task_inputs (task_id, sealed, expected_signals)
     SELECT c.id, c.sealed, c.expected_signals FROM chosen c WHERE (c.id IN (SELECT a.id FROM added a)) IS TRUE
   )
   SELECT coalesce(array_agg(a.id), '{}') INTO created FROM added a;
+  IF new_labels IS NOT NULL THEN
+    INSERT INTO task_labels
+    SELECT of_project, unnest(indexed_labels(new_labels[b.ordinality], false)), b.id FROM unnest(batch) WITH ORDINALITY b
+    WHERE (b.id IN (SELECT unnest(created))) IS TRUE;
+  END IF;
   SELECT bool_or(want_circuit(w.circuit_id, w.circuit_type, w.created_at)) INTO newly_wanted
   FROM (SELECT b.circuit_id, b.circuit_type, min(b.created_at) AS created_at FROM unnest(batch) b
         WHERE (b.id IN (SELECT unnest(created))) IS TRUE GROUP BY 1, 2 ORDER BY b.circuit_id COLLATE "C") w;
@@ -1227,6 +1380,18 @@ CREATE FUNCTION submit_one(new_id uuid, new_project text, new_circuit_type text,
   new_sealed bytea, new_expected text, new_priority bigint, new_max_attempts bigint, new_rank bigint, now timestamptz,
   deadline timestamptz, new_key text, new_digest text, most_pending bigint, most_of_project bigint, new_traceparent text,
   by_visitor boolean, with_upload boolean, OUT outcome text, OUT earlier_id uuid, OUT pending bigint,
+  OUT newly_wanted boolean) RETURNS record LANGUAGE plpgsql AS $$
+BEGIN
+  SELECT * INTO outcome, earlier_id, pending, newly_wanted FROM submit_one(
+    new_id, new_project, new_circuit_type, new_circuit, new_input_kind, new_sealed, new_expected, new_priority,
+    new_max_attempts, new_rank, now, deadline, new_key, new_digest, most_pending, most_of_project, new_traceparent,
+    by_visitor, with_upload, NULL);
+END $$;
+
+CREATE FUNCTION submit_one(new_id uuid, new_project text, new_circuit_type text, new_circuit text, new_input_kind text,
+  new_sealed bytea, new_expected text, new_priority bigint, new_max_attempts bigint, new_rank bigint, now timestamptz,
+  deadline timestamptz, new_key text, new_digest text, most_pending bigint, most_of_project bigint, new_traceparent text,
+  by_visitor boolean, with_upload boolean, new_labels text, OUT outcome text, OUT earlier_id uuid, OUT pending bigint,
   OUT newly_wanted boolean) RETURNS record LANGUAGE plpgsql AS $$
 DECLARE
   is_same boolean;
@@ -1261,14 +1426,17 @@ BEGIN
     END IF;
     INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, max_attempts, queue_rank,
                        created_at, not_before, deadline_at, idempotency_key, request_digest, values_digest, input_bytes,
-                       traceparent, is_of_visitor, has_upload)
+                       traceparent, is_of_visitor, has_upload, labels)
     VALUES (new_id, 'pending', new_project, new_circuit_type, new_circuit, new_input_kind, new_priority,
             new_max_attempts, new_rank, now, now, deadline, new_key, split_part(new_digest, ' ', 1),
-            split_part(new_digest, ' ', 2), octet_length(new_sealed), new_traceparent, by_visitor, with_upload)
+            split_part(new_digest, ' ', 2), octet_length(new_sealed), new_traceparent, by_visitor, with_upload, new_labels)
     ON CONFLICT DO NOTHING;
     EXIT WHEN FOUND;  -- otherwise, another transaction has just used the key or the id
   END LOOP;
   INSERT INTO task_inputs (task_id, sealed, expected_signals) VALUES (new_id, new_sealed, new_expected);
+  IF new_labels IS NOT NULL OR with_upload THEN
+    INSERT INTO task_labels SELECT new_project, unnest(indexed_labels(new_labels, with_upload)), new_id;
+  END IF;
   newly_wanted := false;
   IF NOT is_ready THEN
     newly_wanted := want_circuit(new_circuit, new_circuit_type, now);
@@ -1312,6 +1480,12 @@ CREATE FUNCTION task_with_key(of_project text, key text) RETURNS SETOF tasks LAN
   SELECT * FROM tasks t WHERE key IS NOT NULL AND t.project = of_project AND t.idempotency_key BETWEEN key AND key
   ORDER BY t.idempotency_key LIMIT 1
 $$;
+
+CREATE FUNCTION tasks_with_ids(of_project text, ids uuid[]) RETURNS SETOF tasks LANGUAGE plpgsql STABLE SET
+  plan_cache_mode=force_generic_plan SET enable_seqscan=off SET enable_bitmapscan=off AS $$
+BEGIN
+  RETURN QUERY SELECT * FROM (SELECT * FROM tasks t WHERE t.id = ANY (ids) OFFSET 0) found WHERE found.project = of_project;
+END $$;
 
 CREATE FUNCTION tasks_with_keys(of_project text, keys text[]) RETURNS SETOF tasks LANGUAGE plpgsql STABLE SET
   plan_cache_mode=force_generic_plan SET enable_seqscan=off SET enable_bitmapscan=off SET enable_sort=off SET jit=off AS $$

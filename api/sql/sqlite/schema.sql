@@ -49,10 +49,20 @@ CREATE TABLE queued_counts (project TEXT PRIMARY KEY NOT NULL, tasks INTEGER NOT
 CREATE TABLE revoked_keys (project TEXT NOT NULL, key_digest TEXT NOT NULL, verification_key_json TEXT NOT NULL,
   revoked_at INTEGER NOT NULL, PRIMARY KEY (project, key_digest)) STRICT;
 
+CREATE TABLE stream_entries (project TEXT NOT NULL, stream_position INTEGER NOT NULL, tag INTEGER NOT NULL,
+  task_id TEXT NOT NULL UNIQUE REFERENCES tasks (id) ON DELETE CASCADE, PRIMARY KEY (project, stream_position)) STRICT,
+  WITHOUT ROWID;
+
+CREATE TABLE stream_heads (project TEXT PRIMARY KEY NOT NULL, head INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+
 CREATE TABLE task_counts (status TEXT PRIMARY KEY NOT NULL, tasks INTEGER NOT NULL) STRICT, WITHOUT ROWID;
 
 CREATE TABLE task_inputs (task_id TEXT PRIMARY KEY NOT NULL REFERENCES tasks (id) ON DELETE CASCADE, sealed BLOB NOT NULL,
   expected_signals TEXT NOT NULL) STRICT;
+
+CREATE TABLE task_labels (project TEXT NOT NULL, label TEXT NOT NULL,
+  task_id TEXT NOT NULL REFERENCES tasks (id) ON DELETE CASCADE, PRIMARY KEY (project, label, task_id)) STRICT, WITHOUT ROWID;
+CREATE INDEX labels_by_task ON task_labels (task_id);
 
 CREATE TABLE tasks (id TEXT PRIMARY KEY NOT NULL, status TEXT NOT NULL CHECK (status IN ('pending', 'assigned', 'running',
   'completed', 'failed', 'cancelled')), project TEXT NOT NULL, circuit_type TEXT NOT NULL,
@@ -64,7 +74,7 @@ CREATE TABLE tasks (id TEXT PRIMARY KEY NOT NULL, status TEXT NOT NULL CHECK (st
   finished_at INTEGER, idempotency_key TEXT, request_digest TEXT NOT NULL DEFAULT '', proof_json TEXT, public_signals_json TEXT,
   receipt TEXT NOT NULL DEFAULT '', circuit_digest TEXT NOT NULL DEFAULT '', key_digest TEXT NOT NULL DEFAULT '',
   failure_code TEXT, failure_message TEXT, traceparent TEXT NOT NULL DEFAULT '', losses INTEGER NOT NULL DEFAULT 0,
-  is_of_visitor INTEGER NOT NULL DEFAULT 0, has_upload INTEGER, values_digest TEXT NOT NULL DEFAULT '',
+  is_of_visitor INTEGER NOT NULL DEFAULT 0, has_upload INTEGER, values_digest TEXT NOT NULL DEFAULT '', labels TEXT,
   CHECK ((status IN ('completed', 'failed', 'cancelled')) = (finished_at IS NOT NULL)),
   CHECK ((status = 'completed') = (proof_json IS NOT NULL)), CHECK ((status = 'failed') = (failure_code IS NOT NULL)),
   UNIQUE (project, idempotency_key)) STRICT;
@@ -104,6 +114,18 @@ CREATE TABLE usage_days (project TEXT NOT NULL, day INTEGER NOT NULL, circuit_id
   PRIMARY KEY (project, day, circuit_id)) STRICT, WITHOUT ROWID;
 
 CREATE TABLE version_flaws (id TEXT PRIMARY KEY, flaw TEXT NOT NULL) STRICT;
+
+CREATE TABLE webhook_retries (webhook_id TEXT NOT NULL REFERENCES webhooks (id) ON DELETE CASCADE, task_id TEXT NOT NULL,
+  failures INTEGER NOT NULL, due_at INTEGER NOT NULL, PRIMARY KEY (webhook_id, task_id)) STRICT, WITHOUT ROWID;
+CREATE INDEX retries_by_time ON webhook_retries (webhook_id, due_at);
+
+CREATE TABLE webhooks (id TEXT PRIMARY KEY NOT NULL, project TEXT NOT NULL, url TEXT NOT NULL, statuses TEXT NOT NULL,
+  circuit_type TEXT NOT NULL, labels TEXT NOT NULL, created_at INTEGER NOT NULL, seed TEXT NOT NULL, key_check TEXT NOT NULL,
+  seed_made_at INTEGER NOT NULL, previous_seed TEXT NOT NULL DEFAULT '', holder TEXT NOT NULL DEFAULT '',
+  revision INTEGER NOT NULL DEFAULT 0, stream_position INTEGER NOT NULL, retries INTEGER NOT NULL DEFAULT 0,
+  delivered INTEGER NOT NULL DEFAULT 0, expired INTEGER NOT NULL DEFAULT 0, failures_in_a_row INTEGER NOT NULL DEFAULT 0,
+  is_failing INTEGER NOT NULL DEFAULT 0, is_disabled INTEGER NOT NULL DEFAULT 0, paused_until INTEGER NOT NULL DEFAULT 0,
+  last_delivered_at INTEGER, last_error_at INTEGER, last_error TEXT NOT NULL DEFAULT '') STRICT;
 
 CREATE VIEW live_circuits AS SELECT * FROM circuits WHERE deleted_at IS NULL;
 

@@ -10,7 +10,7 @@
 #include "network/store/api_key.h"
 #include "network/task/queue.h"
 
-// The audit log records who changed API keys, allowances and circuits. The store writes an entry in
+// The audit log records who changed API keys, allowances, circuits and webhooks. The store writes an entry in
 // the transaction of the change, and writes none if a call changes nothing. It never changes or
 // deletes entries.
 namespace zkp::network::store {

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 namespace zkp::network::store {
 namespace {
 
@@ -41,6 +44,7 @@ base::Result<Task> parse_task(const Row& row) {
   task.losses = static_cast<int>(row.number(27));
   task.is_from_visitor = row.flag(28);
   task.has_upload = row.flag(29);
+  task.labels = task::labels_from_text(row.text(30));
   return task;
 }
 
@@ -100,6 +104,59 @@ base::Result<task::QueuedTask> read_queued_task(const Row& row) {
                           .allowance = {row.unsigned_number(kAt + 3), row.unsigned_number(kAt + 4)},
                           .proof_system = row.text(kAt + 5),
                           .is_partial = row.flag(kAt + 6)};
+}
+
+base::Result<TaskOutline> read_outline(const Row& row) {
+  ZKP_TRY(const TaskId id, read_id(row));
+  ZKP_TRY(const task::Status status, task::parse_status(row.text(1)));
+  return TaskOutline{id, status, row.text(2), task::labels_from_text(row.text(3)),
+                     row.unsigned_number(4) + row.unsigned_number(5)};
+}
+
+base::Result<StreamEntry> read_stream_entry(const Row& row) {
+  ZKP_TRY(TaskOutline outline, read_outline(row));
+  return StreamEntry{row.unsigned_number(6), row.number(7), std::move(outline)};
+}
+
+base::Result<Webhook> read_webhook(const Row& row) {
+  const auto at = [&](int column) { return row.unsigned_number(column); };
+  ResultFilter filter{.circuit_type = row.text(4),
+                      .labels = task::label_lines(task::labels_from_text(row.text(5)))};
+  for (const auto status :
+       {task::Status::completed, task::Status::failed, task::Status::cancelled}) {
+    if (row.text(3).find(name_of(status)) != std::string::npos) filter.statuses.insert(status);
+  }
+  return Webhook{
+      .id = row.text(0),
+      .project = {row.text(1)},
+      .url = row.text(2),
+      .filter = std::move(filter),
+      .created_at = row.time(6),
+      .secret = {row.text(7), row.text(8), row.time(9)},
+      .previous_seed = row.text(10),
+      .progress = {at(13), at(14), at(15), at(16), at(17), row.flag(18), row.flag(19), row.time(20),
+                   row.optional_time(21), row.optional_time(22), row.text(23)},
+      .holder = row.text(11),
+      .revision = at(12),
+      .head = at(26),
+      .first_retry_at = row.optional_time(24),
+      .last_retry_at = row.optional_time(25)};
+}
+
+std::string statuses_column(const ResultFilter& filter) {
+  std::vector<const char*> names;
+  names.reserve(filter.statuses.size());
+  for (const task::Status status : filter.statuses) names.push_back(name_of(status));
+  return fmt::format("{}", fmt::join(names, " "));
+}
+
+std::string labels_column(const ResultFilter& filter) {
+  return fmt::format("{}", fmt::join(filter.labels, "\n"));
+}
+
+base::Result<Retry> read_retry(const Row& row) {
+  ZKP_TRY(const TaskId id, read_id(row));
+  return Retry{id, row.unsigned_number(1), row.time(2)};
 }
 
 task::AttemptRecord read_attempt(const Row& row) {

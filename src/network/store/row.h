@@ -42,12 +42,38 @@ base::Result<TaskId> read_id(const Row& row);
   "t.assigned_at, t.started_at, t.finished_at, t.memory_floor_bytes, t.proof_json, "            \
   "t.public_signals_json, t.circuit_digest, t.key_digest, t.failure_code, t.failure_message, "  \
   "t.input_bytes, t.input_kind, t.receipt, t.traceparent, t.losses, t.is_of_visitor, "          \
-  "coalesce(t.has_upload, t.input_kind <> 'signals')"
+  "coalesce(t.has_upload, t.input_kind <> 'signals'), t.labels"
 // The number of these columns, which is the index of the next column.
-inline constexpr int kTaskColumns = 30;
+inline constexpr int kTaskColumns = 31;
 base::Result<task::Task> read_task(const Row& row);
 // Reads a task's columns, and then one column for each other field of QueuedTask, in their order.
 base::Result<task::QueuedTask> read_queued_task(const Row& row);
+
+// `length` names the driver's SQL function for the size of a text.
+#define ZKP_OUTLINE_COLUMNS(length)                                                           \
+  "CAST(t.id AS text), t.status, t.circuit_type, t.labels, " length "(t.proof_json), " length \
+  "(t.public_signals_json)"
+base::Result<TaskOutline> read_outline(const Row& row);
+// Reads an outline, and then the entry's position and tag.
+inline constexpr int kStreamEntryColumns = 8;
+base::Result<StreamEntry> read_stream_entry(const Row& row);
+
+#define ZKP_PROGRESS_COLUMNS                                                                   \
+  "stream_position, retries, delivered, expired, failures_in_a_row, is_failing, is_disabled, " \
+  "paused_until, last_delivered_at, last_error_at, last_error"
+#define ZKP_NEW_WEBHOOK_COLUMNS \
+  "id, project, url, statuses, circuit_type, labels, created_at, seed, key_check, seed_made_at"
+// The table `webhooks` must have the alias `w`. The head of the stream follows these columns.
+#define ZKP_WEBHOOK_COLUMNS                                                                     \
+  ZKP_NEW_WEBHOOK_COLUMNS ", previous_seed, holder, revision, " ZKP_PROGRESS_COLUMNS            \
+                          ", (SELECT min(due_at) FROM webhook_retries WHERE webhook_id = w.id)" \
+                          ", (SELECT max(due_at) FROM webhook_retries WHERE webhook_id = w.id)"
+base::Result<Webhook> read_webhook(const Row& row);
+// Return a filter's values for the columns `statuses` and `labels`.
+std::string statuses_column(const ResultFilter& filter);
+std::string labels_column(const ResultFilter& filter);
+#define ZKP_RETRY_COLUMNS "CAST(task_id AS text), failures, due_at"
+base::Result<Retry> read_retry(const Row& row);
 
 #define ZKP_ATTEMPT_COLUMNS "attempt, worker_id, term, assigned_at, started_at, ended_at, outcome"
 task::AttemptRecord read_attempt(const Row& row);

@@ -7,12 +7,15 @@
 #include "network/store/accounts.h"
 #include "network/store/circuits.h"
 #include "network/store/page.h"
+#include "network/store/results.h"
 #include "network/store/tasks.h"
 #include "network/store/upload_store.h"
+#include "network/store/webhooks.h"
 
 // The store is the network's database. Store hands out one interface for each kind of record:
-// tasks, circuits, accounts and uploads. Its two implementations ("drivers"), for SQLite and
-// PostgreSQL, pass the tests of testing/store/conformance.h. These rules hold for all interfaces.
+// tasks, results, circuits, accounts, uploads and webhooks. Its two implementations ("drivers"), for
+// SQLite and PostgreSQL, pass the tests of testing/store/conformance.h. These rules hold for all
+// interfaces.
 //
 // They are thread-safe, and their calls block. A write returns when it is on disk, and the writes
 // of concurrent callers are combined into one commit. After `unavailable`, a write may or may not
@@ -44,6 +47,8 @@ class Store {
   virtual CircuitStore& circuits() = 0;
   virtual AccountStore& accounts() = 0;
   virtual UploadStore& uploads() = 0;
+  virtual ResultStore& results() = 0;
+  virtual WebhookStore& webhooks() = 0;
 
   // Checks that the database is reachable, takes writes and has the expected schema.
   virtual base::Status check() = 0;

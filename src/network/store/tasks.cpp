@@ -10,6 +10,7 @@ task::Task accepted_task(const Submission& submission) {
   task.project = submission.project;
   task.statement = submission.statement;
   task.trace = submission.trace;
+  task.labels = submission.options.labels;
   task.is_from_visitor = submission.is_from_visitor;
   task.has_upload = submission.has_upload;
   task.priority = submission.options.priority;
@@ -35,6 +36,11 @@ std::uint64_t Batch::large_input_bytes() const {
     if (size_bytes > kMaxSmallInputBytes) sum += size_bytes;
   }
   return sum;
+}
+
+base::Result<std::vector<task::Task>> TaskStore::list(const TaskFilter& filter) {
+  ZKP_TRY(TaskPage page, search(filter));
+  return std::move(page.tasks);
 }
 
 base::Error no_task(const TaskId& id) {

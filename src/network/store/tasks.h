@@ -100,9 +100,28 @@ struct TaskFilter {
   std::optional<task::Status> status;
   // The CircuitName::name of the tasks, or empty for all circuits.
   std::string circuit_type;
-  // The last id of the previous page. Only older tasks are listed.
+  // The TaskPage::next of the previous page. Only older tasks are listed.
   std::optional<TaskId> before;
   std::size_t limit = 50;
+  std::vector<std::string> labels = {};  // A task must have each of these, given as KEY=VALUE.
+  WorkerId worker = {};                  // The worker of the latest attempt, or empty for any.
+  // A task must have been created at `created_from` or later, and before `created_until`.
+  std::optional<base::Time> created_from = {}, created_until = {};
+  // A page ends after this many tasks that do not match, which bounds the time of a call.
+  std::size_t max_skipped = 10'000;
+};
+struct TaskPage {
+  std::vector<task::Task> tasks;
+  std::optional<TaskId> next;  // It is missing on the last page.
+};
+
+// What filters and limits need to know about a task. Unlike a task with its proof, it is small.
+struct TaskOutline {
+  TaskId id;
+  task::Status status = task::Status::pending;
+  std::string circuit_type;
+  task::Labels labels;
+  std::uint64_t result_bytes = 0;  // The size of the proof and its public signals.
 };
 
 // The number of tasks in each state.
@@ -141,9 +160,16 @@ class TaskStore {
   // Returns the tasks with their expected signals, except those that have ended or do not exist.
   virtual base::Result<std::map<TaskId, Unfinished>> find_unfinished(
       const std::vector<TaskId>& ids) = 0;
-  // Lists tasks, newest first. A filter with both a status and a circuit can be slow: the store
-  // reads the tasks that match one of the two until the page is full.
-  virtual base::Result<std::vector<task::Task>> list(const TaskFilter& filter) = 0;
+  // These two return those of the tasks that exist in the project, in any order.
+  // REQUIRES: no id is given twice.
+  virtual base::Result<std::vector<task::Task>> find_all(const ProjectId& project,
+                                                         const std::vector<TaskId>& ids) = 0;
+  virtual base::Result<std::vector<TaskOutline>> outlines(const ProjectId& project,
+                                                          const std::vector<TaskId>& ids) = 0;
+  // Returns a page of the tasks that match, newest first. It can be short although more follow.
+  virtual base::Result<TaskPage> search(const TaskFilter& filter) = 0;
+  // Returns only the tasks of search().
+  base::Result<std::vector<task::Task>> list(const TaskFilter& filter);
   // Returns all tasks that are assigned or running. A new leader takes them over.
   virtual base::Result<std::vector<task::Task>> in_flight() = 0;
   // Returns the first `limit` claimable tasks of each queue (task/queue.h), in the order in which

@@ -10,6 +10,7 @@
 #include "base/time.h"
 #include "base/trace.h"
 #include "network/task/ids.h"
+#include "network/task/labels.h"
 #include "statement/statement.h"
 
 // A task is a request for one proof. This header has its states and its retry rules, as pure
@@ -64,6 +65,7 @@ struct Options {
   int max_attempts = 3;
   // The maximum time from the submission to a terminal state.
   std::optional<base::Duration> deadline;
+  Labels labels = {};
 };
 
 // A task can be the reason why its workers crash. After it has lost kLossesBeforeIsolation workers,
@@ -81,6 +83,7 @@ struct Task {
   statement::Statement statement;
   // The trace of the request that submitted the task. An old gateway leaves it empty.
   base::Trace trace;
+  Labels labels = {};
   bool is_from_visitor = false;  // A website's visitor has submitted the task with a token.
   bool has_upload = false;       // The inputs are the upload that has the task's id.
   Status status = Status::pending;

@@ -15,6 +15,9 @@
 #include "testing/store/conformance_histories.h"     // IWYU pragma: export
 #include "testing/store/conformance_key_standing.h"  // IWYU pragma: export
 #include "testing/store/conformance_queue.h"         // IWYU pragma: export
+#include "testing/store/conformance_results.h"       // IWYU pragma: export
+#include "testing/store/conformance_search.h"        // IWYU pragma: export
 #include "testing/store/conformance_threads.h"       // IWYU pragma: export
 #include "testing/store/conformance_transitions.h"   // IWYU pragma: export
 #include "testing/store/conformance_uploads.h"       // IWYU pragma: export
+#include "testing/store/conformance_webhooks.h"      // IWYU pragma: export

@@ -51,8 +51,16 @@ class FaultyStore::Tasks final : public TaskStore {
       const std::vector<TaskId>& ids) override {
     return FORWARD(find_unfinished(ids));
   }
-  base::Result<std::vector<task::Task>> list(const TaskFilter& filter) override {
-    return FORWARD(list(filter));
+  base::Result<std::vector<task::Task>> find_all(const ProjectId& project,
+                                                 const std::vector<TaskId>& ids) override {
+    return FORWARD(find_all(project, ids));
+  }
+  base::Result<std::vector<TaskOutline>> outlines(const ProjectId& project,
+                                                  const std::vector<TaskId>& ids) override {
+    return FORWARD(outlines(project, ids));
+  }
+  base::Result<TaskPage> search(const TaskFilter& filter) override {
+    return FORWARD(search(filter));
   }
   base::Result<std::vector<task::Task>> in_flight() override { return FORWARD(in_flight()); }
   base::Result<std::vector<task::QueuedTask>> queue_heads(
@@ -255,13 +263,32 @@ class FaultyStore::Accounts final : public AccountStore {
   AccountStore& inner_;
 };
 
+class FaultyStore::Results final : public ResultStore {
+ public:
+  explicit Results(FaultyStore& owner) : owner_(owner), inner_(owner.store_.results()) {}
+
+  base::Result<StreamPiece> read(const ProjectId& project, std::uint64_t first,
+                                 std::size_t limit) override {
+    return FORWARD(read(project, first, limit));
+  }
+  base::Result<std::map<ProjectId, std::uint64_t>> heads(
+      const std::vector<ProjectId>& projects) override {
+    return FORWARD(heads(projects));
+  }
+
+ private:
+  FaultyStore& owner_;
+  ResultStore& inner_;
+};
+
 #undef FORWARD
 
 FaultyStore::FaultyStore(Store& store)
     : store_(store),
       tasks_(std::make_unique<Tasks>(*this)),
       circuits_(std::make_unique<Circuits>(*this)),
-      accounts_(std::make_unique<Accounts>(*this)) {}
+      accounts_(std::make_unique<Accounts>(*this)),
+      results_(std::make_unique<Results>(*this)) {}
 
 void FaultyStore::set(Rule rule) {
   const std::lock_guard lock(mutex_);

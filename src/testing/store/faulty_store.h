@@ -10,7 +10,7 @@
 namespace zkp::network::store {
 
 // Simulates a bad connection to another store. For each call, a rule chooses a fault by the name of
-// the function. Calls for uploads never fail. It is thread-safe.
+// the function. Calls for uploads and webhooks never fail. It is thread-safe.
 //
 // A call for many tasks is split into one call for each task, named "claim", "start" or "complete".
 // A fault can therefore leave a batch partly done, which TaskStore permits.
@@ -40,6 +40,8 @@ class FaultyStore : public Store {
   CircuitStore& circuits() override { return *circuits_; }
   AccountStore& accounts() override { return *accounts_; }
   UploadStore& uploads() override { return store_.uploads(); }
+  ResultStore& results() override { return *results_; }
+  WebhookStore& webhooks() override { return store_.webhooks(); }
   base::Status check() override;
   base::Result<base::Time> now() override;
   std::unique_ptr<Subscription> subscribe(Listener listener) override;
@@ -56,6 +58,7 @@ class FaultyStore : public Store {
   class Tasks;
   class Circuits;
   class Accounts;
+  class Results;
 
   template <class Call>
   std::invoke_result_t<Call> with_fault(std::string_view name, Call call);
@@ -64,6 +67,7 @@ class FaultyStore : public Store {
   const std::unique_ptr<TaskStore> tasks_;
   const std::unique_ptr<CircuitStore> circuits_;
   const std::unique_ptr<AccountStore> accounts_;
+  const std::unique_ptr<ResultStore> results_;
   std::mutex mutex_;
   Rule rule_;
   base::Duration ahead_{0};

@@ -3,8 +3,10 @@
 #include "network/store/postgres/migrations.h"
 #include "network/store/postgres/postgres_accounts.h"
 #include "network/store/postgres/postgres_circuits.h"
+#include "network/store/postgres/postgres_results.h"
 #include "network/store/postgres/postgres_tasks.h"
 #include "network/store/postgres/postgres_uploads.h"
+#include "network/store/postgres/postgres_webhooks.h"
 
 namespace zkp::network::store {
 namespace postgres {
@@ -27,6 +29,8 @@ class PostgresStore final : public Store {
   CircuitStore& circuits() override { return *circuits_; }
   AccountStore& accounts() override { return *accounts_; }
   UploadStore& uploads() override { return *uploads_; }
+  ResultStore& results() override { return *results_; }
+  WebhookStore& webhooks() override { return *webhooks_; }
 
   base::Status check() override { return database_.pool.write(check_version); }
   base::Result<std::optional<base::Time>> restored_at() override {
@@ -67,6 +71,8 @@ class PostgresStore final : public Store {
   const std::unique_ptr<CircuitStore> circuits_ = make_circuits(database_);
   const std::unique_ptr<AccountStore> accounts_ = make_accounts(database_);
   const std::unique_ptr<UploadStore> uploads_ = make_uploads(database_);
+  const std::unique_ptr<ResultStore> results_ = make_results(database_);
+  const std::unique_ptr<WebhookStore> webhooks_ = make_webhooks(database_);
 };
 
 }  // namespace

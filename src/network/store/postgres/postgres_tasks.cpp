@@ -1,7 +1,10 @@
 #include "network/store/postgres/postgres_tasks.h"
 
+#include <array>
+
 #include "network/store/postgres/activity.h"
 #include "network/store/postgres/submissions.h"
+#include "network/store/search.h"
 
 namespace zkp::network::store::postgres {
 namespace {
@@ -21,21 +24,18 @@ constexpr Query kUnfinishedOf{
     "SELECT " ZKP_TASK_COLUMNS
     ", u.expected_signals FROM unfinished_of($1) u, LATERAL (SELECT (u.task).*) t"};
 
-// Each combination of filters has its own statement. With `column = value`, the planner could read
-// all tasks in the order of their ids, hoping to find enough. With a range and ORDER BY column, id
-// instead, only that column's index fits.
-#define LIST(column, value, conditions)                                         \
-  "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE (" column ", t.id) < (" value \
-  ", $2) AND " column " >= " value conditions " ORDER BY " column " DESC, t.id DESC LIMIT $3"
-constexpr Query kList{"list", LIST("t.project", "$1", "")};
-constexpr Query kListStatus{"list_status", LIST("t.status", "$4", " AND t.project = $1")};
-constexpr Query kListType{"list_type", LIST("t.circuit_type", "$4", " AND t.project = $1")};
-constexpr Query kListStatusAndType{
-    "list_status_and_type", LIST("t.status", "$4", " AND t.project = $1 AND t.circuit_type = $5")};
-#undef LIST
-
-// This value is greater than every id, because ids are UUIDs of version 7.
-constexpr const char* kAfterAll = "ffffffff-ffff-ffff-ffff-ffffffffffff";
+constexpr Query kFindAll{"find_all", "SELECT " ZKP_TASK_COLUMNS " FROM tasks_with_ids($1, $2) t"};
+// This query does not call tasks_with_ids(), because a function would read the proofs.
+constexpr Query kOutlines{
+    "outlines", "SELECT " ZKP_OUTLINE_COLUMNS("octet_length") " FROM unnest($2::uuid[]) wanted, "
+    "LATERAL (SELECT * FROM tasks o WHERE o.id = wanted OFFSET 0) t WHERE t.project = $1"};
+constexpr Query kSearch{
+    "search",
+    "SELECT " ZKP_TASK_COLUMNS
+    ", s.is_match FROM search_tasks($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) s, "
+    "LATERAL (SELECT (s.task).*) t ORDER BY t.id DESC"};
+// The names are in the order of SearchIndex.
+constexpr std::array kIndexNames = {"labels", "status", "circuit_type", "project"};
 
 constexpr Query kInFlight{"in_flight", "SELECT " ZKP_TASK_COLUMNS
                                        " FROM tasks t WHERE t.status IN ('assigned', 'running') "
@@ -157,16 +157,32 @@ class PostgresTasks final : public TaskStore {
     }
     return found;
   }
-  base::Result<std::vector<Task>> list(const TaskFilter& filter) override {
-    const bool by_type = !filter.circuit_type.empty();
-    const TaskId before = filter.before ? *filter.before : TaskId::parse(kAfterAll).value();
+  base::Result<std::vector<Task>> find_all(const ProjectId& project,
+                                           const std::vector<TaskId>& ids) override {
+    return database_.all<Task>(read_task, kFindAll, Params().text(project.value).ids(ids));
+  }
+  base::Result<std::vector<TaskOutline>> outlines(const ProjectId& project,
+                                                  const std::vector<TaskId>& ids) override {
+    return database_.all<TaskOutline>(read_outline, kOutlines,
+                                      Params().text(project.value).ids(ids));
+  }
+  base::Result<TaskPage> search(const TaskFilter& filter) override {
+    const IdRange range = id_range_of(filter);
     Params params;
-    params.text(filter.project.value).id(before).count(filter.limit);
-    if (filter.status) params.text(name_of(*filter.status));
-    if (by_type) params.text(filter.circuit_type);
-    const Query& query = filter.status ? (by_type ? kListStatusAndType : kListStatus)
-                                       : (by_type ? kListType : kList);
-    return database_.all<Task>(read_task, query, params);
+    params.text(filter.project.value)
+        .text(kIndexNames.at(static_cast<std::size_t>(index_for(filter))));
+    params.id(range.first).id(range.end).count(filter.limit + 1).count(filter.max_skipped);
+    params.text_or_null(filter.status ? name_of(*filter.status) : "");
+    params.text_or_null(filter.circuit_type).texts(filter.labels).text_or_null(filter.worker.value);
+    params.time(filter.created_from).time(filter.created_until);
+    ZKP_TRY(const Rows rows, database_.pool.read(kSearch, params));
+    ZKP_TRY(std::vector<Task> tasks, rows.all<Task>(read_task));
+    std::optional<TaskId> stopped_at;
+    if (!rows.empty() && !rows.flag(rows.count() - 1, kTaskColumns)) {
+      stopped_at = tasks.back().id;
+      tasks.pop_back();
+    }
+    return page_of(filter, std::move(tasks), stopped_at);
   }
   base::Result<std::vector<Task>> in_flight() override {
     return database_.all<Task>(read_task, kInFlight);

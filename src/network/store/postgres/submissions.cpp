@@ -15,7 +15,7 @@ constexpr Query kAdmissionState{
 constexpr Query kSubmit{
     "submit",
     "SELECT outcome, pending, newly_wanted, earlier_id::text FROM submit_one($1::text::uuid, $15, "
-    "$2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $16, $17, $14, $18, $19)"};
+    "$2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $16, $17, $14, $18, $19, $20)"};
 constexpr Query kSubmitAll{
     "submit_all",
     "SELECT " ZKP_TASK_COLUMNS
@@ -23,7 +23,7 @@ constexpr Query kSubmitAll{
     "ARRAY(SELECT ROW(b.*)::new_task FROM "
     "unnest($1::text[]::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], "
     "$7::bigint[], $8::bigint[], $9::bigint[], $10::timestamptz[], $11::timestamptz[], "
-    "$12::text[], $13::text[], $14::text[]) b), $16, $17, NULL, $18, $19) WITH ORDINALITY s "
+    "$12::text[], $13::text[], $14::text[]) b), $16, $17, NULL, $18, $19, $20) WITH ORDINALITY s "
     "CROSS JOIN LATERAL (SELECT (s.earlier).*) t ORDER BY s.ordinality"};
 
 Params fields_of(const Submission& submission) {
@@ -46,6 +46,17 @@ Params fields_of(const Submission& submission) {
 void add_sender(const Submission& submission, std::size_t max_pending, Params& params) {
   params.text(submission.project.value).count(max_pending);
   params.count(submission.max_pending_of_project).flag(submission.is_from_visitor);
+}
+
+// Adds an array with the labels of each task, or NULL if no task has any.
+void add_labels(const Batch& batch, Params& params) {
+  std::vector<Params> labels;
+  bool has_any = false;
+  for (const Submission& submission : batch.submissions) {
+    labels.emplace_back().text_or_null(task::labels_to_text(submission.options.labels));
+    has_any = has_any || !submission.options.labels.empty();
+  }
+  has_any ? params.columns(labels, {Params::Type::text}) : params.null();
 }
 
 // Returns the error for an outcome that refuses the submission.
@@ -82,6 +93,7 @@ base::Result<Submitted> submit(Database& database, const Submission& submission,
             submission.statement.circuit.to_string()};
   add_sender(submission, max_pending, call.params);
   call.params.flag(submission.has_upload);
+  call.params.text_or_null(task::labels_to_text(submission.options.labels));
   ZKP_TRY(const Rows rows, database.writer.run(std::move(call)));
   const std::string outcome = rows.text(0, 0);
   if (outcome == "earlier") {
@@ -110,8 +122,8 @@ base::Result<std::vector<base::Result<Submitted>>> submit_all(Database& database
   params.columns(tasks, {text, text, text, text, bytea, text, bigint, bigint, bigint, timestamptz,
                          timestamptz, text, text, text});
   add_sender(first, max_pending, params);
-  ZKP_TRY(const Rows rows,
-          run_separately(database.lock_pool, kSubmitAll, params.count(batch.max_input_bytes)));
+  add_labels(batch, params.count(batch.max_input_bytes));
+  ZKP_TRY(const Rows rows, run_separately(database.lock_pool, kSubmitAll, params));
   if (static_cast<std::size_t>(rows.count()) != batch.submissions.size()) {
     return base::Error{base::ErrorCode::internal, "database: want a row for each task of a batch"};
   }

@@ -5,8 +5,10 @@
 #include "network/store/sqlite/migrations.h"
 #include "network/store/sqlite/sqlite_accounts.h"
 #include "network/store/sqlite/sqlite_circuits.h"
+#include "network/store/sqlite/sqlite_results.h"
 #include "network/store/sqlite/sqlite_tasks.h"
 #include "network/store/sqlite/sqlite_uploads.h"
+#include "network/store/sqlite/sqlite_webhooks.h"
 
 namespace zkp::network::store::sqlite {
 namespace {
@@ -19,6 +21,8 @@ class SqliteStore final : public Store {
   CircuitStore& circuits() override { return *circuits_; }
   AccountStore& accounts() override { return *accounts_; }
   UploadStore& uploads() override { return *uploads_; }
+  ResultStore& results() override { return *results_; }
+  WebhookStore& webhooks() override { return *webhooks_; }
 
   base::Status check() override { return database_->read(check_version); }
   base::Result<base::Time> now() override { return database_->now(); }
@@ -41,6 +45,8 @@ class SqliteStore final : public Store {
   const std::unique_ptr<CircuitStore> circuits_ = make_circuits(*database_);
   const std::unique_ptr<AccountStore> accounts_ = make_accounts(*database_);
   const std::unique_ptr<UploadStore> uploads_ = make_uploads(*database_);
+  const std::unique_ptr<ResultStore> results_ = make_results(*database_);
+  const std::unique_ptr<WebhookStore> webhooks_ = make_webhooks(*database_);
 };
 
 }  // namespace

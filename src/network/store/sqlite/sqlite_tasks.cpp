@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "network/store/sqlite/search.h"
 #include "network/store/sqlite/submissions.h"
 #include "network/store/sqlite/transitions.h"
 
@@ -156,23 +157,20 @@ class SqliteTasks final : public TaskStore {
     }
     return unfinished;
   }
-  base::Result<std::vector<Task>> list(const TaskFilter& filter) override {
-    // The text "g" sorts after all ids.
-    const std::string before = filter.before ? filter.before->to_string() : "g";
-    const auto page = [&](const char* sql, const auto&... values) {
-      return database_.all<Task>(read_task, sql, filter.project, before, values..., filter.limit);
-    };
-    // Each combination of filters has its own statement, so that SQLite can use the best index.
-#define LIST(conditions)                                                                 \
-  "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.project = ? AND t.id < ?" conditions \
-  " ORDER BY t.id DESC LIMIT ?"
-    const std::string& type = filter.circuit_type;
-    if (!filter.status)
-      return type.empty() ? page(LIST("")) : page(LIST(" AND t.circuit_type = ?"), type);
-    const char* const status = name_of(*filter.status);
-    if (type.empty()) return page(LIST(" AND t.status = ?"), status);
-    return page(LIST(" AND t.status = ? AND t.circuit_type = ?"), status, type);
-#undef LIST
+  base::Result<std::vector<Task>> find_all(const ProjectId& project,
+                                           const std::vector<TaskId>& ids) override {
+    return read_each<Task>(
+        read_task, "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.id = ? AND t.project = ?",
+        project, ids);
+  }
+  base::Result<std::vector<TaskOutline>> outlines(const ProjectId& project,
+                                                  const std::vector<TaskId>& ids) override {
+    constexpr const char* kSql =
+        "SELECT " ZKP_OUTLINE_COLUMNS("length") " FROM tasks t WHERE t.id = ? AND t.project = ?";
+    return read_each<TaskOutline>(read_outline, kSql, project, ids);
+  }
+  base::Result<TaskPage> search(const TaskFilter& filter) override {
+    return database_.read([&](Connection& c) { return search_tasks(c, filter); });
   }
   base::Result<std::vector<Task>> in_flight() override {
     return database_.all<Task>(
@@ -293,6 +291,20 @@ class SqliteTasks final : public TaskStore {
   }
 
  private:
+  // Runs a query with each id and the project, and returns the rows that it finds.
+  template <class T, class Read>
+  base::Result<std::vector<T>> read_each(Read read, const char* sql, const ProjectId& project,
+                                         const std::vector<TaskId>& ids) {
+    return database_.read([&](Connection& c) -> base::Result<std::vector<T>> {
+      std::vector<T> items;
+      for (const TaskId& id : ids) {
+        ZKP_TRY(auto item, c.first<T>(read, sql, id.to_string(), project));
+        if (item) items.push_back(*std::move(item));
+      }
+      return items;
+    });
+  }
+
   // Returns the time in the first row of a query, or nullopt if it is NULL or there is no row.
   template <class... Values>
   base::Result<std::optional<Time>> query_time(const char* sql, const Values&... values) {

@@ -2,6 +2,7 @@
 
 #include "network/store/sqlite/sqlite_accounts.h"
 #include "network/store/sqlite/sqlite_circuits.h"
+#include "network/store/sqlite/sqlite_results.h"
 
 namespace zkp::network::store::sqlite {
 namespace {
@@ -94,6 +95,7 @@ base::Result<Outcome> change_task(Connection& connection, Notifications& notific
   }
   if (has_ended) {
     ZKP_CHECK(count_usage(connection, record));
+    ZKP_CHECK(append_result(connection, record.task));
     ZKP_CHECK(rate_circuit(connection, record.task));
   }
   notifications.push_back({Notification::Kind::task_changed, id, record.task.status});
