@@ -475,7 +475,8 @@ paths:
       summary: Receive the stream of the project's finished tasks as server-sent events
       description: >-
         The event "result" contains a task, and its id is the cursor after that task. The event "cursor" only has a new
-        id: it comes first, and after tasks that the filters leave out. "warnings" contains the warnings about the query.
+        id: it comes at the start if no result does, and after tasks that the filters leave out. "warnings" is about the
+        query.
         The response ends after five minutes, or after an event "problem" with a problem document. Then connect again
         with the last id, as EventSource does.
       parameters:
@@ -1829,7 +1830,7 @@ components:
           description: The tasks that are not delivered yet, with those that the filters have yet to leave out
           type: integer
           minimum: 0
-        retrying: {type: integer, minimum: 0, description: The tasks of the backlog whose delivery has failed}
+        retrying: {type: integer, minimum: 0, description: The tasks of the backlog whose delivery has failed or is slow}
         delivered: {type: integer, minimum: 0}
         expired: {type: integer, minimum: 0, description: The tasks that were deleted before they could be delivered}
         last_delivered_at: {type: string, format: date-time}

@@ -179,7 +179,7 @@ zkp_module(prover/proving PER_CURVE
 zkp_module(network/task DEPS base/crypto base/log statement)
 zkp_module(network/scheduler DEPS network/task)
 zkp_module(network/worker DEPS network/scheduler)
-zkp_module(network/curl DEPS base)
+zkp_module(network/curl DEPS base/crypto)
 zkp_module(network/s3 DEPS base/crypto base/json base/log network/curl Boost::headers EXPAT::EXPAT)
 zkp_module(network/store DEPS network/task)
 zkp_module(network/store/sqlite DEPS network/store SQLite::SQLite3 TEST_DEPS testing/store)
@@ -241,8 +241,10 @@ zkp_module(services/gateway/tasks
   TEST_DEPS prover/checking testing/memory_store)
 zkp_module(services/gateway/circuits DEPS services/gateway/tasks)
 zkp_module(services/gateway/cluster DEPS services/gateway/tasks)
+zkp_module(services/gateway/results DEPS services/gateway/tasks)
+zkp_module(services/gateway/webhooks DEPS services/gateway/tasks network/curl)
 zkp_module(services/gateway
-  DEPS services/gateway/circuits services/gateway/cluster
+  DEPS services/gateway/circuits services/gateway/cluster services/gateway/results services/gateway/webhooks
   TEST_DEPS prover/checking testing/memory_store)
 
 # What only tests use. No program depends on it.

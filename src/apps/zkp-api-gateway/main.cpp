@@ -53,6 +53,7 @@ struct Settings {
   ApiSettings api;
   bool open_metrics = false;
   std::string pools;
+  std::vector<std::string> webhook_destinations;
   LogSettings log;
 };
 
@@ -72,7 +73,8 @@ void declare(CLI::App& app, Settings& settings) {
       app, settings.fingerprint_key,
       "File with 32 random bytes, mode 0600, the same for all gateways: the key of the "
       "hashes that compare requests with the same Idempotency-Key, and of the signatures "
-      "of sessions and tokens. Whoever has it can use the API like any key, so replace it "
+      "of sessions, tokens and webhooks. Whoever has it can use the API like any key, so replace "
+      "it "
       "if somebody else may have it");
   add_shared_key_setting(
       app, settings.inputs_key,
@@ -131,6 +133,11 @@ void declare(CLI::App& app, Settings& settings) {
   add_setting(app, "pools", settings.pools,
               "Pools of workers and the --memory-mib of each, such as small=4096,large=32768. "
               "/metrics then has the work that waits for each pool, for autoscalers");
+  add_setting(
+      app, "webhook-destinations", settings.webhook_destinations,
+      "URLs that projects' webhooks may go to, with the paths below them, separated by commas, "
+      "such as https://shop.example/hooks. Without it, there are no webhooks")
+      ->delimiter(',');
   add_log_settings(app, settings.log);
 }
 
@@ -181,6 +188,8 @@ base::Result<Fingerprints> read_fingerprints(const Settings& settings,
 
 base::Status run(const Settings& settings, SignalStop& signals) {
   ZKP_TRY(const auto pools, services::gateway::Pools::parse(settings.pools));
+  ZKP_TRY(const auto destinations,
+          services::gateway::WebhookDestinations::parse(settings.webhook_destinations));
   ZKP_TRY(const auto socket, find_socket(settings));
   ZKP_CHECK(start_logging(settings.log, "zkp-api-gateway"));
   const bool insecure = settings.api.insecure;
@@ -251,6 +260,7 @@ base::Status run(const Settings& settings, SignalStop& signals) {
                           .open_metrics = settings.open_metrics},
                .is_open = settings.api.is_without_keys(),
                .pools = pools,
+               .webhooks = {destinations},
                .more_metrics = [&] { return process_metrics(process); }},
               {.store = *store,
                .artifacts = *artifacts,

@@ -48,6 +48,7 @@ struct DevOptions {
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
   WitnessSettings witness;
   ApiSettings api;
+  std::vector<std::string> webhook_destinations;
   bool core_dumps = false;
   LogSettings log;
 };
@@ -112,6 +113,8 @@ class InProcessCluster final : public services::gateway::ClusterView {
 base::Status run_dev(const DevOptions& options, const Environment& environment) {
   begin_service(options.core_dumps);
   ZKP_CHECK(check_api_exposure(options.listen, options.api));
+  ZKP_TRY(const auto destinations,
+          services::gateway::WebhookDestinations::parse(options.webhook_destinations));
   ZKP_CHECK(start_logging(options.log, "dev"));
   // On a loopback address and without a public URL, only this machine can use the API.
   const bool is_private = is_loopback(options.listen) && options.api.public_urls.empty();
@@ -183,6 +186,7 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
                                              .upload_folder = folder,
                                              .access = {.needs_api_keys = needs_keys},
                                              .is_open = !is_private && !needs_keys,
+                                             .webhooks = {destinations},
                                              .more_metrics = all_metrics},
                                             {.store = *store,
                                              .artifacts = *artifacts,
@@ -232,6 +236,11 @@ void add_dev_command(CLI::App& app, Chosen& chosen) {
         add_prepare_setting(command, options.prepare_after);
         add_witness_settings(command, options.witness);
         add_api_settings(command, options.api);
+        add_setting(command, "webhook-destinations", options.webhook_destinations,
+                    "URLs that projects' webhooks may go to, with the paths below them, separated "
+                    "by commas, "
+                    "such as https://shop.example/hooks. Without it, there are no webhooks")
+            ->delimiter(',');
         add_core_dumps_switch(command, options.core_dumps);
         add_log_settings(command, options.log);
       },

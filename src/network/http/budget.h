@@ -36,9 +36,10 @@ class Budget {
     [[nodiscard]] bool could_grow(std::uint64_t amount) const {
       return held_ + amount <= budget_.amount_ - budget_.eighth_;
     }
-    void release() {
-      if (held_ > 0) budget_.give_back(owner_, std::exchange(held_, 0));
+    void shrink_to(std::uint64_t amount) {
+      if (held_ > amount) budget_.give_back(owner_, std::exchange(held_, amount) - amount);
     }
+    void release() { shrink_to(0); }
 
    private:
     Budget& budget_;

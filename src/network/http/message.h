@@ -65,6 +65,8 @@ class BodySource {
   // Returns `unavailable` if all requests together would exceed Server::Options::max_memory_bytes,
   // and `too_large` if this request alone would.
   virtual base::Status keep(std::size_t bytes) = 0;
+  // Releases what keep() has reserved beyond `bytes`, for a handler that is going to wait.
+  virtual void keep_at_most(std::size_t bytes) = 0;
 };
 
 using BufferedBody = base::GrowingSecret<std::uint8_t>;

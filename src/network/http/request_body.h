@@ -78,6 +78,7 @@ class RequestBody final : public BodySource {
   base::Status limit(std::uint64_t max_bytes);
   Awaitable<base::Result<std::string_view>> next() override;
   base::Status keep(std::size_t bytes) override;
+  void keep_at_most(std::size_t bytes) override { memory_.shrink_to(bytes); }
 
   // Sets the owner whose memory quota the request uses. REQUIRES: keep() has not been called.
   void set_owner(const std::string& owner) { memory_.set_owner(owner); }

@@ -110,6 +110,8 @@ TEST_F(AccessTest, OperationsAndRolesMatchTheOpenApiFile) {
 // Sends a request for each operation from each kind of client, prints a table of the results, and
 // compares them with api/openapi.yaml.
 TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
+  options_.max_stream_time = 0ms;
+  start();
   struct Sender {
     const char* name;
     std::string credentials;
@@ -148,9 +150,11 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
                                       .parts = {1, 1},
                                       .fingerprint = "f",
                                       .expires_at = base::Time::max()};
+  const network::store::Webhook webhook{.id = "wh_1", .project = {"shop"}, .url = kShop};
   const auto target = [&](std::string path) {
     const bool is_upload = path.starts_with("/api/v1/uploads");
     EXPECT_TRUE(store_->uploads().add(upload).ok());  // An earlier request may have deleted it.
+    EXPECT_TRUE(store_->webhooks().add(webhook, {}).ok());
     const bool is_built_in = path.find("{sizes}") != std::string::npos;
     for (const auto& [parameter, value] :
          std::map<std::string, std::string>{{"{id}", is_upload ? upload.id.to_string() : task},
@@ -159,6 +163,7 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
                                             {"{number}", "0"},
                                             {"{digest}", proved_addition().circuit.key_digest},
                                             {"{key_id}", other_key},
+                                            {"{webhook_id}", webhook.id},
                                             {"{file}", "app.js"},
                                             {"{page}", "api.html"}}) {
       const std::size_t at = path.find(parameter);
@@ -172,7 +177,7 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
     if (operation == "PUT /api/v1/circuits/{type}") return false;  // Each project has its own.
     return operation.find("{sizes}") == std::string::npos &&
            (operation.find("{id}") != std::string::npos ||
-            operation.find("{key_id}") != std::string::npos ||
+            operation.find("_id}") != std::string::npos ||
             operation.find("{type}") != std::string::npos ||
             operation.find("{digest}") != std::string::npos);
   };
@@ -205,6 +210,45 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
     }
   }
   std::cout << table << "\n";
+}
+
+TEST_F(AccessTest, StreamsAndWaitsShowOnlyTheCallersTasks) {
+  const std::string shop = issue("shop", Role::admin), mint = issue("mint", Role::admin);
+  const std::string token = issue_token(shop), task = submit_with(shop);
+  const std::string other_circuit =
+      send(shop, "POST", "/api/v1/proof", R"({"circuit_type": "test", "public_inputs": [1]})")
+          .json()["task_id"];
+  const std::string before = send(mint, "GET", "/api/v1/results").body;
+  for (const std::string& id : {task, other_circuit}) send(shop, "DELETE", "/api/v1/proof/" + id);
+  EXPECT_EQ(send(mint, "GET", "/api/v1/results").body, before);
+  const std::string cursor = send(shop, "GET", "/api/v1/results").json()["next_cursor"];
+  EXPECT_EQ(send(mint, "GET", "/api/v1/results?cursor=" + cursor).status, 400U);
+
+  const json ids = json::array({task, other_circuit});
+  const std::string wait = json{{"task_ids", ids}}.dump();
+  EXPECT_EQ(send(mint, "POST", "/api/v1/proofs/wait", wait).json()["not_found"], ids);
+  const json seen = send(token, "POST", "/api/v1/proofs/wait", wait, {{"Origin", kShop}}).json();
+  EXPECT_EQ(seen["tasks"][0]["task_id"], task);
+  EXPECT_EQ(seen["not_found"], json::array({other_circuit}));
+  json labelled = json::parse(kAddition);
+  labelled["labels"] = {{"order", "42"}};
+  EXPECT_EQ(send(token, "POST", "/api/v1/proof", labelled.dump(), {{"Origin", kShop}}).status,
+            403U);
+}
+
+TEST_F(AccessTest, TheStreamOfARevokedKeyEndsWithoutAnotherResult) {
+  const std::string admin = issue("shop", Role::admin), reader = issue("shop", Role::read);
+  auto stream = client();
+  stream.send("GET /api/v1/results/events HTTP/1.0\r\nAuthorization: Bearer " + reader +
+              "\r\n\r\n");
+  stream.read_until("event: cursor");
+  send(admin, "DELETE", "/api/v1/api-keys/" + id_of(reader));
+  ASSERT_TRUE(
+      base::eventually([&] { return send(reader, "GET", "/api/v1/session").status == 401; }));
+  send(admin, "DELETE", "/api/v1/proof/" + submit_with(admin));
+  const std::string rest = stream.read_until("event: result");
+  EXPECT_THAT(rest, testing::HasSubstr("event: problem"));
+  EXPECT_THAT(rest, testing::Not(testing::HasSubstr("event: result")));
 }
 
 TEST_F(AccessTest, ProjectsShareNothing) {

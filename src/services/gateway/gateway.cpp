@@ -10,6 +10,7 @@
 #include "network/http/server.h"
 #include "services/gateway/access/api_key_handler.h"
 #include "services/gateway/access/audit_log.h"
+#include "services/gateway/access/request_parameters.h"
 #include "services/gateway/access/token_handler.h"
 #include "services/gateway/circuits/circuit_handler.h"
 #include "services/gateway/circuits/current_version.h"
@@ -23,15 +24,19 @@
 #include "services/gateway/requests/lanes.h"
 #include "services/gateway/requests/operations.h"
 #include "services/gateway/requests/plain_content.h"
+#include "services/gateway/requests/query_warnings.h"
 #include "services/gateway/requests/replies.h"
 #include "services/gateway/requests/request_metrics.h"
 #include "services/gateway/requests/witness_upload.h"
+#include "services/gateway/results/result_handler.h"
 #include "services/gateway/tasks/batch_handler.h"
 #include "services/gateway/tasks/proof_handler.h"
 #include "services/gateway/tasks/task_watch.h"
 #include "services/gateway/tasks/verify_handler.h"
 #include "services/gateway/uploads/sweeper.h"
 #include "services/gateway/uploads/upload_handler.h"
+#include "services/gateway/webhooks/dispatcher.h"
+#include "services/gateway/webhooks/webhook_handler.h"
 #include "services/status/readiness_log.h"
 
 namespace zkp::services::gateway {
@@ -94,6 +99,7 @@ class HttpGateway final : public Gateway {
         tokens_(access_.tokens(), deps.clock, deps.random, options.cors_origins),
         keys_(deps.store, deps.random),
         watch_(deps.store),
+        stream_watch_(deps.store, options.poll_interval),
         wait_reasons_(deps.store, deps.cluster, deps.clock),
         submissions_({options.max_pending, options.max_project_bytes},
                      {deps.store, deps.checker, deps.seal, deps.clock, deps.random}),
@@ -112,9 +118,16 @@ class HttpGateway final : public Gateway {
         proofs_({options.max_body_bytes, options.poll_interval, options.heartbeat,
                  options.max_stream_time},
                 {deps.store.tasks(), deps.checker, directory_, deps.fingerprints, deps.clock,
-                 submissions_, witnesses_, lanes_, watch_, access_, wait_reasons_}),
+                 submissions_, witnesses_, lanes_, watch_, access_, wait_reasons_, event_streams_}),
         batches_({deps.store, deps.checker, directory_, deps.fingerprints, submissions_},
                  options.max_batch_time),
+        batch_wait_({deps.store.tasks(), directory_, lanes_, watch_, access_},
+                    options.poll_interval),
+        results_({options.heartbeat, options.max_stream_time},
+                 {deps.store, directory_, lanes_, stream_watch_, access_, event_streams_}),
+        webhook_signer_(deps.fingerprints),
+        webhooks_(
+            {deps.store, options_.webhooks.destinations, webhook_signer_, deps.clock, deps.random}),
         circuits_(directory_, deps.store, deps.checker, options.compatibility),
         file_sizes_(deps.artifacts),
         deletions_({deps.store, deps.artifacts, directory_, file_sizes_, pins_}),
@@ -133,6 +146,8 @@ class HttpGateway final : public Gateway {
   base::Status listen() {
     http::Router router;
     add_api(router);
+    add_results(router);
+    add_webhooks(router);
     add_uploads(router);
     add_service(router);
     for (const auto& route : router.routes()) (void)operation_of(route.method, route.pattern);
@@ -157,6 +172,12 @@ class HttpGateway final : public Gateway {
     };
     ZKP_TRY(server_, http::Server::start(std::move(options), std::move(router), deps_.random));
     sweeper_.emplace(deps_.store, deps_.artifacts, options_.sweep);
+    if (options_.webhooks.destinations.empty()) return {};
+    ZKP_TRY(auto poster, network::curl::Poster::start());
+    dispatcher_.emplace(
+        options_.webhooks,
+        WebhookBacklog::Dependencies{deps_.store, directory_, deps_.clock, deps_.random},
+        webhook_signer_, std::move(poster));
     return {};
   }
 
@@ -166,11 +187,13 @@ class HttpGateway final : public Gateway {
   // because suspended handlers belong to it, and the pools may still run their calls.
   void stop() override {
     watch_.close();
+    stream_watch_.close();
     registrations_.stop();
     if (server_) server_->stop();
     access_.stop();
     lanes_.join();
     probe_pool_.join();
+    dispatcher_.reset();
     sweeper_.reset();
     server_.reset();
   }
@@ -188,25 +211,68 @@ class HttpGateway final : public Gateway {
     co_return co_await lanes_.run(lane, request.owner, [&] { return call(request); });
   }
 
-  // The handler of a POST with JSON, which can be compressed. It blocks, in the heavy lane.
-  using JsonCall = std::function<Reply(const Request&, std::string_view, http::BodySource&)>;
-  void add_json(http::Router& router, const char* pattern, JsonCall call) {
-    router.add_streamed(
-        "POST", pattern, options_.max_body_bytes,
-        [this, call = std::move(call)](const Request& request, http::BodySource& body) {
-          return with_json(call, request, body);
+  // Adds a GET whose response warns of other query parameters than these.
+  void add_list(http::Router& router, Lane lane, const char* pattern,
+                std::vector<std::string> parameters, Call call) {
+    add_blocking(
+        router, lane, "GET", pattern,
+        [parameters = std::move(parameters), call = std::move(call)](const Request& request) {
+          return with_query_warnings(call(request), request, parameters);
         });
   }
-  http::Awaitable<Reply> with_json(const JsonCall& call, const Request& request,
-                                   http::BodySource& body) {
-    if (!has_json_body(request)) co_return unsupported_media_type(request);
+
+  // Adds a POST with JSON, which can be compressed. Its handler calls with_json().
+  void add_json(http::Router& router, const char* pattern,
+                http::Awaitable<Reply> (HttpGateway::*handler)(const Request&, http::BodySource&)) {
+    router.add_streamed(
+        "POST", pattern, options_.max_body_bytes,
+        [this, handler](const Request& request, http::BodySource& body) -> http::Awaitable<Reply> {
+          if (!has_json_body(request)) co_return unsupported_media_type(request);
+          co_return co_await (this->*handler)(request, body);
+        });
+  }
+  // Reads the body, and gives its text to `call` in the heavy lane. The text is wiped afterwards.
+  template <class T>
+  http::Awaitable<base::Result<T>> with_json(
+      const Request& request, http::BodySource& body,
+      std::function<base::Result<T>(std::string_view)> call) {
     const std::size_t max_bytes = caller_of(request).max_bytes(options_.max_body_bytes);
     auto whole = co_await http::read_buffered_body(body, max_bytes);
     if (!whole.ok()) co_return whole.error();
-    co_return co_await lanes_.run(Lane::heavy, request.owner, [&]() -> Reply {
+    co_return co_await lanes_.run(Lane::heavy, request.owner, [&]() -> base::Result<T> {
       ZKP_CHECK(unpack_in_memory(*whole, {files::Kind::json, max_bytes}, body));
-      return call(request, base::as_text(whole->reveal()), body);
+      return call(base::as_text(whole->reveal()));
     });
+  }
+
+  http::Awaitable<Reply> verify(const Request& request, http::BodySource& body) {
+    return with_json<http::Response>(request, body, [this, &request](std::string_view json) {
+      return verify_proof(request, json, directory_, deps_.checker);
+    });
+  }
+  http::Awaitable<Reply> submit_batch(const Request& request, http::BodySource& body) {
+    const auto wait = wait_of(request);
+    if (!wait.ok()) co_return wait.error();
+    auto batch = co_await with_json<BatchReply>(
+        request, body, [&](std::string_view json) { return batches_.accept(request, json, body); });
+    if (!batch.ok()) co_return batch.error();
+    if (!request.query_value("wait")) co_return batch->finish();
+    body.keep_at_most(batch->memory_bytes());
+    const auto ids = batch->accepted_ids();
+    auto reply = co_await batch_wait_.wait(
+        caller_of(request), ids, *wait, std::bind_front(&BatchReply::finish_after_wait, &*batch));
+    // The tasks are stored, so the client must learn their ids even if the wait has failed.
+    if (!reply.ok()) reply = batch->finish_after_wait({});
+    co_return reply;
+  }
+  http::Awaitable<Reply> wait_for_batch(const Request& request, http::BodySource& body) {
+    const auto wait = wait_of(request);
+    if (!wait.ok()) co_return wait.error();
+    const auto ids =
+        co_await with_json<std::vector<network::task::TaskId>>(request, body, BatchWait::parse_ids);
+    if (!ids.ok()) co_return ids.error();
+    body.keep_at_most(ids->size() * BatchWait::kMemoryPerTask);
+    co_return co_await batch_wait_.serve(caller_of(request), *ids, *wait);
   }
 
   void add_api(http::Router& router) {
@@ -225,18 +291,18 @@ class HttpGateway final : public Gateway {
                         [this](const Request& request, http::BodySource& body) {
                           return registrations_.put(request, body);
                         });
-    add_blocking(router, Lane::heavy, "GET", "/api/v1/proof", proofs(&ProofHandler::list));
+    add_list(router, Lane::heavy, "/api/v1/proof",
+             {"status", "circuit_type", "label", "worker_id", "created_after", "created_before",
+              "limit", "cursor"},
+             proofs(&ProofHandler::list));
     router.add("GET", "/api/v1/proof/{id}", proofs(&ProofHandler::get));
     add_blocking(router, Lane::quick, "DELETE", "/api/v1/proof/{id}",
                  proofs(&ProofHandler::cancel));
     add_blocking(router, Lane::quick, "GET", "/api/v1/proof/{id}/calldata",
                  proofs(&ProofHandler::calldata));
     router.add("GET", "/api/v1/proof/{id}/events", proofs(&ProofHandler::events));
-    add_json(router, "/api/v1/proofs", std::bind_front(&BatchHandler::accept, &batches_));
-    add_json(router, "/api/v1/verify",
-             [this](const Request& request, std::string_view json, http::BodySource&) {
-               return verify_proof(request, json, directory_, deps_.checker);
-             });
+    add_json(router, "/api/v1/proofs", &HttpGateway::submit_batch);
+    add_json(router, "/api/v1/verify", &HttpGateway::verify);
 
     add_blocking(router, Lane::quick, "PUT", "/api/v1/circuits/{type}/current",
                  [this](const Request& request) {
@@ -251,9 +317,10 @@ class HttpGateway final : public Gateway {
                      return change_revocation(request, directory_, deps_.store);
                    });
     }
-    add_blocking(router, Lane::heavy, "GET", "/api/v1/usage",
-                 [this](const Request& request) { return usage_.get(request); });
-    add_blocking(router, Lane::heavy, "GET", "/api/v1/circuits", circuits(&CircuitHandler::list));
+    add_list(router, Lane::heavy, "/api/v1/usage", {"from", "to", "by", "limit", "cursor"},
+             [this](const Request& request) { return usage_.get(request); });
+    add_list(router, Lane::heavy, "/api/v1/circuits", {"limit", "cursor"},
+             circuits(&CircuitHandler::list));
     for (const std::string name : {"/api/v1/circuits/{type}", "/api/v1/circuits/{type}/{sizes}"}) {
       add_blocking(router, Lane::heavy, "GET", name.c_str(), circuits(&CircuitHandler::get));
       add_blocking(router, Lane::quick, "GET", (name + "/verification_key.json").c_str(),
@@ -265,15 +332,15 @@ class HttpGateway final : public Gateway {
                  circuits(&CircuitHandler::verification_key_of_digest));
     add_blocking(router, Lane::heavy, "GET", "/api/v1/keys/{digest}/verifier.sol",
                  circuits(&CircuitHandler::solidity_verifier_of_digest));
-    add_blocking(router, Lane::heavy, "GET", "/api/v1/api-keys",
-                 [this](const Request& request) { return keys_.list(request); });
+    add_list(router, Lane::heavy, "/api/v1/api-keys", {},
+             [this](const Request& request) { return keys_.list(request); });
     add_blocking(router, Lane::heavy, "POST", "/api/v1/api-keys",
                  [this](const Request& request) { return keys_.create(request); });
     add_blocking(router, Lane::quick, "DELETE", "/api/v1/api-keys/{key_id}",
                  [this](const Request& request) { return keys_.revoke(request); });
-    add_blocking(router, Lane::heavy, "GET", "/api/v1/audit-log", [this](const Request& request) {
-      return show_audit_log(request, deps_.store.accounts());
-    });
+    add_list(
+        router, Lane::heavy, "/api/v1/audit-log", {"limit", "cursor"},
+        [this](const Request& request) { return show_audit_log(request, deps_.store.accounts()); });
     router.add("GET", "/api/v1/cluster", [this](const Request& request) -> http::Awaitable<Reply> {
       const auto arrived = std::chrono::steady_clock::now();
       co_return co_await lanes_.run(Lane::cluster, request.owner,
@@ -294,10 +361,30 @@ class HttpGateway final : public Gateway {
     });
   }
 
+  void add_results(http::Router& router) {
+    add_json(router, "/api/v1/proofs/wait", &HttpGateway::wait_for_batch);
+    router.add("GET", "/api/v1/results", std::bind_front(&ResultHandler::page, &results_));
+    router.add("GET", "/api/v1/results/events", std::bind_front(&ResultHandler::events, &results_));
+  }
+
+  void add_webhooks(http::Router& router) {
+    const auto add = [&](const char* method, const std::string& rest, auto member) {
+      add_blocking(router, Lane::heavy, method, ("/api/v1/webhooks" + rest).c_str(),
+                   std::bind_front(member, &webhooks_));
+    };
+    add_list(router, Lane::heavy, "/api/v1/webhooks", {},
+             std::bind_front(&WebhookHandler::list, &webhooks_));
+    add("POST", "", &WebhookHandler::create);
+    add("GET", "/{webhook_id}", &WebhookHandler::get);
+    add("DELETE", "/{webhook_id}", &WebhookHandler::remove);
+    add("POST", "/{webhook_id}/secret", &WebhookHandler::rotate_secret);
+    add("POST", "/{webhook_id}/resume", &WebhookHandler::resume);
+  }
+
   void add_uploads(http::Router& router) {
     const auto call = [this](auto member) { return std::bind_front(member, &upload_requests_); };
     add_blocking(router, Lane::transfer, "POST", "/api/v1/uploads", call(&UploadHandler::begin));
-    add_blocking(router, Lane::heavy, "GET", "/api/v1/uploads", call(&UploadHandler::list));
+    add_list(router, Lane::heavy, "/api/v1/uploads", {}, call(&UploadHandler::list));
     add_blocking(router, Lane::quick, "GET", "/api/v1/uploads/{id}", call(&UploadHandler::get));
     add_blocking(router, Lane::transfer, "DELETE", "/api/v1/uploads/{id}",
                  call(&UploadHandler::remove));
@@ -447,6 +534,8 @@ class HttpGateway final : public Gateway {
   TokenHandler tokens_;
   ApiKeyHandler keys_;
   TaskWatch watch_;
+  StreamWatch stream_watch_;
+  EventStreams event_streams_;
   WaitReasons wait_reasons_;
   Submissions submissions_;
   CircuitDirectory directory_;
@@ -458,6 +547,11 @@ class HttpGateway final : public Gateway {
   Registry registry_;
   ProofHandler proofs_;
   BatchHandler batches_;
+  BatchWait batch_wait_;
+  ResultHandler results_;
+  WebhookSigner webhook_signer_;
+  WebhookHandler webhooks_;
+  std::optional<WebhookDispatcher> dispatcher_;
   CircuitHandler circuits_;
   FileSizes file_sizes_;
   DeletionHandler deletions_;

@@ -20,6 +20,7 @@
 #include "services/gateway/lookup/cluster_view.h"
 #include "services/gateway/requests/compatibility.h"
 #include "services/gateway/requests/fingerprints.h"
+#include "services/gateway/webhooks/webhook_options.h"
 #include "services/input_seal/input_seal.h"
 #include "services/status/metrics.h"
 
@@ -77,6 +78,7 @@ class Gateway {
     // Whether other machines can reach the gateway without an API key, which causes a warning.
     bool is_open = false;
     Pools pools;  // The groups of workers for which /metrics reports the demand to autoscalers.
+    WebhookOptions webhooks = {};
     // This optional callback adds the metrics of the process and of its other services to /metrics.
     std::function<status::Metrics()> more_metrics;
   };

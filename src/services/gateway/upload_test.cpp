@@ -111,6 +111,34 @@ class PartsTest : public GatewayTest {
   const Part task_{"task", R"({"circuit_type": "product"})"};
 };
 
+TEST_F(PartsTest, WitnessesOfEachKindTakeLabels) {
+  const auto task_with = [](const char* order) {
+    return json{{"circuit_type", "product"}, {"labels", {{"order", order}}}};
+  };
+  for (const std::size_t size_bytes : {290U, 700U}) {
+    idempotency_key_ = std::to_string(size_bytes);
+    const auto post = [&](const char* order) {
+      return post_parts({{"task", task_with(order).dump()}, {"witness", witness_of(size_bytes)}});
+    };
+    EXPECT_EQ(post("1").json()["labels"], task_with("1")["labels"]);
+    EXPECT_EQ(post("1").status, 202U);
+    EXPECT_EQ(post("2").status, 409U);
+  }
+  idempotency_key_ = "upload";
+  const auto post = [&](const std::string& id, const char* order) {
+    json task = task_with(order);
+    task["upload_id"] = id;
+    return send("POST", "/api/v1/proof", task.dump());
+  };
+  const std::string first = upload("witness", witness_);
+  EXPECT_EQ(post(first, "1").status, 202U);
+  EXPECT_EQ(post(first, "2").status, 409U);
+  const std::string second = upload("witness", witness_);
+  EXPECT_EQ(post(second, "2").status, 409U);
+  EXPECT_EQ(post(second, "1").json()["task_id"], first);
+  EXPECT_EQ(send("GET", "/api/v1/proof?label=order=1").json()["tasks"].size(), 3U);
+}
+
 TEST_F(PartsTest, ContinuesOnAnotherGatewayAndEndsWithItsTask) {
   const TestReply first = begin("witness", witness_);
   ASSERT_EQ(first.status, 201U) << first.body;

@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include "services/gateway/access/access.h"
+#include "services/gateway/requests/replies.h"
+#include "services/gateway/requests/rfc3339.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -27,6 +29,44 @@ std::optional<Number> number_of(std::string_view digits) {
   const auto [stopped, error] = std::from_chars(digits.data(), end, number);
   if (error != std::errc() || stopped != end) return std::nullopt;
   return number;
+}
+
+// Returns whether a database can take the text: it is UTF-8, and has no control characters.
+bool is_plain_text(const std::string& text) {
+  return network::task::is_label_value(text) && nlohmann::json::parse(json_text(text)) == text;
+}
+
+base::Result<std::string> text_parameter(const http::Request& request, const char* name) {
+  std::string text(request.query_value(name).value_or(""));
+  if (is_plain_text(text)) return text;
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("{}: want at most {} bytes of UTF-8, without control characters", name,
+                           network::task::kMaxLabelValueBytes)};
+}
+
+base::Result<std::vector<std::string>> label_parameters(const http::Request& request) {
+  std::vector<std::string> labels;
+  for (const auto& [name, label] : request.query) {
+    if (name != "label") continue;
+    const std::size_t equals = label.find('=');
+    if (equals == std::string::npos || !network::task::is_label_key(label.substr(0, equals)) ||
+        !is_plain_text(label.substr(equals + 1)) || labels.size() == network::task::kMaxLabels) {
+      return Error{ErrorCode::invalid_argument,
+                   fmt::format("label: want at most {} labels as KEY=VALUE, such as order=42",
+                               network::task::kMaxLabels)};
+    }
+    labels.push_back(label);
+  }
+  return labels;
+}
+
+base::Result<std::optional<base::Time>> time_parameter(const http::Request& request,
+                                                       const char* name) {
+  const std::string_view text = request.query_value(name).value_or("");
+  const std::optional<base::Time> time = parse_any_rfc3339(text);
+  if (time || text.empty()) return time;
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("{}: want a time of RFC 3339, such as 2027-01-31T09:00:00Z", name)};
 }
 
 }  // namespace
@@ -68,6 +108,10 @@ base::Result<network::store::TaskFilter> filter_of(const http::Request& request)
   if (const auto text = request.query_value("status"); text && !text->empty()) {
     ZKP_TRY(filter.status, network::task::parse_status(*text));
   }
+  ZKP_TRY(filter.labels, label_parameters(request));
+  ZKP_TRY(filter.worker.value, text_parameter(request, "worker_id"));
+  ZKP_TRY(filter.created_from, time_parameter(request, "created_after"));
+  ZKP_TRY(filter.created_until, time_parameter(request, "created_before"));
   ZKP_TRY(filter.limit, limit_of(request));
   if (const std::string text = cursor_of(request); !text.empty()) {
     auto before = TaskId::parse(text);
@@ -76,6 +120,19 @@ base::Result<network::store::TaskFilter> filter_of(const http::Request& request)
     }
     filter.before = *before;
   }
+  return filter;
+}
+
+base::Result<network::store::ResultFilter> result_filter_of(const http::Request& request) {
+  network::store::ResultFilter filter;
+  filter.circuit_type = request.query_value("circuit_type").value_or("");
+  ZKP_TRY(filter.labels, label_parameters(request));
+  const std::string_view text = request.query_value("status").value_or("");
+  if (text.empty()) return filter;
+  const auto status = network::task::parse_status(text);
+  if (!status.ok() || !is_terminal(*status))
+    return Error{ErrorCode::invalid_argument, "status: want completed, failed or cancelled"};
+  filter.statuses = {*status};
   return filter;
 }
 

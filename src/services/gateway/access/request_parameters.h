@@ -22,6 +22,8 @@ base::Result<std::size_t> limit_of(const network::http::Request& request);
 std::string cursor_of(const network::http::Request& request);
 // Parses the parameters that select tasks of the sender's project for a list.
 base::Result<network::store::TaskFilter> filter_of(const network::http::Request& request);
+// Parses the parameters that select finished tasks in a stream.
+base::Result<network::store::ResultFilter> result_filter_of(const network::http::Request& request);
 // Returns the header Idempotency-Key, or an empty string. For a visitor (an application's user with
 // a token), it is prefixed with the visitor's id, so that nobody can take or probe another's keys.
 base::Result<std::string> idempotency_key(const network::http::Request& request);

@@ -62,6 +62,30 @@ bool BodyReader::flag(const json& object, const char* member) {
   return false;
 }
 
+network::task::Labels BodyReader::labels(const json& object) {
+  namespace task = network::task;
+  task::Labels all;
+  const auto found = object.find("labels");
+  if (found == object.end()) return all;
+  if (!found->is_object() || found->size() > task::kMaxLabels) {
+    refuse("/labels", fmt::format("want an object of at most {} texts", task::kMaxLabels));
+    return all;
+  }
+  for (const auto& [key, value] : found->items()) {
+    const std::string pointer = base::pointer_to("/labels", key);
+    if (!task::is_label_key(key)) {
+      refuse(pointer, fmt::format("want a key of 1 to {} letters, digits and _-./:",
+                                  task::kMaxLabelKeyBytes));
+    } else if (!value.is_string() || !task::is_label_value(value.get_ref<const std::string&>())) {
+      refuse(pointer, fmt::format("want a text of at most {} bytes, without control characters",
+                                  task::kMaxLabelValueBytes));
+    } else {
+      all.emplace(key, value.get<std::string>());
+    }
+  }
+  return all;
+}
+
 base::Error in_member(const std::string& member, base::Error error) {
   const std::string first = error.details.empty() ? "" : error.details.front().pointer;
   // By text: this only completes the pointer with which the message begins.

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/input_errors.h"
+#include "network/task/labels.h"
 
 namespace zkp::services::gateway {
 
@@ -26,6 +27,8 @@ class BodyReader {
                                      const char* member, std::int64_t min, std::int64_t max);
   // Reads an optional boolean. Returns false if it is missing or invalid.
   bool flag(const nlohmann::json& object, const char* member);
+  // Reads the optional member `labels`.
+  network::task::Labels labels(const nlohmann::json& object);
   // Adds an error.
   void refuse(std::string pointer, std::string detail) {
     errors_.add(std::move(pointer), std::move(detail));

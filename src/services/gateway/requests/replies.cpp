@@ -9,9 +9,12 @@ namespace zkp::services::gateway {
 
 namespace http = network::http;
 
+std::string json_text(const nlohmann::ordered_json& json) {
+  return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
 http::Response json_reply(int status, const nlohmann::ordered_json& body) {
-  return {.status = status,
-          .body = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)};
+  return {.status = status, .body = json_text(body)};
 }
 
 bool has_json_body(const http::Request& request) {

@@ -11,6 +11,8 @@ namespace zkp::services::gateway {
 
 // Responses and checks that all handlers of the gateway use.
 
+// Writes JSON on one line, and replaces invalid UTF-8.
+std::string json_text(const nlohmann::ordered_json& json);
 network::http::Response json_reply(int status, const nlohmann::ordered_json& body);
 
 // Returns whether the Content-Type is application/json.

@@ -5,15 +5,12 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "base/json/json_text.h"
 #include "base/json/wiped.h"
-#include "network/http/problem.h"
 #include "services/gateway/access/request_parameters.h"
 #include "services/gateway/requests/body_reader.h"
 #include "services/gateway/tasks/batch_limiter.h"
-#include "services/gateway/tasks/task_json.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -97,46 +94,6 @@ class BatchCircuits {
   std::optional<std::set<std::string>> existing_;
 };
 
-// Builds the response from the results of the tasks, which can be set in any order.
-class BatchReply {
- public:
-  BatchReply(std::size_t count, std::string request_id)
-      : request_id_(std::move(request_id)), results_(count) {}
-
-  void accept(std::size_t index, const network::task::Task& task,
-              const std::vector<base::ErrorDetail>& warnings) {
-    nlohmann::ordered_json shown = task_summary_json(task);
-    for (const auto& [pointer, detail] : warnings) {
-      shown["warnings"].push_back({{"pointer", place_of(index) + pointer}, {"detail", detail}});
-    }
-    results_[index] =
-        fmt::format(R"({{"task":{}}})", shown.dump(-1, ' ', false, json::error_handler_t::replace));
-    ++accepted_;
-  }
-  void refuse(std::size_t index, Error error) {
-    // The message of a server error is not for clients, so it must not get into the list of errors.
-    if (http::status_of(error) < 500) error = in_member(place_of(index), std::move(error));
-    http::Response problem = http::problem_of(error, request_id_);
-    results_[index] = fmt::format(R"({{"problem":{}}})", problem.body);
-    // The only header of a problem is Retry-After.
-    if (!problem.headers.empty()) reply_.headers = std::move(problem.headers);
-    if (!problem.log_error.empty()) reply_.log_error = std::move(problem.log_error);
-  }
-  http::Response finish() && {
-    reply_.body = fmt::format(R"({{"accepted":{},"refused":{},"results":[{}]}})", accepted_,
-                              results_.size() - accepted_, fmt::join(results_, ","));
-    return std::move(reply_);
-  }
-
- private:
-  static std::string place_of(std::size_t index) { return fmt::format("/tasks/{}", index); }
-
-  const std::string request_id_;
-  std::vector<std::string> results_;
-  std::size_t accepted_ = 0;
-  http::Response reply_;
-};
-
 // Derives an idempotency key for each task, unless the batch has no key. Clients' keys contain no
 // spaces, so the derived keys cannot collide with the keys of single tasks.
 std::vector<std::string> keys_of_tasks(const std::string& key, std::size_t count) {
@@ -168,9 +125,8 @@ base::Result<ProofRequest> parse_and_charge(const json& task, const KnownCircuit
 
 }  // namespace
 
-base::Result<http::Response> BatchHandler::accept(const http::Request& request,
-                                                  std::string_view text,
-                                                  http::BodySource& memory) const {
+base::Result<BatchReply> BatchHandler::accept(const http::Request& request, std::string_view text,
+                                              http::BodySource& memory) const {
   ZKP_TRY(const std::string key, idempotency_key(request));
   ZKP_TRY(json parsed, base::parse_json(text));
   const base::Wiped body(std::move(parsed));
@@ -216,7 +172,7 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
     items.push_back({*std::move(proof), std::move(idempotency)});
     indexes.push_back(index);
   }
-  if (items.empty()) return std::move(reply).finish();
+  if (items.empty()) return reply;
 
   ZKP_TRY(const auto results, deps_.submissions.submit_all(caller, request.trace, items));
   for (std::size_t i = 0; i < items.size(); ++i) {
@@ -226,7 +182,7 @@ base::Result<http::Response> BatchHandler::accept(const http::Request& request,
       reply.refuse(indexes[i], results[i].error());
     }
   }
-  return std::move(reply).finish();
+  return reply;
 }
 
 }  // namespace zkp::services::gateway

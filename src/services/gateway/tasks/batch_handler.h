@@ -7,6 +7,7 @@
 #include "prover/checker.h"
 #include "services/gateway/lookup/circuit_directory.h"
 #include "services/gateway/requests/fingerprints.h"
+#include "services/gateway/tasks/batch_reply.h"
 #include "services/gateway/tasks/submission.h"
 
 namespace zkp::services::gateway {
@@ -14,7 +15,7 @@ namespace zkp::services::gateway {
 // Serves POST /api/v1/proofs, which submits many tasks, each with its own result. Thread-safe.
 class BatchHandler {
  public:
-  static constexpr std::size_t kMaxTasks = 1000;
+  static constexpr std::size_t kMaxTasks = BatchWait::kMaxTasks;
 
   // REQUIRES: all of these objects outlive the handler.
   struct Dependencies {
@@ -29,9 +30,8 @@ class BatchHandler {
       : deps_(deps), max_time_(max_time) {}
 
   // `text` is the request's body. The memory for its tasks is reserved from `memory`. Blocks.
-  base::Result<network::http::Response> accept(const network::http::Request& request,
-                                               std::string_view text,
-                                               network::http::BodySource& memory) const;
+  base::Result<BatchReply> accept(const network::http::Request& request, std::string_view text,
+                                  network::http::BodySource& memory) const;
 
  private:
   const Dependencies deps_;

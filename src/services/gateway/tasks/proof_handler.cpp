@@ -12,6 +12,7 @@
 #include "services/gateway/access/request_parameters.h"
 #include "services/gateway/requests/plain_content.h"
 #include "services/gateway/requests/replies.h"
+#include "services/gateway/tasks/result_writer.h"
 #include "services/gateway/tasks/task_json.h"
 
 namespace zkp::services::gateway {
@@ -26,11 +27,6 @@ using std::chrono::steady_clock;
 
 // Parsing a body of this size is cheaper than asking the database first whether the queue has room.
 constexpr std::size_t kMaxCheapBodyBytes = 256;
-
-std::string event(const char* name, const nlohmann::ordered_json& data) {
-  return fmt::format("event: {}\ndata: {}\n\n", name,
-                     data.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
-}
 
 }  // namespace
 
@@ -127,12 +123,11 @@ ProofHandler::Reply ProofHandler::cancel(const Request& request) {
 }
 
 ProofHandler::Reply ProofHandler::list(const Request& request) {
-  ZKP_TRY(auto filter, filter_of(request));
-  const std::size_t limit = filter.limit++;  // An extra task shows that another page follows.
-  ZKP_TRY(auto tasks, deps_.store.list(filter));
+  ZKP_TRY(const auto filter, filter_of(request));
+  ZKP_TRY(const auto page, deps_.store.search(filter));
   nlohmann::ordered_json body{{"tasks", nlohmann::ordered_json::array()}};
-  if (network::store::end_page(tasks, limit)) body["next_cursor"] = tasks.back().id.to_string();
-  for (const auto& task : tasks) body["tasks"].push_back(task_summary_json(task));
+  if (page.next) body["next_cursor"] = page.next->to_string();
+  for (const auto& task : page.tasks) body["tasks"].push_back(task_summary_json(task));
   return json_reply(200, body);
 }
 
@@ -168,13 +163,7 @@ http::Awaitable<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
         if (const auto why = deps_.wait_reasons.find(task, history)) {
           json["waiting"] = {{"code", why->code}, {"message", why->message}};
         }
-        const statement::CircuitId& id = task.statement.circuit;
-        if (is_terminal(task.status) && !task.failure && id.registered() != nullptr) {
-          const auto circuit = deps_.directory.find_for_proofs(task.project, id.id_in_project());
-          if (!circuit.ok() && circuit.error().code == ErrorCode::unavailable)
-            return circuit.error();
-          if (circuit.ok() && circuit->is_revoked) add_revocation(task, json);
-        }
+        ZKP_CHECK(ResultWriter(deps_.directory).note_revocation(task, json));
         return json;
       });
 }
@@ -232,20 +221,9 @@ http::Awaitable<ProofHandler::Reply> ProofHandler::events(const Request& request
   const Caller& caller = caller_of(request);
   const auto task = co_await find(caller, *id);
   if (!task.ok()) co_return task.error();
-  const std::string& project = caller.project.value;
-  const std::pair permits(
-      project_streams_.try_take(project),
-      caller_streams_.try_take(caller.is_visitor() ? project + " " + caller.visitor
-                                                   : caller.key_id));
-  if (!permits.first || !permits.second) {
-    co_return Error{ErrorCode::resource_exhausted, "too many event streams are open"};
-  }
-  co_return http::Response{.content_type = "text/event-stream",
-                           // The header keeps nginx from buffering.
-                           .headers = {{"X-Accel-Buffering", "no"}},
-                           .stream = [this, caller, id = *id, permits](http::StreamWriter& out) {
-                             return follow(caller, id, out);
-                           }};
+  co_return deps_.streams.open(caller, [this, caller, id = *id](http::StreamWriter& out) {
+    return follow(caller, id, out);
+  });
 }
 
 // Writes a server-sent event for each change of the task, until the task ends or the time is up.
@@ -264,11 +242,12 @@ http::Awaitable<void> ProofHandler::follow(Caller caller, TaskId id, http::Strea
     if (new_state) {
       const auto json = co_await describe(*task);
       if (!json.ok()) co_return;
-      text = event("status", *json);
+      text = EventStreams::event("status", *json);
     } else if (last_sent->progress != task->progress) {
-      text = event("progress", {{"task_id", id.to_string()}, {"progress", task->progress}});
+      text = EventStreams::event("progress",
+                                 {{"task_id", id.to_string()}, {"progress", task->progress}});
     } else if (steady_clock::now() - last_sent_at >= options_.heartbeat) {
-      text = ": nothing new\n\n";
+      text = EventStreams::kHeartbeat;
     }
     if (!text.empty()) {
       last_sent_at = steady_clock::now();

@@ -10,7 +10,7 @@
 #include "services/gateway/lookup/circuit_directory.h"
 #include "services/gateway/requests/fingerprints.h"
 #include "services/gateway/requests/lanes.h"
-#include "services/gateway/requests/permits.h"
+#include "services/gateway/tasks/event_streams.h"
 #include "services/gateway/tasks/submission.h"
 #include "services/gateway/tasks/task_watch.h"
 #include "services/gateway/tasks/wait_reason.h"
@@ -42,6 +42,7 @@ class ProofHandler {
     TaskWatch& watch;
     Access& access;
     WaitReasons& wait_reasons;
+    EventStreams& streams;
   };
   using Request = network::http::Request;
   using Reply = base::Result<network::http::Response>;
@@ -87,10 +88,6 @@ class ProofHandler {
 
   const Options options_;
   const Dependencies deps_;
-  // Limits on open event streams, so that a project keeps connections for other requests. Each API
-  // key has its own quota, and so has each visitor (an application's user with a token).
-  Permits project_streams_{{.per_owner = 2048}};
-  Permits caller_streams_{{.per_owner = 256}};
 };
 
 }  // namespace zkp::services::gateway

@@ -53,18 +53,24 @@ base::Result<RequestValues> read_head(const json& body, const Caller& caller,
   if (reader.is_object(body, "", members)) {
     head.circuit_type = reader.name(body, "circuit_type");
     head.options = read_options(reader, body);
+    head.options.labels = reader.labels(body);
   }
   ZKP_CHECK(std::move(reader).status());
   ZKP_CHECK(check_may_name(caller, head.circuit_type));
   if (caller.is_visitor() && body.contains("options")) {
     return Error{ErrorCode::permission_denied, "options need an API key, not a token"};
   }
+  // An application trusts the labels of its tasks, and anybody can become a visitor.
+  if (caller.is_visitor() && !head.options.labels.empty()) {
+    return Error{ErrorCode::permission_denied, "labels need an API key, not a token"};
+  }
   return head;
 }
 
 base::Result<RequestValues> read_head_of_inputs(const json& body, const Caller& caller) {
-  return read_head(body, caller,
-                   {"circuit_type", "public_inputs", "private_inputs", "inputs", "options"});
+  return read_head(
+      body, caller,
+      {"circuit_type", "public_inputs", "private_inputs", "inputs", "options", "labels"});
 }
 
 bool is_family(const prover::Checker& checker, std::string_view name) {
@@ -168,9 +174,12 @@ base::Result<ProofRequest> read_proof_request(const json& body, const KnownCircu
 }
 
 std::string RequestValues::fingerprint(const Fingerprints& fingerprints) const {
-  return fingerprints.compute(base::as_bytes(fmt::format(
-      "values {} {} {} {} {}", base::to_hex(inputs), options.priority, options.max_attempts,
-      options.deadline ? options.deadline->count() : 0, circuit_type)));
+  std::string text = fmt::format("values {} {} {} {} {}", base::to_hex(inputs), options.priority,
+                                 options.max_attempts,
+                                 options.deadline ? options.deadline->count() : 0, circuit_type);
+  if (!options.labels.empty())
+    text = fmt::format("labels\n{}\n\n{}", network::task::labels_to_text(options.labels), text);
+  return fingerprints.compute(base::as_bytes(text));
 }
 
 base::Result<std::string> fingerprint_of_values(const json& body,
@@ -225,7 +234,7 @@ base::Result<Circuit> find_for_witness(const std::string& name, InputKind kind,
 
 base::Result<RequestValues> parse_witness_values(std::string_view text, const Caller& caller) {
   ZKP_TRY(const json body, base::parse_json(text));
-  return read_head(body, caller, {"circuit_type", "options"});
+  return read_head(body, caller, {"circuit_type", "options", "labels"});
 }
 
 base::Result<WitnessTask> parse_witness_task(std::string_view text, InputKind kind,
@@ -261,7 +270,8 @@ Error upload_of_other_circuit(const statement::CircuitId& actual, const std::str
 }
 
 base::Result<UploadTask> read_upload_task(const json& body, const Caller& caller) {
-  ZKP_TRY(RequestValues head, read_head(body, caller, {"circuit_type", "upload_id", "options"}));
+  ZKP_TRY(RequestValues head,
+          read_head(body, caller, {"circuit_type", "upload_id", "options", "labels"}));
   const json& text = body.at("upload_id");
   const auto id = network::task::TaskId::parse(text.is_string() ? text.get<std::string>() : "");
   if (!id.ok())

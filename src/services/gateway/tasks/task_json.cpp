@@ -98,6 +98,8 @@ ordered_json task_summary_json(const Task& task) {
                      {"advice", advice_after(task.failure->code)}};
     add_reason(json["error"], task);
   }
+  if (!task.labels.empty()) json["labels"] = task.labels;
+  if (task.trace != base::Trace()) json["trace_id"] = task.trace.id();
   if (!task.circuit_digest.empty()) json["circuit_digest"] = task.circuit_digest;
   if (!task.key_digest.empty()) json["verification_key"] = verification_key_path(task.key_digest);
   if (!task.worker.value.empty()) json["worker_id"] = task.worker.value;
@@ -114,9 +116,14 @@ ordered_json task_summary_json(const Task& task) {
   return json;
 }
 
-ordered_json task_json(const Task& task, const std::vector<AttemptRecord>& history) {
+ordered_json task_result_json(const Task& task) {
   ordered_json json = task_summary_json(task);
   if (task.proof) json["result"] = result_json(*task.proof, task.statement.inputs);
+  return json;
+}
+
+ordered_json task_json(const Task& task, const std::vector<AttemptRecord>& history) {
+  ordered_json json = task_result_json(task);
   json["history"] = ordered_json::array();
   for (const AttemptRecord& attempt : history) json["history"].push_back(attempt_json(attempt));
   return json;

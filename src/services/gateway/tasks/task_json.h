@@ -9,6 +9,8 @@ namespace zkp::services::gateway {
 
 // Returns a task without its result and history, for lists.
 nlohmann::ordered_json task_summary_json(const network::task::Task& task);
+// Returns a task with its result, but without its history.
+nlohmann::ordered_json task_result_json(const network::task::Task& task);
 // Returns a task with its result. `history` lists its attempts, oldest first.
 nlohmann::ordered_json task_json(const network::task::Task& task,
                                  const std::vector<network::task::AttemptRecord>& history);

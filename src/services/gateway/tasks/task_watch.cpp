@@ -1,18 +1,20 @@
 #include "services/gateway/tasks/task_watch.h"
 
-#include <boost/asio.hpp>
+#include <algorithm>
+#include <unordered_set>
+
+#include "services/gateway/tasks/wakeup.h"
 
 namespace zkp::services::gateway {
 
 namespace asio = boost::asio;
 using network::task::TaskId;
 
-// `timer` and `raised` are used only on the timer's executor, which is a strand.
-struct TaskWatch::Signal {
-  Signal(WakeOn events, const asio::any_io_executor& executor) : wake_on(events), timer(executor) {}
+struct TaskWatch::Signal : Wakeup {
+  Signal(WakeOn events, const std::vector<TaskId>& ids, const asio::any_io_executor& executor)
+      : Wakeup(executor), wake_on(events), unfinished(ids.begin(), ids.end()) {}
   const WakeOn wake_on;
-  asio::steady_timer timer;
-  bool raised = false;
+  std::unordered_set<TaskId> unfinished;  // TaskWatch::mutex_ guards it.
 };
 
 TaskWatch::TaskWatch(network::store::Store& store)
@@ -26,53 +28,48 @@ void TaskWatch::on_notification(const network::store::Notification& notification
   const std::lock_guard lock(mutex_);
   const auto [begin, end] = signals_.equal_range(notification.id);
   for (auto it = begin; it != end; ++it) {
-    if (it->second->wake_on == WakeOn::any_change || is_terminal(notification.status))
-      raise(it->second);
+    Signal& signal = *it->second;
+    if (is_terminal(notification.status)) signal.unfinished.erase(notification.id);
+    if (signal.wake_on == WakeOn::any_change || signal.unfinished.empty()) signal.raise();
   }
-}
-
-void TaskWatch::raise(const std::shared_ptr<Signal>& signal) {
-  asio::post(signal->timer.get_executor(), [signal] {
-    signal->raised = true;
-    signal->timer.cancel();
-  });
 }
 
 void TaskWatch::close() {
   closed_ = true;
   const std::lock_guard lock(mutex_);
-  for (const auto& [id, signal] : signals_) raise(signal);
+  for (const auto& [id, signal] : signals_) signal->raise();
 }
 
-std::unique_ptr<TaskWatch::Watcher> TaskWatch::watch(const TaskId& id, WakeOn wake_on,
-                                                     const asio::any_io_executor& executor) {
-  auto signal = std::make_shared<Signal>(wake_on, executor);
+std::unique_ptr<TaskWatch::Watcher> TaskWatch::watch_all(std::vector<TaskId> ids, WakeOn wake_on,
+                                                         const asio::any_io_executor& executor) {
+  auto signal = std::make_shared<Signal>(wake_on, ids, executor);
   {
     const std::lock_guard lock(mutex_);
-    signals_.emplace(id, signal);
+    for (const TaskId& id : ids) signals_.emplace(id, signal);
   }
-  return std::make_unique<Watcher>(*this, id, std::move(signal));
+  return std::make_unique<Watcher>(*this, std::move(ids), std::move(signal));
 }
 
-TaskWatch::Watcher::Watcher(TaskWatch& watch, const TaskId& id, std::shared_ptr<Signal> signal)
-    : watch_(watch), id_(id), signal_(std::move(signal)) {}
+TaskWatch::Watcher::Watcher(TaskWatch& watch, std::vector<TaskId> ids,
+                            std::shared_ptr<Signal> signal)
+    : watch_(watch), ids_(std::move(ids)), signal_(std::move(signal)) {}
 
 TaskWatch::Watcher::~Watcher() {
   const std::lock_guard lock(watch_.mutex_);
-  const auto [begin, end] = watch_.signals_.equal_range(id_);
-  for (auto it = begin; it != end; ++it) {
-    if (it->second != signal_) continue;
-    watch_.signals_.erase(it);
-    return;
+  for (const TaskId& id : ids_) {
+    const auto [begin, end] = watch_.signals_.equal_range(id);
+    watch_.signals_.erase(
+        std::find_if(begin, end, [this](const auto& entry) { return entry.second == signal_; }));
   }
 }
 
 asio::awaitable<void> TaskWatch::Watcher::wait(std::chrono::milliseconds max_wait) {
-  if (!signal_->raised && !watch_.closed()) {
-    signal_->timer.expires_after(max_wait);
-    co_await signal_->timer.async_wait(asio::as_tuple(asio::use_awaitable));
-  }
-  signal_->raised = false;
+  if (!watch_.closed()) co_await signal_->wait(max_wait);
+}
+
+void TaskWatch::Watcher::forget(const TaskId& id) {
+  const std::lock_guard lock(watch_.mutex_);
+  if (signal_->unfinished.erase(id) > 0 && signal_->unfinished.empty()) signal_->raise();
 }
 
 }  // namespace zkp::services::gateway

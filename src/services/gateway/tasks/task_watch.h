@@ -5,6 +5,7 @@
 #include <memory>
 #include <mutex>
 #include <unordered_map>
+#include <vector>
 
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/awaitable.hpp>
@@ -24,26 +25,34 @@ class TaskWatch {
   explicit TaskWatch(network::store::Store& store);
   ~TaskWatch();
 
-  // Receives the notifications about one task during its lifetime. Only its executor's strand may
+  // Receives the notifications about its tasks during its lifetime. Only its executor's strand may
   // use it. REQUIRES: the TaskWatch outlives this object.
   class Watcher {
    public:
-    Watcher(TaskWatch& watch, const network::task::TaskId& id, std::shared_ptr<Signal> signal);
+    Watcher(TaskWatch& watch, std::vector<network::task::TaskId> ids,
+            std::shared_ptr<Signal> signal);
     ~Watcher();
     Watcher(const Watcher&) = delete;
     Watcher& operator=(const Watcher&) = delete;
 
     // Returns when a notification has arrived since the last wait, or after `max_wait`.
     boost::asio::awaitable<void> wait(std::chrono::milliseconds max_wait);
+    // Stops waiting for the end of a task, because a read has shown that it is over.
+    void forget(const network::task::TaskId& id);
 
    private:
     TaskWatch& watch_;
-    const network::task::TaskId id_;
+    const std::vector<network::task::TaskId> ids_;
     const std::shared_ptr<Signal> signal_;
   };
   enum class WakeOn { any_change, end };
   std::unique_ptr<Watcher> watch(const network::task::TaskId& id, WakeOn wake_on,
-                                 const boost::asio::any_io_executor& executor);
+                                 const boost::asio::any_io_executor& executor) {
+    return watch_all({id}, wake_on, executor);
+  }
+  // With WakeOn::end, the watcher wakes only when all of the tasks have ended.
+  std::unique_ptr<Watcher> watch_all(std::vector<network::task::TaskId> ids, WakeOn wake_on,
+                                     const boost::asio::any_io_executor& executor);
 
   // Ends all waits, including later ones. The gateway calls this when it stops.
   void close();
@@ -51,7 +60,6 @@ class TaskWatch {
 
  private:
   void on_notification(const network::store::Notification& notification);
-  static void raise(const std::shared_ptr<Signal>& signal);
 
   std::mutex mutex_;
   std::unordered_multimap<network::task::TaskId, std::shared_ptr<Signal>> signals_;

@@ -33,7 +33,7 @@ bool has_options(const network::task::Task& task, const network::task::Options& 
   std::optional<base::Time> deadline_at;
   if (options.deadline) deadline_at = task.created_at + *options.deadline;
   return task.priority == options.priority && task.max_attempts == options.max_attempts &&
-         task.deadline_at == deadline_at;
+         task.deadline_at == deadline_at && task.labels == options.labels;
 }
 
 // After `unavailable`, the store may still have committed the task.
@@ -213,7 +213,8 @@ WitnessSubmissions::Submitted WitnessSubmissions::submit_open_upload(const Reque
       request_with_upload(asked, *upload, known_circuits(deps_.checker, deps_.directory, caller)));
 
   // The fingerprint omits the upload's id, so that a client that resends the file finds its task.
-  const std::string options = body.value("options", nlohmann::json::object()).dump();
+  const std::string options = body.value("options", nlohmann::json::object()).dump() +
+                              network::task::labels_to_text(asked.options.labels);
   const base::ByteView content = base::as_bytes(upload->fingerprint);  // It covers the circuit.
   Submitted task = deps_.submissions.submit_once(
       request, proof,

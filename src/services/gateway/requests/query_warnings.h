@@ -1,0 +1,22 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "network/http/message.h"
+
+// A list ignores query parameters that it does not know, because released clients may send them. A
+// misspelt filter would then silently select everything, so the response warns of them.
+namespace zkp::services::gateway {
+
+// Returns an array with a warning for each parameter that is not `known`, or is repeated in vain.
+nlohmann::ordered_json query_warnings(const network::http::Request& request,
+                                      const std::vector<std::string>& known);
+// Adds the query_warnings(), if there are any, to a successful response with a JSON object.
+base::Result<network::http::Response> with_query_warnings(
+    base::Result<network::http::Response> reply, const network::http::Request& request,
+    const std::vector<std::string>& known);
+
+}  // namespace zkp::services::gateway

@@ -1,0 +1,80 @@
+#include "services/gateway/tasks/batch_reply.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "network/http/problem.h"
+#include "services/gateway/requests/body_reader.h"
+#include "services/gateway/requests/replies.h"
+#include "services/gateway/tasks/task_json.h"
+
+namespace zkp::services::gateway {
+namespace {
+
+std::string place_in_batch(std::size_t index) { return fmt::format("/tasks/{}", index); }
+
+}  // namespace
+
+void BatchReply::accept(std::size_t index, const network::task::Task& task,
+                        const std::vector<base::ErrorDetail>& warnings) {
+  accepted_[index] = {task.id, warnings};
+  show(index, task_summary_json(task));
+}
+
+void BatchReply::show(std::size_t index, nlohmann::ordered_json task) {
+  if (task.contains("warnings")) {
+    for (auto& warning : task["warnings"])
+      warning["pointer"] = place_in_batch(index) + warning["pointer"].get<std::string>();
+  }
+  for (const auto& [pointer, detail] : accepted_.at(index).warnings) {
+    task["warnings"].push_back({{"pointer", place_in_batch(index) + pointer}, {"detail", detail}});
+  }
+  results_[index] = fmt::format(R"({{"task":{}}})", json_text(task));
+}
+
+void BatchReply::refuse(std::size_t index, base::Error error) {
+  namespace http = network::http;
+  // The message of a server error is not for clients, so it must not get into the list of errors.
+  if (http::status_of(error) < 500) error = in_member(place_in_batch(index), std::move(error));
+  http::Response problem = http::problem_of(error, request_id_);
+  results_[index] = fmt::format(R"({{"problem":{}}})", problem.body);
+  // The only header of a problem is Retry-After.
+  if (!problem.headers.empty()) reply_.headers = std::move(problem.headers);
+  if (!problem.log_error.empty()) reply_.log_error = std::move(problem.log_error);
+}
+
+std::vector<network::task::TaskId> BatchReply::accepted_ids() const {
+  std::vector<network::task::TaskId> ids;
+  ids.reserve(accepted_.size());
+  for (const auto& [index, task] : accepted_) ids.push_back(task.id);
+  return ids;
+}
+
+std::size_t BatchReply::memory_bytes() const {
+  std::size_t sum = accepted_.size() * BatchWait::kMemoryPerTask;
+  for (const std::string& result : results_) sum += 2 * result.size();  // Warnings are kept twice.
+  return sum;
+}
+
+network::http::Response BatchReply::finish() { return finish_with(""); }
+
+network::http::Response BatchReply::finish_after_wait(BatchWait::Outcome outcome) {
+  auto remaining = nlohmann::ordered_json::array();
+  for (const auto& [index, task] : accepted_) {
+    if (outcome.ended.contains(task.id)) {
+      show(index, std::move(outcome.ended.at(task.id)));
+    } else {
+      remaining.push_back(task.id.to_string());
+    }
+  }
+  return finish_with(R"(,"remaining":)" + json_text(remaining));
+}
+
+network::http::Response BatchReply::finish_with(const std::string& more_members) {
+  reply_.body =
+      fmt::format(R"({{"accepted":{},"refused":{},"results":[{}]{}}})", accepted_.size(),
+                  results_.size() - accepted_.size(), fmt::join(results_, ","), more_members);
+  return std::move(reply_);
+}
+
+}  // namespace zkp::services::gateway

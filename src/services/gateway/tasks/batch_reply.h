@@ -1,0 +1,42 @@
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "services/gateway/tasks/batch_wait.h"
+
+namespace zkp::services::gateway {
+
+// Builds the response to a batch from the results of its tasks, which can be set in any order.
+class BatchReply {
+ public:
+  BatchReply(std::size_t count, std::string request_id)
+      : request_id_(std::move(request_id)), results_(count) {}
+
+  void accept(std::size_t index, const network::task::Task& task,
+              const std::vector<base::ErrorDetail>& warnings);
+  void refuse(std::size_t index, base::Error error);
+
+  [[nodiscard]] std::vector<network::task::TaskId> accepted_ids() const;
+  [[nodiscard]] std::size_t memory_bytes() const;  // What this object and a wait for it need.
+
+  network::http::Response finish();
+  // Shows the tasks that have ended with their results, and lists the others as `remaining`.
+  network::http::Response finish_after_wait(BatchWait::Outcome outcome);
+
+ private:
+  struct Accepted {
+    network::task::TaskId id;
+    std::vector<base::ErrorDetail> warnings;
+  };
+  void show(std::size_t index, nlohmann::ordered_json task);
+  network::http::Response finish_with(const std::string& more_members);
+
+  std::string request_id_;
+  std::vector<std::string> results_;
+  std::map<std::size_t, Accepted> accepted_;  // The key is the index.
+  network::http::Response reply_;
+};
+
+}  // namespace zkp::services::gateway

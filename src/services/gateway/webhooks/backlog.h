@@ -1,0 +1,77 @@
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "base/random.h"
+#include "network/curl/poster.h"
+#include "network/store/result_stream.h"
+#include "services/gateway/lookup/circuit_directory.h"
+
+namespace zkp::services::gateway {
+
+// The tasks that one webhook has yet to deliver, while this gateway holds its lease. save() stores
+// the position in the stream together with a Retry for each earlier task that is not delivered, so
+// a gateway that takes over misses none. After an error, the object must be dropped. Calls block.
+class WebhookBacklog {
+ public:
+  using TaskId = network::task::TaskId;
+  // REQUIRES: all of these objects outlive the backlog.
+  struct Dependencies {
+    network::store::Store& store;
+    const CircuitDirectory& directory;
+    const base::Clock& clock;
+    base::Random& random;
+  };
+  WebhookBacklog(const network::store::Webhook& webhook, const Dependencies& deps);
+
+  [[nodiscard]] const network::store::Webhook& webhook() const { return webhook_; }
+  // Takes over the secret, the stream's head and the times of retries from the stored webhook.
+  // REQUIRES: it has the same revision.
+  void refresh(const network::store::Webhook& stored);
+
+  // Writes the progress, and gives the lease to `holder`. Fails with conflict if the lease is lost.
+  base::Status save(const std::string& holder);
+  [[nodiscard]] bool has_unsaved_answers() const { return has_unsaved_answers_; }
+
+  // Returns whether load() should be called: a delivery could begin, but no task is at hand.
+  [[nodiscard]] bool wants_tasks() const;
+  // Reads some due retries and some new tasks. REQUIRES: !has_unsaved_answers().
+  base::Status load();
+
+  struct Message {
+    TaskId task;
+    std::string body;
+  };
+  // Returns the next message if another delivery may begin. finish() must follow for each.
+  std::optional<Message> begin();
+  void finish(const TaskId& task, const network::curl::Poster::Answer& answer);
+  [[nodiscard]] std::size_t under_way() const { return open_.size() - queue_.size(); }
+
+ private:
+  struct OpenTask {
+    std::uint64_t failures = 0;
+    bool is_stored = false;  // Whether the store has a Retry for it.
+  };
+  [[nodiscard]] bool has_room() const;
+  base::Status load_retries(std::size_t limit);
+  base::Status load_new_tasks(std::size_t limit);
+  base::Status enqueue(const std::vector<network::task::Task>& tasks);
+  void forget_retry(const TaskId& task);
+
+  const Dependencies deps_;
+  network::store::Webhook webhook_;
+  network::store::StreamCursor cursor_;
+  bool may_have_due_retries_;
+  std::map<TaskId, OpenTask> open_;  // These tasks are in queue_, or under way.
+  std::deque<Message> queue_;
+  network::store::WebhookUpdate unsaved_;
+  bool has_unsaved_answers_ = false;
+};
+
+// Returns the type of the event for a task that has ended so, such as "task.completed".
+std::string event_type_of(network::task::Status status);
+
+}  // namespace zkp::services::gateway
