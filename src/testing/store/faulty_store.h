@@ -10,7 +10,7 @@
 namespace zkp::network::store {
 
 // Simulates a bad connection to another store. For each call, a rule chooses a fault by the name of
-// the function. Calls for uploads never fail. It is thread-safe.
+// the function. Calls for uploads and webhooks never fail. It is thread-safe.
 //
 // A call for many tasks is split into one call for each task, named "claim", "start" or "complete".
 // A fault can therefore leave a batch partly done, which TaskStore permits.
@@ -41,6 +41,8 @@ class FaultyStore : public Store {
   AccountStore& accounts() override { return *accounts_; }
   UploadStore& uploads() override { return store_.uploads(); }
   ClockStore& clock() override { return *clock_; }
+  ResultStore& results() override { return *results_; }
+  WebhookStore& webhooks() override { return store_.webhooks(); }
   base::Status check() override;
   std::unique_ptr<Subscription> subscribe(Listener listener) override;
   base::Status take_leadership(Term term) override;
@@ -57,6 +59,7 @@ class FaultyStore : public Store {
   class Circuits;
   class Accounts;
   class Clock;
+  class Results;
 
   template <class Call>
   std::invoke_result_t<Call> with_fault(std::string_view name, Call call);
@@ -66,6 +69,7 @@ class FaultyStore : public Store {
   const std::unique_ptr<CircuitStore> circuits_;
   const std::unique_ptr<AccountStore> accounts_;
   const std::unique_ptr<ClockStore> clock_;
+  const std::unique_ptr<ResultStore> results_;
   std::mutex mutex_;
   Rule rule_;
   base::Duration ahead_{0};

@@ -6,8 +6,10 @@
 #include "network/store/sqlite/sqlite_accounts.h"
 #include "network/store/sqlite/sqlite_circuits.h"
 #include "network/store/sqlite/sqlite_clock.h"
+#include "network/store/sqlite/sqlite_results.h"
 #include "network/store/sqlite/sqlite_tasks.h"
 #include "network/store/sqlite/sqlite_uploads.h"
+#include "network/store/sqlite/sqlite_webhooks.h"
 
 namespace zkp::network::store::sqlite {
 namespace {
@@ -21,6 +23,8 @@ class SqliteStore final : public Store {
   AccountStore& accounts() override { return *accounts_; }
   UploadStore& uploads() override { return *uploads_; }
   ClockStore& clock() override { return *clock_; }
+  ResultStore& results() override { return *results_; }
+  WebhookStore& webhooks() override { return *webhooks_; }
 
   base::Status check() override { return database_->read(check_version); }
   std::unique_ptr<Subscription> subscribe(Listener listener) override {
@@ -43,6 +47,8 @@ class SqliteStore final : public Store {
   const std::unique_ptr<AccountStore> accounts_ = make_accounts(*database_);
   const std::unique_ptr<UploadStore> uploads_ = make_uploads(*database_);
   const std::unique_ptr<ClockStore> clock_ = make_clock(*database_);
+  const std::unique_ptr<ResultStore> results_ = make_results(*database_);
+  const std::unique_ptr<WebhookStore> webhooks_ = make_webhooks(*database_);
 };
 
 }  // namespace
