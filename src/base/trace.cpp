@@ -3,12 +3,16 @@
 #include <algorithm>
 
 #include "base/hex.h"
+#include "base/trace_parent.h"
 
 namespace zkp::base {
 namespace {
 
 constexpr std::string_view kPattern = "xx-xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx-xxxxxxxxxxxxxxxx-xx";
 constexpr std::size_t kIdAt = 3, kIdSize = 32, kSpanAt = 36, kSpanSize = 16;
+// A trace that begins in the network has no parent span, but the format requires an id that is not
+// zero. This one, "zkp-root" in ASCII, marks such a trace.
+constexpr std::string_view kNoParent = "7a6b702d726f6f74";
 
 bool fits(char pattern, char c) {
   return pattern == 'x' ? (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') : c == pattern;
@@ -24,7 +28,7 @@ Trace Trace::make(Random& random) {
   std::string text;
   // The flags 00 mean "not sampled". The loop skips ids that are all zeros, which are invalid.
   do {
-    text = "00-" + random_id(random) + "-" + random_id(random).substr(0, kSpanSize) + "-00";
+    text = "00-" + random_id(random) + "-" + std::string(kNoParent) + "-00";
   } while (!parse(text));
   return *parse(text);
 }
@@ -52,6 +56,13 @@ std::string Trace::to_string() const {
 
 std::string Trace::id() const {
   return text_[0] == 0 ? "" : std::string(text_.data() + kIdAt, kIdSize);
+}
+
+std::optional<TraceParent> parent_of(const Trace& trace) {
+  const std::string text = trace.to_string();
+  if (text.empty() || text.substr(kSpanAt, kSpanSize) == kNoParent) return std::nullopt;
+  const std::uint8_t flags = from_hex(text.substr(text.size() - 2)).value().front();
+  return TraceParent{.span_id = text.substr(kSpanAt, kSpanSize), .is_sampled = (flags & 1) != 0};
 }
 
 }  // namespace zkp::base

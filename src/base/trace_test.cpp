@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/trace_parent.h"
+
 namespace zkp::base {
 namespace {
 
@@ -44,6 +46,20 @@ TEST(Trace, MakesNewOnes) {
   const Trace trace = Trace::make(random);
   EXPECT_EQ(Trace::parse(trace.to_string()), trace);
   EXPECT_NE(Trace::make(random), trace);
+}
+
+TEST(Trace, HasAParentOnlyIfTheClientSentIt) {
+  const std::string start = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-";
+  for (const auto& [flags, is_sampled] :
+       {std::pair{"00", false}, {"01", true}, {"02", false}, {"03", true}, {"0b", true}}) {
+    const auto parent = parent_of(*Trace::parse(start + flags));
+    ASSERT_TRUE(parent);
+    EXPECT_EQ(parent->span_id, "00f067aa0ba902b7");
+    EXPECT_EQ(parent->is_sampled, is_sampled) << flags;
+  }
+  SeededRandom random(1);
+  EXPECT_FALSE(parent_of(*Trace::parse(Trace::make(random).to_string())));
+  EXPECT_FALSE(parent_of(Trace()));
 }
 
 TEST(Trace, CanBeMissing) {
