@@ -22,6 +22,7 @@
 #include "prover/checking/circom_checker.h"
 #include "services/coordinator/coordinator.h"
 #include "services/coordinator/status_pages.h"
+#include "services/tracing/task_tracer.h"
 
 namespace zkp::apps {
 namespace {
@@ -207,15 +208,16 @@ base::Status run(const Settings& settings, SignalStop& signals) {
        .certificates = certificates,
        .rejections = rejections});
   std::string failure;
+  auto options = coordinator_options(settings, addresses.self, last_term.value > 0, certificates,
+                                     signals, failure);
+  options.leader_listener = services::tracing::start_tracing(
+      {.version = version(), .instance = settings.id}, store->tasks(), random);
   ZKP_TRY(const auto coordinator,
-          services::coordinator::Coordinator::start(
-              coordinator_options(settings, addresses.self, last_term.value > 0, certificates,
-                                  signals, failure),
-              {.store = *store,
-               .artifacts = *artifacts,
-               .consensus = raft,
-               .checker = checker,
-               .random = random}));
+          services::coordinator::Coordinator::start(options, {.store = *store,
+                                                              .artifacts = *artifacts,
+                                                              .consensus = raft,
+                                                              .checker = checker,
+                                                              .random = random}));
   ZKP_TRY(const auto server,
           network::rpc::CoordinatorServer::start(
               {.listen = addresses.worker_listen,
