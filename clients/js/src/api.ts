@@ -14,7 +14,7 @@ import { calculate, check, debug, exportJson } from "./snarkjs/wtns.js";
 
 export type { BatchOptions, Outcome, ProofRequest } from "./network/batch.js";
 export { Client } from "./network/client.js";
-export type { DeletedCircuit, RegisterOptions } from "./network/client.js";
+export type { DeletedCircuit, RegisterOptions, SubmitOptions } from "./network/client.js";
 export { exportFor } from "./provers/chains.js";
 export type { ExportedKey, ExportedProof, ExportTarget } from "./provers/chains.js";
 export { verifyStrict } from "./provers/verify_strict.js";
@@ -32,7 +32,8 @@ export { provePrivately } from "./network/private/prove.js";
 export type { PrivateOptions } from "./network/private/prove.js";
 export type { Operator, Operators, PrivateCircuit } from "./network/private/operators.js";
 export { verifyReceipt } from "./network/receipt.js";
-export type { ProveOptions } from "./network/tasks.js";
+export type { FinishedTask, ResultsOptions } from "./network/results.js";
+export type { Labels, ProveOptions } from "./network/tasks.js";
 export type * from "./base/types.js";
 export type { Amounts, Usage, UsageOptions, UsageRow } from "./network/usage.js";
 

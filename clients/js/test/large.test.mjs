@@ -116,11 +116,12 @@ test("a registration sends each reference as a part, and an empty list removes t
 // A task's id and its public signal are its input. So many tasks can wait, and a request can have so many bytes.
 function startWithQueue({ room, mostBytes }) {
   const [known, waiting] = [new Map(), new Set()];
-  return start(({ method, url, headers, body }) => {
-    if (method === "GET") {
-      const id = /proof\/(\d+)/.exec(url)[1];
-      waiting.delete(id);
-      return { body: task("completed", { task_id: id, result: { public_signals: [id] } }) };
+  return start(({ url, headers, body }) => {
+    if (url.includes("/proofs/wait")) {
+      const ids = JSON.parse(body).task_ids;
+      for (const id of ids) waiting.delete(id);
+      const tasks = ids.map((id) => task("completed", { task_id: id, result: { public_signals: [id] } }));
+      return { body: { tasks, remaining: [], not_found: [] } };
     }
     if (body.length > mostBytes) return problem(413, "too_large", "too large");
     const results = JSON.parse(body).tasks.map(({ inputs: { x } }, place) => {
@@ -155,7 +156,7 @@ test("many tasks keep their order, whatever the queue and the requests can hold"
       progress,
       numbers.map((done) => (done + 1) / count),
     );
-    if (count === 1001) assert.equal(sent("POST", "/proofs").length, 2);
+    if (count === 1001) assert.equal(server.requests.filter(({ url }) => url.endsWith("/proofs")).length, 2);
     server.stop();
   }
 });

@@ -10,5 +10,7 @@ export function orAborted<Result>(promise: Promise<Result>, signal?: AbortSignal
 }
 
 export function pause(ms: number, signal?: AbortSignal | null): Promise<void> {
-  return orAborted(new Promise((resolve) => setTimeout(resolve, ms)), signal);
+  let timer: ReturnType<typeof setTimeout>;
+  // A timer that is left would keep Node from ending.
+  return orAborted(new Promise<void>((resolve) => (timer = setTimeout(resolve, ms))), signal).finally(() => clearTimeout(timer));
 }

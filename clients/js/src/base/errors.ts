@@ -73,11 +73,13 @@ export class ZkpError extends Error {
   readonly taskId?: string;
   /** Finds the request in the server's log. */
   readonly requestId?: string;
+  /** With the codes `cursor_expired` and `database_restored`: where the stream of results can continue. */
+  readonly nextCursor?: string;
 
   constructor(
     code: string,
     message: string,
-    more: Blame & { errors?: InputError[]; status?: number; taskId?: string; requestId?: string; cause?: unknown } = {},
+    more: Blame & { errors?: InputError[]; status?: number; taskId?: string; requestId?: string; nextCursor?: string; cause?: unknown } = {},
   ) {
     super(message, { cause: more.cause });
     this.name = "ZkpError";
@@ -88,6 +90,7 @@ export class ZkpError extends Error {
     this.status = more.status;
     this.taskId = more.taskId;
     this.requestId = more.requestId;
+    this.nextCursor = more.nextCursor;
   }
 }
 

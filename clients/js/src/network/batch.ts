@@ -6,13 +6,13 @@ import { ZkpError } from "../base/errors.js";
 import { platform } from "../base/platform.js";
 import { forEach } from "../base/queue.js";
 import type { CircuitInputs } from "../base/types.js";
-import { JSON_HEADERS, errorOfProblem, type Gateway, type Problem } from "./gateway.js";
+import { JSON_HEADERS, errorOfProblem, withJson, type Gateway, type Problem } from "./gateway.js";
 import { inputsForTask } from "./inputs.js";
 import { PendingTask } from "./pending.js";
 import {
   failureOf,
+  optionsAndLabels,
   proofOf,
-  taskOptions,
   taskPath,
   waitForEnd,
   passOnWarnings,
@@ -32,7 +32,7 @@ export interface ProofRequest extends TaskOptions {
   inputs: CircuitInputs;
 }
 
-/** `priority` and `deadlineSeconds` are for requests that have none. `onProgress` gets the part that has ended. */
+/** `priority` and `deadlineSeconds` are for requests that have none, and `labels` are added to their own. `onProgress` gets the part that has ended. */
 export type BatchOptions = Omit<ProveOptions, "onUpload">;
 export type Outcome = PromiseSettledResult<NetworkProof>;
 
@@ -45,12 +45,14 @@ interface Item {
 }
 
 const rejected = (reason: unknown): Outcome => ({ status: "rejected", reason });
+const outcomeOf = (task: Task): Outcome => (task.result ? { status: "fulfilled", value: proofOf(task) } : rejected(failureOf(task)));
 
 function itemOf(request: ProofRequest, place: number, options: BatchOptions): Item {
   try {
     const { circuit, priority = options.priority, deadlineSeconds = options.deadlineSeconds } = request;
     const inputs = inputsForTask(circuit, request.inputs, options.onWarning);
-    const task = { circuit_type: circuit, inputs, options: taskOptions({ priority, deadlineSeconds }) };
+    const labels = { ...options.labels, ...request.labels };
+    const task = { circuit_type: circuit, inputs, ...optionsAndLabels({ priority, deadlineSeconds, labels }) };
     return { place, json: JSON.stringify(task) };
   } catch (error) {
     return { place, json: "", outcome: rejected(error) };
@@ -95,9 +97,9 @@ class Batch {
       signal?.throwIfAborted();
       const noRoom = await orAborted((this.submission = this.submitWhatFits()), signal);
       const accepted = this.accepted();
-      await forEach(accepted, { atOnce: REQUESTS_AT_ONCE, signal }, async (item, signal) => {
-        const task = await waitForEnd(this.gateway, { task_id: item.taskId, status: "pending" } as Task, { signal });
-        this.end(item, task.result ? { status: "fulfilled", value: proofOf(task) } : rejected(failureOf(task)));
+      await this.waitTogether().catch((error: unknown) => {
+        if (!(error instanceof ZkpError) || error.status !== 404) throw error;
+        return this.waitOneByOne(); // Gateways up to release 4 lack the route.
       });
       refusals = noRoom && accepted.length === 0 ? refusals + 1 : 0;
       if (refusals > MAX_REFUSALS) for (const item of this.groups.splice(0).flat()) this.end(item, rejected(noRoom));
@@ -112,12 +114,30 @@ class Batch {
     );
   }
 
+  private async waitTogether(): Promise<void> {
+    const { signal, onProgress } = this.options;
+    const path = `/api/v1/proofs/wait?wait=${onProgress ? "500ms" : "30s"}`;
+    for (let open = this.accepted(); open.length > 0; open = this.accepted()) {
+      const items = new Map(open.slice(0, MAX_TASKS).map((item) => [item.taskId!, item]));
+      const request = { method: "POST", signal, ...withJson({ task_ids: [...items.keys()] }) };
+      const { tasks, not_found } = await this.gateway.call<{ tasks: Task[]; not_found: string[] }>(path, request);
+      for (const task of tasks) this.end(items.get(task.task_id), outcomeOf(task));
+      for (const taskId of not_found) this.end(items.get(taskId), rejected(new ZkpError("not_found", "the task was deleted", { taskId })));
+    }
+  }
+
+  private waitOneByOne(): Promise<void> {
+    return forEach(this.accepted(), { atOnce: REQUESTS_AT_ONCE, signal: this.options.signal }, async (item, signal) => {
+      this.end(item, outcomeOf(await waitForEnd(this.gateway, { task_id: item.taskId, status: "pending" } as Task, { signal })));
+    });
+  }
+
   private accepted(): Item[] {
     return this.items.filter(({ taskId, outcome }) => taskId && !outcome);
   }
 
-  private end(item: Item, outcome: Outcome): void {
-    if (item.outcome) return;
+  private end(item: Item | undefined, outcome: Outcome): void {
+    if (!item || item.outcome) return;
     item.outcome = outcome;
     this.options.onProgress?.(++this.ended / this.items.length);
   }

@@ -9,7 +9,8 @@ import { toDecimals } from "../formats/inputs.js";
 import { proveMany, type BatchOptions, type Outcome, type ProofRequest } from "./batch.js";
 import { Gateway, withJson } from "./gateway.js";
 import { inputsForTask } from "./inputs.js";
-import { proofOf, runTask, taskOptions, type ProveOptions, type Task } from "./tasks.js";
+import { openResults, type FinishedTask, type ResultsOptions } from "./results.js";
+import { optionsAndLabels, proofOf, runTask, type ProveOptions, type Task, type Until } from "./tasks.js";
 import { MAX_INLINE_BYTES, withUploads, type FileToUpload } from "./uploads.js";
 import { readUsage, type Usage, type UsageOptions } from "./usage.js";
 
@@ -24,6 +25,8 @@ export interface RegisterOptions extends UploadOptions {
    */
   references?: CircuitInputs[];
 }
+
+export type SubmitOptions = Omit<ProveOptions, "onProgress">;
 
 export interface DeletedCircuit {
   /** The versions, such as `vote@1`. */
@@ -59,14 +62,30 @@ export class Client {
    * A call that was interrupted can be repeated: it then waits for the same task. Rejects with a ZkpError.
    */
   async prove(circuit: string, inputs: CircuitInputs, options: ProveOptions = {}): Promise<NetworkProof> {
-    const decimals = inputsForTask(circuit, inputs, options.onWarning);
-    const request = withJson({ circuit_type: circuit, inputs: decimals, options: taskOptions(options) });
-    return proofOf(await runTask(this.gateway, [request.body], options, (submit) => submit(request)));
+    return proofOf(await this.proveInputs(circuit, inputs, options, "completed"));
   }
 
   /** The same with a witness (.wtns). A large one is read and sent in parts, and a repeated call sends what is missing. */
   async proveWitness(circuit: string, witness: InputFile | Blob, options: ProveOptions = {}): Promise<NetworkProof> {
     return proofOf(await this.proveFile(circuit, "witness", await reading("wtns", contentOf(witness)), options));
+  }
+
+  /** Works like prove(), but returns the task's id as soon as the network has stored it. results() has its outcome. */
+  async submit(circuit: string, inputs: CircuitInputs, options: SubmitOptions = {}): Promise<string> {
+    return (await this.proveInputs(circuit, inputs, options, "accepted")).task_id;
+  }
+
+  /** Works like submit() with a witness. */
+  async submitWitness(circuit: string, witness: InputFile | Blob, options: SubmitOptions = {}): Promise<string> {
+    return (await this.proveFile(circuit, "witness", await reading("wtns", contentOf(witness)), options, "accepted")).task_id;
+  }
+
+  /**
+   * Opens the stream of the project's finished tasks, for `for await`. Its position is fixed when the promise resolves,
+   * so it has all tasks that are submitted afterwards. From then on, it waits through outages. It needs an API key.
+   */
+  results(options: ResultsOptions = {}): Promise<AsyncGenerator<FinishedTask, void>> {
+    return openResults(this.gateway, options);
   }
 
   /**
@@ -151,15 +170,22 @@ export class Client {
     return readUsage(this.gateway, options);
   }
 
+  private proveInputs(circuit: string, inputs: CircuitInputs, options: ProveOptions, until: Until): Promise<Task> {
+    const decimals = inputsForTask(circuit, inputs, options.onWarning);
+    const request = withJson({ circuit_type: circuit, inputs: decimals, ...optionsAndLabels(options) });
+    return runTask(this.gateway, [request.body], options, until, (submit) => submit(request));
+  }
+
   private async proveFile(
     circuit: string,
     kind: "witness" | "share",
     content: Content,
     options: ProveOptions,
+    until: Until = "completed",
   ): Promise<Task> {
-    const task = { circuit_type: circuit, options: taskOptions(options) };
+    const task = { circuit_type: circuit, ...optionsAndLabels(options) };
     const sha256 = await platform().sha256(content, options.signal);
-    return runTask(this.gateway, [JSON.stringify(task), sha256], options, async (submit) => {
+    return runTask(this.gateway, [JSON.stringify(task), sha256], options, until, async (submit) => {
       const submitUpload = ([id]: string[]) => submit(withJson({ ...task, upload_id: id }), id);
       const submitted =
         (await needsUpload(kind, content)) &&

@@ -12,6 +12,7 @@ export interface Problem extends Blame {
   detail: string;
   errors?: InputError[];
   request_id?: string;
+  next_cursor?: string;
 }
 
 // By text: gateways up to release 3 send no reasons.
@@ -20,10 +21,14 @@ function reasonInRelease({ status, detail }: Problem): Blame["reason"] {
   return status === 409 && detail?.endsWith("another request has used this upload") ? "upload_lost" : undefined;
 }
 
+// By text: a gateway of release 4 gives no reason for an unknown field.
+const lacksLabels = ({ pointer, detail }: InputError) => pointer.endsWith("/labels") && detail === "there is no such field";
+
 export function errorOfProblem(problem: Problem): ZkpError {
   const { type, status, detail, errors, request_id: requestId, reason = reasonInRelease(problem), subject } = problem;
   const code = String(type).replace("urn:zkp:problem:", "");
-  return new ZkpError(code, detail, { reason, subject, errors, status, requestId });
+  const message = errors?.some(lacksLabels) ? `${detail}; gateways up to release 4 have no labels: upgrade the network` : detail;
+  return new ZkpError(code, message, { reason, subject, errors, status, requestId, nextCursor: problem.next_cursor });
 }
 
 async function errorOf(response: Response): Promise<ZkpError> {
@@ -61,15 +66,18 @@ export class Gateway {
    * Repeats a request that did not arrive, or whose answer was lost. All requests may be repeated, because they have an
    * Idempotency-Key. A gateway after release 4 sends that back, and an answer about a task names it. So an answer that a
    * proxy has mixed up with another counts as lost.
+   *
+   * With `onOutage`, which is called when the usual retries are used up, the retries never end. They then include the
+   * status 404, which a proxy without a gateway, or an older gateway during an upgrade, can send.
    */
-  async call<Answer = void>(path: string, init: RequestInit = {}): Promise<Answer> {
+  async call<Answer = void>(path: string, init: RequestInit = {}, onOutage?: (message: string) => void): Promise<Answer> {
     const own = { "Idempotency-Key": randomKey(), ...init.headers };
     const taskId = /^\/api\/v1\/proof\/([^/?]+)/.exec(path)?.[1];
     for (let attempt = 0; ; ++attempt) {
       const key = typeof this.key === "function" ? await this.key() : this.key;
       const headers = { ...own, ...(key && { Authorization: `Bearer ${key}` }) };
       let error: ZkpError;
-      let wait = RETRIES_AFTER_MS[attempt];
+      let wait = RETRIES_AFTER_MS[Math.min(attempt, RETRIES_AFTER_MS.length - 1)];
       try {
         const response = await fetch(this.url + path, { ...init, headers });
         const answer = response.ok ? await response.json() : await errorOf(response);
@@ -79,14 +87,17 @@ export class Gateway {
         } else {
           if (response.ok) return answer;
           error = answer;
-          if (!PASSING_STATUSES.includes(response.status)) throw error;
+          if (!PASSING_STATUSES.includes(response.status) && !(onOutage && response.status === 404)) throw error;
           wait = Math.max(wait, 1000 * (Number(response.headers.get("Retry-After")) || 0));
         }
       } catch (cause) {
         if (cause instanceof ZkpError || init.signal?.aborted) throw cause;
         error = new ZkpError("unreachable", `${this.url} does not answer`, { cause });
       }
-      if (attempt === RETRIES_AFTER_MS.length) throw error;
+      if (attempt === RETRIES_AFTER_MS.length) {
+        if (!onOutage) throw error;
+        onOutage(`still waiting for the network: ${error.message}`);
+      }
       await pause(wait, init.signal);
     }
   }

@@ -7,11 +7,15 @@ import type { ProofResult, UploadOptions } from "../base/types.js";
 import type { Gateway } from "./gateway.js";
 import { PendingTask } from "./pending.js";
 
+export type Labels = Record<string, string>;
+
 export interface TaskOptions {
   /** 0 to 9; higher ones come first. */
   priority?: number;
   /** The task fails if it takes longer. */
   deadlineSeconds?: number;
+  /** Up to 16 texts to find the task by. The network stores them unencrypted, and refuses them with a token. */
+  labels?: Labels;
 }
 
 export interface ProveOptions extends TaskOptions, UploadOptions {
@@ -34,6 +38,8 @@ export interface Task {
   status: "pending" | "assigned" | "running" | "completed" | "failed" | "cancelled";
   circuit: string;
   progress: number;
+  labels?: Labels;
+  key_revoked?: boolean;
   /** For a share, only `answer`. */
   result?: { proof: ProofResult["proof"]; public_signals: string[]; answer?: string; receipt?: string };
   error?: Blame & { code: string; message: string };
@@ -50,11 +56,12 @@ export function passOnWarnings({ warnings = [] }: Task, onWarning = warnOnce): v
 
 export const taskPath = (id: string): string => `/api/v1/proof/${id}`;
 
-// Tokens of browsers may not send options, not even an empty object.
-export function taskOptions({ priority, deadlineSeconds }: TaskOptions) {
-  return priority === undefined && deadlineSeconds === undefined
-    ? undefined
-    : { priority, deadline_s: deadlineSeconds };
+// Tokens of browsers may not send options or labels, not even an empty object.
+export function optionsAndLabels({ priority, deadlineSeconds, labels }: TaskOptions) {
+  return {
+    options: priority === undefined && deadlineSeconds === undefined ? undefined : { priority, deadline_s: deadlineSeconds },
+    labels: labels && Object.keys(labels).length > 0 ? labels : undefined,
+  };
 }
 
 export function proofOf({ result, circuit, task_id }: Task): NetworkProof {
@@ -78,13 +85,17 @@ export async function waitForEnd(gateway: Gateway, task: Task, { signal, onProgr
 /** Sends the request that makes the task. `taskId` is its id, if that is known beforehand. */
 export type Submit = (request: RequestInit, taskId?: string) => Promise<Task>;
 
+export type Until = "accepted" | "completed";
+
 /**
- * Returns the completed task. `begin` is not called if an interrupted call with the same `identity` has left a task.
+ * Returns the task when it has reached the state `until`. `begin` is not called if an interrupted call with the same
+ * `identity` has left a task.
  */
 export async function runTask(
   gateway: Gateway,
   identity: BlobPart[],
   options: ProveOptions,
+  until: Until,
   begin: (submit: Submit) => Promise<Task>,
 ): Promise<Task> {
   const { signal, onProgress, idempotencyKey } = options;
@@ -104,8 +115,9 @@ export async function runTask(
     const accepted = await orAborted(submitted, signal);
     await pending?.setTask(accepted.task_id);
     passOnWarnings(accepted, options.onWarning);
-    const task = await waitForEnd(gateway, accepted, options);
+    const task = until === "accepted" ? accepted : await waitForEnd(gateway, accepted, options);
     await pending?.forget();
+    if (until === "accepted") return task;
     if (!task.result) throw failureOf(task);
     onProgress?.(1);
     return task;

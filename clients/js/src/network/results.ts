@@ -1,0 +1,87 @@
+// Reads the stream of a project's finished tasks with long polls.
+import type { NetworkProof } from "../base/connection.js";
+import type { ZkpError } from "../base/errors.js";
+import { warnOnConsole } from "../base/log.js";
+import type { Gateway } from "./gateway.js";
+import { failureOf, proofOf, type Labels, type Task } from "./tasks.js";
+
+export interface ResultsOptions {
+  /** Continues at a stored cursor. */
+  cursor?: string | null;
+  /** Where to begin without a cursor. Default: `oldest`. */
+  from?: "oldest" | "now";
+  /** Only tasks with all of these labels. */
+  labels?: Labels;
+  /** Only tasks of this circuit, without its version. */
+  circuit?: string;
+  status?: FinishedTask["status"];
+  /** With `false`, the loop ends at the stream's present end. */
+  follow?: boolean;
+  /**
+   * Gets each cursor to store: at the start, after the loop's body has handled a task, and after tasks that the filters
+   * leave out. The stream waits for its promise.
+   */
+  onCursor?: (cursor: string) => unknown;
+  /** Is told of an outage that outlasts the usual retries. Default: `console.warn`. */
+  onWarning?: (message: string) => void;
+  /** Makes the loop throw the signal's reason. No task is cancelled. */
+  signal?: AbortSignal;
+}
+
+export interface FinishedTask {
+  taskId: string;
+  status: "completed" | "failed" | "cancelled";
+  circuit: string;
+  labels: Labels;
+  /** Continues after this task. */
+  cursor: string;
+  /** A completed task has it, unless it has proved a share for private proving. */
+  result?: NetworkProof;
+  /** A failed or cancelled task has it. */
+  error?: ZkpError;
+  /** If it is true, do not rely on the proof. */
+  keyRevoked: boolean;
+}
+
+interface Page {
+  results: { cursor: string; task: Task }[];
+  next_cursor: string;
+  has_more: boolean;
+}
+
+function finishedTask(task: Task, cursor: string): FinishedTask {
+  const { task_id: taskId, circuit, labels = {}, key_revoked: keyRevoked = false } = task;
+  const status = task.status as FinishedTask["status"];
+  const outcome = status === "completed" ? task.result?.proof && { result: proofOf(task) } : { error: failureOf(task) };
+  return { taskId, status, circuit, labels, cursor, keyRevoked, ...outcome };
+}
+
+export async function openResults(gateway: Gateway, options: ResultsOptions): Promise<AsyncGenerator<FinishedTask, void>> {
+  const { cursor, from, labels = {}, circuit, status, follow = true, onCursor, onWarning = warnOnConsole, signal } = options;
+  const read = (position: Record<string, string | null | undefined>, onOutage?: (message: string) => void) => {
+    const given = Object.entries({ ...position, circuit_type: circuit, status, limit: "200" }).filter(([, value]) => value);
+    const query = new URLSearchParams(given as string[][]);
+    for (const [key, value] of Object.entries(labels)) query.append("label", `${key}=${value}`);
+    return gateway.call<Page>(`/api/v1/results?${query}`, { signal }, onOutage);
+  };
+  let reported = cursor;
+  const report = async (reached: string) => {
+    if (reached !== reported) await onCursor?.((reported = reached));
+  };
+  async function* tasksFrom(page: Page) {
+    for (;;) {
+      for (const each of page.results) {
+        signal?.throwIfAborted();
+        yield finishedTask(each.task, each.cursor);
+        await report(each.cursor);
+      }
+      await report(page.next_cursor);
+      if (!follow && !page.has_more) return;
+      page = await (follow ? read({ cursor: page.next_cursor, wait: "30s" }, onWarning) : read({ cursor: page.next_cursor }));
+    }
+  }
+  // The first request does not wait, and so fixes the position before the caller submits its tasks.
+  const first = await read({ cursor, from });
+  if (first.results.length === 0) await report(first.next_cursor);
+  return tasksFrom(first);
+}
