@@ -1,7 +1,7 @@
 """All files of this folder share one cluster."""
 
 import pytest
-from drivers import COUNT, PRODUCT
+from drivers import COMMANDS, COUNT, INPUTS, PRODUCT, WITNESS, Driver
 from faulty_proxy import FaultyProxy
 from harness import Cluster, program, run
 
@@ -14,6 +14,18 @@ def api():
             command = ["circuit", "add", name, "--wasm", files["wasm"], "--zkey", files["zkey"]]
             run(program("zkp"), *command, settings={"ZKP_URL": api.url, "ZKP_API_KEY": api.key})
         yield api
+
+
+@pytest.fixture
+def proxy(api):
+    with FaultyProxy(api.url) as made:
+        yield made
+        assert made.faults == []
+
+
+@pytest.fixture(params=COMMANDS)
+def drive(request, api, proxy):
+    return Driver(request.param, url=proxy.url, api_key=api.key, circuit="product", inputs=INPUTS, witness=WITNESS)
 
 
 @pytest.fixture

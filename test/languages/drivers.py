@@ -16,6 +16,7 @@ COMMANDS = {
 }
 DATA = TOP / "src/prover/testdata"
 PRODUCT = {"wasm": DATA / "product.wasm", "zkey": DATA / "product.zkey"}
+WITNESS = DATA / "product.wtns"
 INPUTS = '{"x": 5, "y": "7"}'
 # With ENDLESS, this circuit's witness never ends. It has no public signals.
 COUNT = {kind: TOP / f"src/bindings/c/testdata/count.{kind}" for kind in ("wasm", "zkey")}

@@ -9,26 +9,13 @@ import threading
 import time
 
 import pytest
-from drivers import COMMANDS, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, stages
-from faulty_proxy import LOSE_ANSWER, FaultyProxy
+from drivers import DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, blame, stages
+from faulty_proxy import LOSE_ANSWER
 from harness import ENVIRONMENT, program, run
 from harness.verifier import snarkjs_accepts
 
-WITNESS = DATA / "product.wtns"
 SUBMISSION, PART = "POST /api/v1/proof", r"PUT .*/parts/\d+"
 LOST_UPLOAD = (409, {}, json.dumps({"type": "urn:zkp:problem:conflict", "detail": "", "reason": "upload_lost"}).encode())
-
-
-@pytest.fixture
-def proxy(api):
-    with FaultyProxy(api.url) as made:
-        yield made
-        assert made.faults == []
-
-
-@pytest.fixture(params=COMMANDS)
-def drive(request, api, proxy):
-    return Driver(request.param, url=proxy.url, api_key=api.key, circuit="product", inputs=INPUTS, witness=WITNESS)
 
 
 def newest_task(api):

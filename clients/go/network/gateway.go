@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"net/http"
 	"strconv"
 	"strings"
@@ -39,6 +40,9 @@ type request struct {
 	idempotencyKey string        // The default is a random one.
 	taskID         string        // If it is set, the answer must be about this task.
 	timeout        time.Duration // The default is answerTimeout.
+	// If it is set, the retries never end. They then include the status 404, which a proxy without a
+	// gateway, or an older gateway during an upgrade, can send.
+	outlastsOutages bool
 }
 
 // detail says what is wrong with one part of a request.
@@ -58,7 +62,11 @@ func (c *Client) call(ctx context.Context, r request, answer any) error {
 		if ctx.Err() != nil {
 			break
 		}
-		if attempt >= c.retries || !isPassing(err) {
+		if r.outlastsOutages && (isPassing(err) || err.Status == http.StatusNotFound) {
+			if attempt == max(c.retries, 0) {
+				slog.WarnContext(ctx, "still waiting for the network: "+err.Message)
+			}
+		} else if attempt >= c.retries || !isPassing(err) {
 			return err
 		}
 		select {
@@ -152,6 +160,7 @@ func (c *Client) errorOf(status int, body []byte) *zkp.Error {
 		Type, Detail, Subject string
 		Reason                zkp.Reason
 		Errors                []detail
+		NextCursor            string `json:"next_cursor"`
 	}
 	err := json.Unmarshal(body, &problem)
 	code, isOurs := strings.CutPrefix(problem.Type, "urn:zkp:problem:")
@@ -166,6 +175,13 @@ func (c *Client) errorOf(status int, body []byte) *zkp.Error {
 		} else if wrong.String() != problem.Detail {
 			message += "\n" + wrong.String()
 		}
+		if wrong == (detail{"/labels", "there is no such field"}) { // By text: release 4 gives no reason for this.
+			message += "; gateways up to release 4 have no labels: upgrade the network"
+		}
 	}
-	return &zkp.Error{Code: zkp.Code(code), Reason: problem.Reason, Subject: problem.Subject, Message: message, Status: status}
+	refusal := &zkp.Error{Code: zkp.Code(code), Reason: problem.Reason, Subject: problem.Subject, Message: message, Status: status}
+	if problem.NextCursor != "" {
+		refusal.Cause = &LostCursorError{NextCursor: problem.NextCursor}
+	}
+	return refusal
 }

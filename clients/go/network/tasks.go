@@ -7,8 +7,10 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"maps"
 	"net/http"
 	"time"
+	"unicode/utf8"
 
 	"github.com/zkp-network/zkp-network/clients/go/internal/encode"
 	"github.com/zkp-network/zkp-network/clients/go/zkp"
@@ -38,14 +40,20 @@ func WithDeadline(after time.Duration) Option {
 	return func(s *submission) { s.Options["deadline_s"] = int((after + time.Second - 1) / time.Second) }
 }
 
+// WithLabels adds texts to find the task by, up to 16. The network stores them unencrypted.
+func WithLabels(labels map[string]string) Option {
+	return func(s *submission) { maps.Copy(s.Labels, labels) }
+}
+
 // WithProgress reports the progress of the upload and of the task.
 func WithProgress(progress zkp.Progress) Option { return func(s *submission) { s.progress = progress } }
 
 type submission struct {
-	Circuit  string          `json:"circuit_type"`
-	Inputs   json.RawMessage `json:"inputs,omitempty"`
-	UploadID string          `json:"upload_id,omitempty"`
-	Options  map[string]int  `json:"options,omitempty"`
+	Circuit  string            `json:"circuit_type"`
+	Inputs   json.RawMessage   `json:"inputs,omitempty"`
+	UploadID string            `json:"upload_id,omitempty"`
+	Options  map[string]int    `json:"options,omitempty"`
+	Labels   map[string]string `json:"labels,omitempty"`
 	key      string
 	progress zkp.Progress
 }
@@ -57,24 +65,27 @@ type task struct {
 	Result          Result
 	Error           *zkp.Error
 	Warnings        []detail
+	Labels          map[string]string
+	KeyRevoked      bool `json:"key_revoked"`
+}
+
+func (t *task) result() *Result {
+	t.Result.Circuit, t.Result.TaskID = t.Circuit, t.ID
+	return &t.Result
+}
+
+func (t *task) failure() *zkp.Error {
+	failure := cmp.Or(t.Error, &zkp.Error{Code: zkp.CodeCancelled, Message: "the task was cancelled; a new one needs another idempotency key"})
+	failure.TaskID = t.ID
+	return failure
 }
 
 // FullProve proves a circuit, such as "vote" or "vote@2", from its inputs, which are as for the
 // package prover. If the context ends, it cancels the task.
 func (c *Client) FullProve(ctx context.Context, circuit string, inputs any, options ...Option) (*Result, error) {
-	s, err := newSubmission(circuit, options)
+	s := newSubmission(circuit, options)
+	t, err := c.submitInputs(ctx, s, inputs)
 	if err != nil {
-		return nil, err
-	}
-	text, err := encode.Inputs(inputs)
-	if err != nil {
-		return nil, err
-	}
-	if s.Inputs, err = encode.Text(text); err != nil {
-		return nil, err
-	}
-	var t task
-	if err := c.submit(ctx, s, &t); err != nil {
 		return nil, err
 	}
 	return c.wait(ctx, t, s.progress)
@@ -82,36 +93,77 @@ func (c *Client) FullProve(ctx context.Context, circuit string, inputs any, opti
 
 // Prove works like FullProve with an uncompressed .wtns, which it sends in parts.
 func (c *Client) Prove(ctx context.Context, circuit string, witness io.ReadSeeker, options ...Option) (*Result, error) {
-	s, err := newSubmission(circuit, options)
-	if err != nil {
-		return nil, err
-	}
-	var t task
-	u := &upload{kind: "witness", circuit: circuit, content: witness}
-	defer func() {
-		if u.id != "" && t.ID == "" { // A witness is secret, so it does not wait to expire.
-			c.discard(ctx, "/uploads/"+u.id)
-		}
-	}()
-	err = c.withUploads(ctx, []*upload{u}, roundsForWitnesses, s.progress, func() error {
-		s.UploadID = u.id
-		return c.submit(ctx, s, &t)
-	})
+	s := newSubmission(circuit, options)
+	t, err := c.submitWitness(ctx, s, witness)
 	if err != nil {
 		return nil, err
 	}
 	return c.wait(ctx, t, s.progress)
 }
 
-func newSubmission(circuit string, options []Option) (*submission, error) {
-	s := &submission{Circuit: circuit, Options: map[string]int{}, key: randomKey()}
+// Submit works like FullProve, but returns the task's id as soon as the network has stored it. The
+// task then goes on, whatever happens to the context, and [Client.Results] has its outcome.
+func (c *Client) Submit(ctx context.Context, circuit string, inputs any, options ...Option) (string, error) {
+	t, err := c.submitInputs(ctx, newSubmission(circuit, options), inputs)
+	return t.ID, err
+}
+
+// SubmitWitness works like Submit with a witness.
+func (c *Client) SubmitWitness(ctx context.Context, circuit string, witness io.ReadSeeker, options ...Option) (string, error) {
+	t, err := c.submitWitness(ctx, newSubmission(circuit, options), witness)
+	return t.ID, err
+}
+
+func (c *Client) submitInputs(ctx context.Context, s *submission, inputs any) (t task, _ error) {
+	if err := s.check(); err != nil {
+		return t, err
+	}
+	text, err := encode.Inputs(inputs)
+	if err != nil {
+		return t, err
+	}
+	if s.Inputs, err = encode.Text(text); err != nil {
+		return t, err
+	}
+	err = c.submit(ctx, s, &t)
+	return t, err
+}
+
+func (c *Client) submitWitness(ctx context.Context, s *submission, witness io.ReadSeeker) (t task, _ error) {
+	if err := s.check(); err != nil {
+		return t, err
+	}
+	u := &upload{kind: "witness", circuit: s.Circuit, content: witness}
+	defer func() {
+		if u.id != "" && t.ID == "" { // A witness is secret, so it does not wait to expire.
+			c.discard(ctx, "/uploads/"+u.id)
+		}
+	}()
+	err := c.withUploads(ctx, []*upload{u}, roundsForWitnesses, s.progress, func() error {
+		s.UploadID = u.id
+		return c.submit(ctx, s, &t)
+	})
+	return t, err
+}
+
+func newSubmission(circuit string, options []Option) *submission {
+	s := &submission{Circuit: circuit, Options: map[string]int{}, Labels: map[string]string{}, key: randomKey()}
 	for _, option := range options {
 		option(s)
 	}
+	return s
+}
+
+func (s *submission) check() error {
 	if !visibleText.MatchString(s.key) {
-		return nil, wrongArgument("an idempotency key has 1 to 255 visible ASCII characters")
+		return wrongArgument("an idempotency key has 1 to 255 visible ASCII characters")
 	}
-	return s, nil
+	for key, value := range s.Labels {
+		if !utf8.ValidString(value) { // JSON would change it, and no query would find the task.
+			return wrongArgument("the label %q is not valid UTF-8", key)
+		}
+	}
+	return nil
 }
 
 func (c *Client) submit(ctx context.Context, s *submission, accepted *task) error {
@@ -146,11 +198,8 @@ func (c *Client) wait(ctx context.Context, t task, progress zkp.Progress) (*Resu
 	}
 	isAbandoned = false
 	if t.Status != "completed" {
-		failure := cmp.Or(t.Error, &zkp.Error{Code: zkp.CodeCancelled, Message: "the task was cancelled; a new one needs another idempotency key"})
-		failure.TaskID = t.ID
-		return nil, failure
+		return nil, t.failure()
 	}
 	progress(zkp.StageProof, 1)
-	t.Result.Circuit, t.Result.TaskID = t.Circuit, t.ID
-	return &t.Result, nil
+	return t.result(), nil
 }

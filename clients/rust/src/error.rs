@@ -22,6 +22,10 @@ pub struct Error {
     pub status: Option<u16>,
     /// The task, if a network has accepted it.
     pub task_id: Option<Box<str>>,
+    /// With a wider pointer, clippy would call this type too large in every application.
+    #[allow(clippy::box_collection)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) next_cursor: Option<Box<String>>,
 }
 
 /// What kind of failure an [`Error`] is.
@@ -83,6 +87,12 @@ pub enum Reason {
 }
 
 impl Error {
+    /// Returns where the stream of results can continue, if the tasks after a cursor were deleted,
+    /// or the network's database went back to a backup. It skips no task that still exists.
+    pub fn next_cursor(&self) -> Option<&str> {
+        self.next_cursor.as_deref().map(String::as_str)
+    }
+
     pub(crate) fn new(code: Code, message: impl Into<String>) -> Self {
         Self {
             code,
@@ -91,6 +101,7 @@ impl Error {
             message: message.into(),
             status: None,
             task_id: None,
+            next_cursor: None,
         }
     }
 

@@ -8,7 +8,7 @@ use std::{fs, io, thread};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::sync::Notify;
-use zkp_network::network::{Client, Config, File, Options};
+use zkp_network::network::{Client, Config, File, Options, Query};
 use zkp_network::{Circuit, Code, Inputs, Job, Proved, Result, Stage, Verifier};
 
 #[derive(Default, Deserialize)]
@@ -39,6 +39,20 @@ struct Request {
     idempotency_key: Option<String>,
     priority: Option<u8>,
     deadline_s: Option<u64>,
+    labels: HashMap<String, String>,
+    only: Filters,
+    cursor: String,
+    from_now: bool,
+    count: Option<usize>,
+    submits: bool,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Filters {
+    labels: HashMap<String, String>,
+    circuit: Option<String>,
+    status: Option<String>,
 }
 
 static REQUEST: LazyLock<Request> = LazyLock::new(|| serde_json::from_reader(io::stdin()).unwrap());
@@ -194,7 +208,28 @@ fn local(request: &Request) -> Result<()> {
     })
 }
 
+async fn read_results(client: &Client, request: &Request) -> Result<Value> {
+    let (only, mut query) = (&request.only, Query::default().cursor(&request.cursor));
+    query = only.labels.iter().fold(query, |query, (key, value)| query.label(key, value));
+    query = only.circuit.iter().fold(query, |query, name| query.circuit(name));
+    query = only.status.iter().fold(query, |query, status| query.status(status));
+    query = if request.from_now { query.starting_now() } else { query };
+    query = if request.count.is_none() { query.no_follow() } else { query };
+    let (mut stream, mut tasks) = (client.results(query).await?, Vec::new());
+    if request.submits {
+        client.submit(&request.circuit, &inputs()?, Options::default()).await?;
+    }
+    while Some(tasks.len()) != request.count
+        && let Some(task) = stream.next().await?
+    {
+        tasks.push(task);
+    }
+    Ok(json!({"tasks": tasks, "cursor": stream.cursor()}))
+}
+
 async fn call_network(client: Client, request: &Request, cancel: &Notify) -> Result<Value> {
+    let client =
+        request.labels.iter().fold(client, |client, (key, value)| client.with_label(key, value));
     let progress = |stage, fraction| {
         if on_progress(stage, fraction) {
             cancel.notify_one();
@@ -210,6 +245,11 @@ async fn call_network(client: Client, request: &Request, cancel: &Notify) -> Res
     Ok(match request.action.as_str() {
         "full_prove" => json!(client.full_prove(name, &inputs()?, options).await?),
         "prove" => json!(client.prove(name, File::path(&request.witness), options).await?),
+        "submit" => json!(client.submit(name, &inputs()?, options).await?),
+        "submit_witness" => {
+            json!(client.submit_witness(name, File::path(&request.witness), options).await?)
+        }
+        "results" => read_results(&client, request).await?,
         "register" => {
             json!(
                 client

@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"log"
 	"os"
 	"strings"
@@ -37,6 +38,13 @@ var request struct {
 	APIKey            string   `json:"api_key"`
 	IdempotencyKey    *string  `json:"idempotency_key"`
 	DeadlineS         int      `json:"deadline_s"`
+
+	Labels  map[string]string
+	Only    network.Query
+	Cursor  string
+	Count   int
+	Submits bool
+	FromNow bool `json:"from_now"`
 }
 
 var (
@@ -149,13 +157,50 @@ func local() (call, error) {
 	}[request.Action], err
 }
 
+func describe(e *zkp.Error) map[string]any {
+	if e == nil {
+		return nil
+	}
+	lost := new(network.LostCursorError)
+	errors.As(e, &lost)
+	return map[string]any{
+		"code": e.Code, "reason": e.Reason, "subject": e.Subject, "status": e.Status, "task_id": e.TaskID, "message": e.Message,
+		"next_cursor": lost.NextCursor,
+	}
+}
+
+func readResults(client *network.Client, submit call) (any, error) {
+	query, tasks := request.Only, []any{}
+	query.Cursor, query.FromNow, query.NoFollow = request.Cursor, request.FromNow, request.Count == 0
+	stream, err := client.Results(ctx, query)
+	if err != nil {
+		return nil, err
+	}
+	if request.Submits {
+		must(submit())
+	}
+	for query.NoFollow || len(tasks) < request.Count {
+		t, err := stream.Next(ctx)
+		if err == io.EOF {
+			break
+		} else if err != nil {
+			return nil, err
+		}
+		tasks = append(tasks, map[string]any{
+			"task_id": t.TaskID, "status": t.Status, "circuit": t.Circuit, "labels": t.Labels, "result": t.Result,
+			"error": describe(t.Failure), "key_revoked": t.KeyRevoked,
+		})
+	}
+	return map[string]any{"tasks": tasks, "cursor": stream.Cursor()}, nil
+}
+
 func onNetwork() (call, error) {
 	config := network.Config{URL: *request.URL, APIKey: request.APIKey}
 	if request.Retries != nil {
 		config.Retries = cmp.Or(*request.Retries, -1)
 	}
 	client, err := network.NewClient(config)
-	options := []network.Option{network.WithProgress(onProgress)}
+	options := []network.Option{network.WithProgress(onProgress), network.WithLabels(request.Labels)}
 	if request.IdempotencyKey != nil {
 		options = append(options, network.WithIdempotencyKey(*request.IdempotencyKey))
 	}
@@ -166,9 +211,13 @@ func onNetwork() (call, error) {
 		options = append(options, network.WithDeadline(time.Duration(request.DeadlineS)*time.Second))
 	}
 	name, open := request.Circuit, func(path string) *os.File { return must(os.Open(path)) }
+	submit := func() (any, error) { return client.Submit(ctx, name, inputs(), options...) }
 	return map[string]call{
-		"full_prove": func() (any, error) { return client.FullProve(ctx, name, inputs(), options...) },
-		"prove":      func() (any, error) { return client.Prove(ctx, name, open(request.Witness), options...) },
+		"submit":         submit,
+		"submit_witness": func() (any, error) { return client.SubmitWitness(ctx, name, open(request.Witness), options...) },
+		"results":        func() (any, error) { return readResults(client, submit) },
+		"full_prove":     func() (any, error) { return client.FullProve(ctx, name, inputs(), options...) },
+		"prove":          func() (any, error) { return client.Prove(ctx, name, open(request.Witness), options...) },
 		"register": func() (any, error) {
 			return client.Register(ctx, name, open(request.Wasm), open(request.Zkey), onProgress)
 		},
@@ -245,9 +294,7 @@ func main() {
 		if !errors.As(err, &e) || (ctx.Err() != nil && !errors.Is(err, context.Canceled)) {
 			panic(err)
 		}
-		answer["error"] = map[string]any{
-			"code": e.Code, "reason": e.Reason, "subject": e.Subject, "status": e.Status, "task_id": e.TaskID, "message": e.Message,
-		}
+		answer["error"] = describe(e)
 	}
 	must(0, json.NewEncoder(os.Stdout).Encode(answer))
 }

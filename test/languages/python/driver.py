@@ -75,15 +75,32 @@ def local():
     }[request["action"]]
 
 
+def read_results(client, submit):
+    tasks, cursors, count = [], [request.get("cursor")], request.get("count")
+    position = {"cursor": cursors[0], "start": "now" if request.get("from_now") else "oldest"}
+    stream = client.results(**position, **request.get("only", {}), follow=bool(count), on_cursor=cursors.append, cancel=cancel)
+    if request.get("submits"):
+        submit()
+    for task in stream:
+        tasks.append({**dataclasses.asdict(task), "error": task.error and vars(task.error)})
+        if len(tasks) == count:
+            return {"tasks": tasks, "cursor": tasks[-1]["cursor"]}
+    return {"tasks": tasks, "cursor": cursors[-1]}
+
+
 def on_network():
     client = zkp_network.Client(request["url"], request.get("api_key"), retries=request.get("retries", 6))
-    name, options = request["circuit"], {key: request.get(key) for key in ("idempotency_key", "priority", "deadline_s")}
-    return {
+    name, options = request["circuit"], {key: request.get(key) for key in ("idempotency_key", "priority", "deadline_s", "labels")}
+    calls = {
+        "submit": lambda: client.submit(name, inputs, **options, **watched),
+        "submit_witness": lambda: client.submit(name, witness=request["witness"], **options, **watched),
+        "results": lambda: read_results(client, calls["submit"]),
         "full_prove": lambda: dataclasses.asdict(client.full_prove(name, inputs, **options, **watched)),
         "prove": lambda: dataclasses.asdict(client.prove(name, request["witness"], **options, **watched)),
         "register": lambda: client.register(name, file("wasm"), file("zkey"), **watched),
         "key": lambda: client.verification_key(name),
-    }[request["action"]]
+    }
+    return calls[request["action"]]
 
 
 def repeat(call):
@@ -101,7 +118,7 @@ with warnings.catch_warnings(record=True) as caught:
             list(pool.map(repeat, [on_network() if "url" in request else local()] * threads))
         answer["results"] = list(results)
     except zkp_network.ZkpError as error:
-        answer["error"] = {name: getattr(error, name) for name in ("code", "reason", "subject", "status", "task_id")}
+        answer["error"] = {name: getattr(error, name, None) for name in ("code", "reason", "subject", "status", "task_id", "next_cursor")}
         answer["error"]["message"] = str(error)
     except LookupError as failure:
         answer["error"] = {"code": "callback", "message": str(failure)}

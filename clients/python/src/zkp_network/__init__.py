@@ -3,6 +3,7 @@
 from ._contracts import Calldata, export_calldata, export_for
 from ._errors import (
     CancelledError,
+    LostCursorError,
     TimedOutError,
     UnreachableError,
     UnsafeKeyError,
@@ -12,7 +13,8 @@ from ._errors import (
     ZkpWarning,
 )
 from ._local import Circuit, full_prove, full_prove_async, prove, prove_async
-from ._network import Client, NetworkResult
+from ._network import Client
+from ._tasks import FinishedTask, NetworkResult
 from ._values import File, Inputs, Progress, Result
 from ._verifier import Verifier, verify
 
@@ -22,7 +24,9 @@ __all__ = [
     "Circuit",
     "Client",
     "File",
+    "FinishedTask",
     "Inputs",
+    "LostCursorError",
     "NetworkResult",
     "Progress",
     "Result",

@@ -41,8 +41,14 @@ class UnreachableError(ZkpError):
     """The network has not answered, also after retries."""
 
 
+class LostCursorError(ZkpError):
+    """The tasks after a cursor were deleted, or the database went back to a backup. `next_cursor` skips no task that still exists."""
+
+    next_cursor: str
+
+
 class ZkpWarning(UserWarning):
-    """A key is unsafe, its cache is ignored, or an input may not be what was meant."""
+    """A key is unsafe, its cache is ignored, an input may not be what was meant, or a stream waits through an outage."""
 
 
 _CLASSES: dict[str, type[ZkpError]] = {
@@ -52,6 +58,8 @@ _CLASSES: dict[str, type[ZkpError]] = {
     "cancelled": CancelledError,
     "timeout": TimedOutError,
     "unreachable": UnreachableError,
+    "cursor_expired": LostCursorError,
+    "database_restored": LostCursorError,
 }
 
 

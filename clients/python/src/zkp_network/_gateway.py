@@ -7,13 +7,14 @@ import ipaddress
 import itertools
 import threading
 import uuid
+import warnings
 from concurrent.futures import Future, wait
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from . import _exit
 from ._connections import Connections, is_untrusted
-from ._errors import ZkpError, make_error
+from ._errors import LostCursorError, ZkpError, ZkpWarning, make_error
 from ._stop import Stop
 
 if TYPE_CHECKING:
@@ -60,7 +61,11 @@ def _error_of(response: requests.Response) -> ZkpError:
                 message = line
             elif line != problem["detail"]:
                 message += f"\n{line}"
+            if line == "/labels: there is no such field":  # By text: a gateway of release 4 gives no reason for this.
+                message += "; gateways up to release 4 have no labels: upgrade the network"
         error = make_error(problem["type"].removeprefix(_PROBLEM_PREFIX), message, problem.get("reason"), problem.get("subject"))
+        if isinstance(error, LostCursorError):
+            error.next_cursor = problem["next_cursor"]
     else:
         error = make_error("unreachable", f"{response.url}: the answer with status {response.status_code} is not from a gateway")
     error.status = response.status_code
@@ -81,8 +86,14 @@ class Gateway:
             raise make_error("invalid_argument", "the API key has a character that no key has", "wrong_arguments")
         self._url, self._retries, self._connections = url.rstrip("/"), retries, Connections(session, api_key, is_local)
 
-    def call(self, method: str, path: str, member: str, stop: Stop, task_id: str | None = None, **request: Any) -> dict[str, Any]:
-        """Returns the answer, which must have this member. Requests may be repeated, because they have an Idempotency-Key."""
+    def call(
+        self, method: str, path: str, member: str, stop: Stop, task_id: str | None = None, *, outlasts_outages: bool = False, **request: Any
+    ) -> dict[str, Any]:
+        """Returns the answer, which must have this member. Requests may be repeated, because they have an Idempotency-Key.
+
+        With `outlasts_outages`, the retries never end. They then include the status 404, which a proxy without a gateway, or an older
+        gateway during an upgrade, can send.
+        """
         from requests import RequestException
 
         headers = {"Idempotency-Key": str(uuid.uuid4()), **request.pop("headers", {})}
@@ -102,7 +113,10 @@ class Gateway:
                     error, is_passing = _error_of(response), response.status_code in _PASSING_STATUSES
                     with contextlib.suppress(ValueError):
                         pause = max(pause, min(int(response.headers.get("Retry-After", "")), _MAX_PAUSE_SECONDS))
-            if attempt >= self._retries or not is_passing:
+            if outlasts_outages and (is_passing or error.status == 404):
+                if attempt == self._retries:
+                    warnings.warn(f"still waiting for the network: {error}", ZkpWarning, stacklevel=1)
+            elif attempt >= self._retries or not is_passing:
                 raise error
             stop.sleep(pause)
         return answer

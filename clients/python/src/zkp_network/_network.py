@@ -9,29 +9,22 @@ import re
 import threading
 import uuid
 import warnings
-from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from collections.abc import AsyncIterator, Iterator, Mapping
+from typing import TYPE_CHECKING, Any, Literal
 
 from ._coroutines import CALLERS, in_thread
 from ._errors import ZkpError, ZkpWarning, make_error
 from ._gateway import Gateway
+from ._results import OnCursor, Reader
 from ._stop import Stop
+from ._tasks import FinishedTask, NetworkResult, failure_of, result_of
 from ._uploads import Uploads
-from ._values import File, Inputs, Progress, Result, encode_inputs, wrong_input
+from ._values import File, Inputs, Progress, encode_inputs, wrong_input
 
 if TYPE_CHECKING:
     import requests
 
 _REGISTRATION_SECONDS = 3600  # The gateway checks all points of a key before it answers.
-
-
-@dataclass(frozen=True)
-class NetworkResult(Result):
-    """A proof, with the version of the circuit that it is for, such as "vote@2", and the worker's receipt if it signs any."""
-
-    circuit: str
-    task_id: str
-    receipt: str | None
 
 
 def _json_text(inputs: Inputs) -> str:
@@ -53,9 +46,15 @@ def _headers(idempotency_key: str | None) -> dict[str, str]:
     return {"Content-Type": "application/json", "Idempotency-Key": key}
 
 
-def _options(priority: int | None, deadline_s: int | None) -> dict[str, Any]:
+def _request(circuit: str, priority: int | None, deadline_s: int | None, labels: Mapping[str, str] | None) -> dict[str, Any]:
     options = {name: value for name, value in (("priority", priority), ("deadline_s", deadline_s)) if value is not None}
-    return {"options": options} if options else {}
+    optional = {"options": options, "labels": dict(labels or {})}
+    return {"circuit_type": circuit, **{name: value for name, value in optional.items() if value}}
+
+
+def _warn_about(task: dict[str, Any], stacklevel: int) -> None:
+    for warning in task.get("warnings", []):
+        warnings.warn(f"{warning['pointer']}: {warning['detail']}", ZkpWarning, stacklevel=stacklevel + 1)
 
 
 class Client:
@@ -67,6 +66,7 @@ class Client:
     Calls with the same `idempotency_key` and arguments get the same task, also after a crash. Ctrl-C, or setting `cancel`, cancels
     the task. `priority` is from 0 to 9, and a task fails after `deadline_s` seconds. After `timeout` seconds, a call cancels its task
     and raises TimedOutError. The client's `timeout` is the default of its calls. Threads and forked processes may share a client.
+    `labels` are up to 16 texts to find a task by, which the network stores unencrypted.
     """
 
     def __init__(
@@ -114,15 +114,14 @@ class Client:
         idempotency_key: str | None = None,
         priority: int | None = None,
         deadline_s: int | None = None,
+        labels: Mapping[str, str] | None = None,
         on_progress: Progress | None = None,
         cancel: threading.Event | None = None,
         timeout: float | None = None,
     ) -> NetworkResult:
         """Proves a circuit, such as "vote" or "vote@2", from its inputs."""
         stop = Stop(cancel, self._seconds(timeout))
-        head = json.dumps({"circuit_type": circuit, **_options(priority, deadline_s)})
-        body = f'{head[:-1]}, "inputs": {_json_text(inputs)}}}'.encode()
-        task = self._gateway.call("POST", "/proof", "task_id", stop, data=body, headers=_headers(idempotency_key))
+        task = self._submit_inputs(_request(circuit, priority, deadline_s, labels), inputs, idempotency_key, stop)
         return self._wait(task, on_progress, stop)
 
     def prove(
@@ -133,19 +132,61 @@ class Client:
         idempotency_key: str | None = None,
         priority: int | None = None,
         deadline_s: int | None = None,
+        labels: Mapping[str, str] | None = None,
         on_progress: Progress | None = None,
         cancel: threading.Event | None = None,
         timeout: float | None = None,
     ) -> NetworkResult:
         """Proves a circuit from an uncompressed .wtns, which is sent in parts."""
-        stop, headers = Stop(cancel, self._seconds(timeout)), _headers(idempotency_key)
-
-        def submit(ids: dict[str, str]) -> dict[str, Any]:
-            request = {"circuit_type": circuit, "upload_id": ids["witness"], **_options(priority, deadline_s)}
-            return self._gateway.call("POST", "/proof", "task_id", stop, json=request, headers=headers)
-
-        task = Uploads(self._gateway, circuit, on_progress, stop).send({"witness": witness}, submit)
+        stop = Stop(cancel, self._seconds(timeout))
+        task = self._submit_witness(_request(circuit, priority, deadline_s, labels), witness, idempotency_key, on_progress, stop)
         return self._wait(task, on_progress, stop)
+
+    def submit(
+        self,
+        circuit: str,
+        inputs: Inputs | None = None,
+        *,
+        witness: File | None = None,
+        idempotency_key: str | None = None,
+        priority: int | None = None,
+        deadline_s: int | None = None,
+        labels: Mapping[str, str] | None = None,
+        on_progress: Progress | None = None,
+        cancel: threading.Event | None = None,
+        timeout: float | None = None,
+    ) -> str:
+        """Submits inputs or a witness, and returns the task's id as soon as the network has stored it. results() has its outcome."""
+        stop, request = Stop(cancel, self._seconds(timeout)), _request(circuit, priority, deadline_s, labels)
+        if inputs is not None and witness is None:
+            task = self._submit_inputs(request, inputs, idempotency_key, stop)
+        elif inputs is None and witness is not None:
+            task = self._submit_witness(request, witness, idempotency_key, on_progress, stop)
+        else:
+            raise make_error("invalid_argument", "a task needs either inputs or a witness", "wrong_arguments")
+        _warn_about(task, stacklevel=2)
+        return str(task["task_id"])
+
+    def results(
+        self,
+        *,
+        cursor: str | None = None,
+        start: Literal["oldest", "now"] = "oldest",
+        labels: Mapping[str, str] | None = None,
+        circuit: str | None = None,
+        status: Literal["completed", "failed", "cancelled"] | None = None,
+        follow: bool = True,
+        on_cursor: OnCursor | None = None,
+        cancel: threading.Event | None = None,
+        timeout: float | None = None,
+    ) -> Iterator[FinishedTask]:
+        """Opens the stream of the project's finished tasks, at a stored `cursor` or else at `start`.
+
+        Its position is fixed when this returns, so it has all tasks that are submitted afterwards. From then on it waits through
+        outages, or without `follow` stops at its present end. `on_cursor` gets each cursor to store: after the loop's body has
+        handled a task, and after tasks that the filters leave out. `timeout` is for the whole loop, and the client's does not apply.
+        """
+        return Reader(self._gateway, cursor, start, labels, circuit, status, follow, on_cursor).open(Stop(cancel, timeout))
 
     def verification_key(self, circuit: str, *, cancel: threading.Event | None = None, timeout: float | None = None) -> dict[str, Any]:
         """Returns the verification key of a circuit, such as the one that a result names."""
@@ -167,11 +208,13 @@ class Client:
         idempotency_key: str | None = None,
         priority: int | None = None,
         deadline_s: int | None = None,
+        labels: Mapping[str, str] | None = None,
         on_progress: Progress | None = None,
         timeout: float | None = None,
     ) -> NetworkResult:
         """Is full_prove() as a coroutine. Cancelling it cancels the task."""
-        call = functools.partial(self.full_prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s)
+        labels = dict(labels or {})
+        call = functools.partial(self.full_prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s, labels=labels)
         return await in_thread(CALLERS, call, circuit, inputs, on_progress=on_progress, timeout=self._seconds(timeout))
 
     async def prove_async(
@@ -182,12 +225,51 @@ class Client:
         idempotency_key: str | None = None,
         priority: int | None = None,
         deadline_s: int | None = None,
+        labels: Mapping[str, str] | None = None,
         on_progress: Progress | None = None,
         timeout: float | None = None,
     ) -> NetworkResult:
         """Is prove() as a coroutine. Cancelling it cancels the task."""
-        call = functools.partial(self.prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s)
+        labels = dict(labels or {})
+        call = functools.partial(self.prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s, labels=labels)
         return await in_thread(CALLERS, call, circuit, witness, on_progress=on_progress, timeout=self._seconds(timeout))
+
+    async def submit_async(
+        self,
+        circuit: str,
+        inputs: Inputs | None = None,
+        *,
+        witness: File | None = None,
+        idempotency_key: str | None = None,
+        priority: int | None = None,
+        deadline_s: int | None = None,
+        labels: Mapping[str, str] | None = None,
+        on_progress: Progress | None = None,
+        timeout: float | None = None,
+    ) -> str:
+        """Is submit() as a coroutine."""
+        options: dict[str, Any] = {"idempotency_key": idempotency_key, "priority": priority, "deadline_s": deadline_s}
+        options["labels"] = dict(labels or {})
+
+        def call(inputs: Inputs | None, witness: File | None, **watching: Any) -> str:
+            return self.submit(circuit, inputs, witness=witness, **options, **watching)
+
+        return await in_thread(CALLERS, call, inputs, witness, on_progress=on_progress, timeout=self._seconds(timeout))
+
+    async def results_async(
+        self,
+        *,
+        cursor: str | None = None,
+        start: Literal["oldest", "now"] = "oldest",
+        labels: Mapping[str, str] | None = None,
+        circuit: str | None = None,
+        status: Literal["completed", "failed", "cancelled"] | None = None,
+        follow: bool = True,
+        on_cursor: OnCursor | None = None,
+        timeout: float | None = None,
+    ) -> AsyncIterator[FinishedTask]:
+        """Is results() for `async for`. `on_cursor` may be a coroutine function."""
+        return await Reader(self._gateway, cursor, start, labels, circuit, status, follow, on_cursor).open_async(Stop(None, timeout))
 
     async def verification_key_async(self, circuit: str, *, timeout: float | None = None) -> dict[str, Any]:
         """Is verification_key() as a coroutine."""
@@ -200,11 +282,24 @@ class Client:
     def _seconds(self, timeout: float | None) -> float | None:
         return self._timeout if timeout is None else timeout
 
+    def _submit_inputs(self, request: dict[str, Any], inputs: Inputs, idempotency_key: str | None, stop: Stop) -> dict[str, Any]:
+        body = f'{json.dumps(request)[:-1]}, "inputs": {_json_text(inputs)}}}'.encode()
+        return self._gateway.call("POST", "/proof", "task_id", stop, data=body, headers=_headers(idempotency_key))
+
+    def _submit_witness(
+        self, request: dict[str, Any], witness: File, idempotency_key: str | None, on_progress: Progress | None, stop: Stop
+    ) -> dict[str, Any]:
+        headers = _headers(idempotency_key)
+
+        def submit(ids: dict[str, str]) -> dict[str, Any]:
+            return self._gateway.call("POST", "/proof", "task_id", stop, json={**request, "upload_id": ids["witness"]}, headers=headers)
+
+        return Uploads(self._gateway, request["circuit_type"], on_progress, stop).send({"witness": witness}, submit)
+
     def _wait(self, task: dict[str, Any], on_progress: Progress | None, stop: Stop) -> NetworkResult:
         path, wait = f"/proof/{task['task_id']}", "500ms" if on_progress else "30s"
         try:
-            for warning in task.get("warnings", []):
-                warnings.warn(f"{warning['pointer']}: {warning['detail']}", ZkpWarning, stacklevel=3)
+            _warn_about(task, stacklevel=3)
             while task["status"] in ("pending", "assigned", "running"):
                 if on_progress:
                     on_progress("proof", task["progress"])
@@ -217,14 +312,10 @@ class Client:
                 interruption.task_id = task["task_id"]
             raise
         if task["status"] != "completed":
-            failure = task.get("error", {"code": "cancelled", "message": "the task was cancelled; a new one needs another idempotency key"})
-            error = make_error(failure["code"], failure["message"], failure.get("reason"), failure.get("subject"))
-            error.task_id = task["task_id"]
-            raise error
+            raise failure_of(task)
         if on_progress:
             on_progress("proof", 1.0)
-        result = task["result"]
-        return NetworkResult(result["proof"], result["public_signals"], task["circuit"], task["task_id"], result.get("receipt"))
+        return result_of(task)
 
 
 def _circuit_path(circuit: str) -> str:

@@ -28,6 +28,9 @@ class Stop:
     def seconds_left(self) -> float:
         return self._deadline - time.monotonic()
 
+    def timeout(self) -> float | None:
+        return None if self._deadline == math.inf else self.seconds_left()
+
     def is_due(self) -> bool:
         return self._is_cancelled() or self.seconds_left() <= 0
 

@@ -150,10 +150,29 @@ impl Gateway {
         self.call_while(&Identity::random(None), || true, request).await
     }
 
+    /// Never ends the retries. They include the status 404, which a proxy without a gateway, or an
+    /// older gateway during an upgrade, can send.
+    pub async fn call_through_outages<T: DeserializeOwned>(
+        &self,
+        request: impl Fn(&reqwest::Client) -> RequestBuilder,
+    ) -> Result<T> {
+        self.repeat(&Identity::random(None), true, || true, request).await
+    }
+
     /// Begins no further attempt once `is_wanted` returns false.
     pub async fn call_while<T: DeserializeOwned>(
         &self,
         identity: &Identity<'_>,
+        is_wanted: impl Fn() -> bool,
+        request: impl Fn(&reqwest::Client) -> RequestBuilder,
+    ) -> Result<T> {
+        self.repeat(identity, false, is_wanted, request).await
+    }
+
+    async fn repeat<T: DeserializeOwned>(
+        &self,
+        identity: &Identity<'_>,
+        outlasts_outages: bool,
         is_wanted: impl Fn() -> bool,
         request: impl Fn(&reqwest::Client) -> RequestBuilder,
     ) -> Result<T> {
@@ -186,7 +205,11 @@ impl Gateway {
                         )
                     }
                 };
-            if attempt == self.retries || !is_passing {
+            if outlasts_outages && (is_passing || error.status == Some(404)) {
+                if attempt == self.retries {
+                    log::warn!("still waiting for the network: {error}");
+                }
+            } else if attempt == self.retries || !is_passing {
                 return Err(error);
             }
             tokio::time::sleep(pause).await;
@@ -204,16 +227,26 @@ impl Gateway {
             subject: Option<Box<str>>,
             #[serde(default)]
             errors: Vec<Detail>,
+            next_cursor: Option<String>,
         }
         let known = serde_json::from_slice(body).ok().and_then(|problem: Problem| {
             let code =
                 serde_json::from_value(problem.r#type.strip_prefix("urn:zkp:problem:")?.into())
                     .ok()?;
             let details = problem.errors.iter().filter(|each| each.to_string() != problem.detail);
-            let message = details.fold(problem.detail.clone(), |text, each| {
+            let mut message = details.fold(problem.detail.clone(), |text, each| {
                 if each.detail == text { each.to_string() } else { format!("{text}\n{each}") }
             });
+            // By text: a gateway of release 4 gives no reason for this.
+            if problem
+                .errors
+                .iter()
+                .any(|each| each.to_string() == "/labels: there is no such field")
+            {
+                message += "; gateways up to release 4 have no labels: upgrade the network";
+            }
             Some(Error {
+                next_cursor: problem.next_cursor.map(Box::new),
                 reason: problem.reason,
                 subject: problem.subject,
                 ..Error::new(code, message)

@@ -1,9 +1,11 @@
 //! Proofs on a network. The futures need a runtime of tokio, with its time and I/O drivers.
 
 mod gateway;
+mod results;
 mod tasks;
 mod uploads;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -12,6 +14,7 @@ use serde::Deserialize;
 
 pub use self::gateway::Config;
 use self::gateway::{Gateway, wrong_argument};
+pub use self::results::{FinishedTask, Query, Results};
 pub use self::tasks::{Completed, Options};
 pub use self::uploads::File;
 use self::uploads::Upload;
@@ -27,12 +30,22 @@ pub type Progress<'a> = &'a (dyn Fn(Stage, f64) + Sync);
 #[derive(Clone)]
 pub struct Client {
     gateway: Arc<Gateway>,
+    labels: BTreeMap<String, String>,
 }
 
 impl Client {
     /// Checks the configuration, but sends nothing.
     pub fn new(config: Config) -> Result<Self> {
-        Ok(Self { gateway: Arc::new(Gateway::new(config)?) })
+        Ok(Self { gateway: Arc::new(Gateway::new(config)?), labels: BTreeMap::new() })
+    }
+
+    /// Returns a clone that also gives this label to each task that it submits. A task can have 16
+    /// labels to be found by, which the network stores unencrypted.
+    #[must_use]
+    pub fn with_label(&self, key: impl Into<String>, value: impl Into<String>) -> Self {
+        let mut client = self.clone();
+        client.labels.insert(key.into(), value.into());
+        client
     }
 
     /// Registers a circuit, and returns its version, such as `vote@1`. The same files get the same

@@ -1,5 +1,6 @@
 //! A task from its submission to its end.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -47,6 +48,8 @@ struct Submission<'a> {
     secret: Secret<'a>,
     #[serde(skip_serializing_if = "serde_json::Map::is_empty")]
     options: serde_json::Map<String, serde_json::Value>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    labels: &'a BTreeMap<String, String>,
 }
 
 #[derive(Serialize)]
@@ -57,10 +60,14 @@ enum Secret<'a> {
 }
 
 #[derive(Deserialize)]
-struct Task {
-    task_id: String,
-    status: String,
-    circuit: String,
+pub(super) struct Task {
+    pub task_id: String,
+    pub status: String,
+    pub circuit: String,
+    #[serde(default)]
+    pub labels: BTreeMap<String, String>,
+    #[serde(default)]
+    pub key_revoked: bool,
     progress: f64,
     result: Option<Outcome>,
     error: Option<Error>,
@@ -70,9 +77,41 @@ struct Task {
 
 #[derive(Deserialize)]
 struct Outcome {
+    /// The answer to a share of private proving has no proof.
     #[serde(flatten)]
-    proved: Proved,
+    proved: Option<Proved>,
     receipt: Option<String>,
+}
+
+impl Task {
+    pub fn completed(&self) -> Option<Completed> {
+        let outcome = self.result.as_ref()?;
+        Some(Completed {
+            proved: outcome.proved.clone()?,
+            circuit: self.circuit.clone(),
+            task_id: self.task_id.clone(),
+            receipt: outcome.receipt.clone(),
+        })
+    }
+
+    pub fn failure(&self) -> Error {
+        let message = "the task was cancelled; a new one needs another idempotency key";
+        let error = self.error.clone().unwrap_or_else(|| Error::new(Code::Cancelled, message));
+        Error { task_id: Some(self.task_id.as_str().into()), ..error }
+    }
+
+    fn log_warnings(&self) {
+        for warning in &self.warnings {
+            log::warn!("{warning}");
+        }
+    }
+}
+
+/// Lets an accepted task go on, and returns its id.
+fn detach((task, cleanup): (Task, Cleanup)) -> String {
+    task.log_warnings();
+    cleanup.dismiss();
+    task.task_id
 }
 
 impl Client {
@@ -84,9 +123,7 @@ impl Client {
         inputs: &Inputs,
         options: Options<'_>,
     ) -> Result<Completed> {
-        let key = idempotency_key(options)?;
-        let json = json_of(&inputs.0)?;
-        let (task, cleanup) = self.submit(circuit, Secret::Inputs(&json), &key, options).await?;
+        let (task, cleanup) = self.send_inputs(circuit, inputs, options).await?;
         self.wait(task, cleanup, options.progress).await
     }
 
@@ -97,14 +134,56 @@ impl Client {
         witness: File<'_>,
         options: Options<'_>,
     ) -> Result<Completed> {
+        let (task, cleanup) = self.send_witness(circuit, witness, options).await?;
+        self.wait(task, cleanup, options.progress).await
+    }
+
+    /// Works like [`Client::full_prove`], but returns the task's id as soon as the network has
+    /// stored it. [`Client::results`] has its outcome.
+    pub async fn submit(
+        &self,
+        circuit: &str,
+        inputs: &Inputs,
+        options: Options<'_>,
+    ) -> Result<String> {
+        self.send_inputs(circuit, inputs, options).await.map(detach)
+    }
+
+    /// Works like [`Client::submit`] with a witness.
+    pub async fn submit_witness(
+        &self,
+        circuit: &str,
+        witness: File<'_>,
+        options: Options<'_>,
+    ) -> Result<String> {
+        self.send_witness(circuit, witness, options).await.map(detach)
+    }
+
+    async fn send_inputs(
+        &self,
+        circuit: &str,
+        inputs: &Inputs,
+        options: Options<'_>,
+    ) -> Result<(Task, Cleanup)> {
         let key = idempotency_key(options)?;
-        let (task, cleanup) = uploads::until_used(uploads::ROUNDS_FOR_WITNESSES, || async {
+        let json = json_of(&inputs.0)?;
+        self.send(circuit, Secret::Inputs(&json), &key, options).await
+    }
+
+    async fn send_witness(
+        &self,
+        circuit: &str,
+        witness: File<'_>,
+        options: Options<'_>,
+    ) -> Result<(Task, Cleanup)> {
+        let key = idempotency_key(options)?;
+        uploads::until_used(uploads::ROUNDS_FOR_WITNESSES, || async {
             let mut upload =
                 Upload::begin(&self.gateway, "witness", Some(circuit), witness).await?;
             // A witness is secret, so after a failure it does not wait to expire.
             let cleanup = Cleanup::new(&self.gateway, &format!("/uploads/{}", upload.id()));
             let submitted = match upload.send(options.progress).await {
-                Ok(()) => self.submit(circuit, Secret::UploadId(upload.id()), &key, options).await,
+                Ok(()) => self.send(circuit, Secret::UploadId(upload.id()), &key, options).await,
                 Err(error) => Err(error),
             };
             match &submitted {
@@ -113,11 +192,10 @@ impl Client {
             }
             submitted
         })
-        .await?;
-        self.wait(task, cleanup, options.progress).await
+        .await
     }
 
-    async fn submit(
+    async fn send(
         &self,
         circuit: &str,
         secret: Secret<'_>,
@@ -130,8 +208,13 @@ impl Client {
             .into_iter()
             .filter_map(|(name, value)| Some((name.into(), value?.into())))
             .collect();
-        let body = serde_json::to_vec(&Submission { circuit_type: circuit, secret, options })
-            .map_err(|error| Error::new(Code::Internal, error.to_string()))?;
+        let body = serde_json::to_vec(&Submission {
+            circuit_type: circuit,
+            secret,
+            options,
+            labels: &self.labels,
+        })
+        .map_err(|error| Error::new(Code::Internal, error.to_string()))?;
 
         // A request goes on if the future is dropped, because only its answer names the task to cancel.
         let caller = Arc::new(());
@@ -157,9 +240,7 @@ impl Client {
         cleanup: Cleanup,
         progress: Option<Progress<'_>>,
     ) -> Result<Completed> {
-        for warning in &task.warnings {
-            log::warn!("{warning}");
-        }
+        task.log_warnings();
         let task_id = Some(task.task_id.as_str().into());
         let result = self.poll(task, progress).await;
         // After a failure of the gateway, a call with the same idempotency key can still get the proof.
@@ -176,16 +257,9 @@ impl Client {
             let identity = Identity::random(Some(&task.task_id));
             task = self.gateway.call_while(&identity, || true, |http| http.get(&url)).await?;
         }
-        let Some(Outcome { proved, receipt }) = task.result else {
-            return Err(task.error.unwrap_or_else(|| {
-                Error::new(
-                    Code::Cancelled,
-                    "the task was cancelled; a new one needs another idempotency key",
-                )
-            }));
-        };
+        let completed = task.completed().ok_or_else(|| task.failure())?;
         progress(Stage::Proof, 1.0);
-        Ok(Completed { proved, circuit: task.circuit, task_id: task.task_id, receipt })
+        Ok(completed)
     }
 }
 

@@ -1,0 +1,55 @@
+"""The outcomes of tasks on a network."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+from ._errors import ZkpError, make_error
+from ._values import Result
+
+
+@dataclass(frozen=True)
+class NetworkResult(Result):
+    """A proof, with the version of the circuit that it is for, such as "vote@2", and the worker's receipt if it signs any."""
+
+    circuit: str
+    task_id: str
+    receipt: str | None
+
+
+@dataclass(frozen=True)
+class FinishedTask:
+    """A task of the stream of results. Its `status` is "completed", "failed" or "cancelled", and `cursor` continues after it.
+
+    A completed task has a `result`, unless it has proved a share for private proving. The others have an `error`.
+    If `key_revoked` is true, do not rely on the proof.
+    """
+
+    task_id: str
+    status: str
+    circuit: str
+    labels: dict[str, str]
+    cursor: str
+    result: NetworkResult | None
+    error: ZkpError | None
+    key_revoked: bool
+
+
+def result_of(task: dict[str, Any]) -> NetworkResult:
+    result = task["result"]
+    return NetworkResult(result["proof"], result["public_signals"], task["circuit"], task["task_id"], result.get("receipt"))
+
+
+def failure_of(task: dict[str, Any]) -> ZkpError:
+    failure = task.get("error", {"code": "cancelled", "message": "the task was cancelled; a new one needs another idempotency key"})
+    error = make_error(failure["code"], failure["message"], failure.get("reason"), failure.get("subject"))
+    error.task_id = task["task_id"]
+    return error
+
+
+def finished_task(task: dict[str, Any], cursor: str) -> FinishedTask:
+    result = result_of(task) if "proof" in task.get("result", {}) else None
+    error = None if task["status"] == "completed" else failure_of(task)
+    labels, is_revoked = task.get("labels", {}), task.get("key_revoked", False)
+    return FinishedTask(task["task_id"], task["status"], task["circuit"], labels, cursor, result, error, is_revoked)

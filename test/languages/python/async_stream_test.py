@@ -1,0 +1,76 @@
+"""The stream of results with asyncio, and with Python's time-outs."""
+
+import asyncio
+import http.server
+import json
+import threading
+
+import pytest
+
+zkp_network = pytest.importorskip("zkp_network", reason="scripts/ci clients languages installs the wheel for these tests")
+
+
+@pytest.fixture
+def client():
+    """Its gateway accepts any task. The stream has two tasks, then one that is left out, and then no answer."""
+    results = [{"cursor": name, "task": {"task_id": name, "status": "cancelled", "circuit": "a@1"}} for name in "12"]
+    pages, has_ended = [(results, "2"), ([], "3")], threading.Event()
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            if not pages:
+                has_ended.wait()
+                return
+            self.answer(dict(zip(("results", "next_cursor"), pages.pop(0), strict=True), has_more=False))
+
+        def do_POST(self):
+            self.answer({"task_id": json.loads(self.rfile.read(int(self.headers["Content-Length"])))["labels"]["id"]})
+
+        def answer(self, body):
+            self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n" + json.dumps(body).encode())
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+        yield zkp_network.Client(f"http://127.0.0.1:{server.server_port}", "")
+        has_ended.set()
+        server.shutdown()
+
+
+def test_a_cursor_is_stored_after_its_task_and_a_coroutine_can_be_cancelled(client):
+    events = []
+
+    async def main():
+        is_idle = asyncio.Event()
+
+        async def store(cursor):
+            await asyncio.sleep(0)
+            events.append(f"store {cursor}")
+            if cursor == "3":
+                is_idle.set()
+
+        async def read():
+            async for task in await client.results_async(on_cursor=store):
+                events.append(f"handle {task.task_id}")
+
+        assert await client.submit_async("a", {"x": 1}, labels={"id": "7"}) == "7"
+        reader = asyncio.create_task(read())
+        await is_idle.wait()
+        reader.cancel()
+        with pytest.raises(asyncio.CancelledError):
+            await reader
+
+    asyncio.run(main())
+    assert events == ["handle 1", "store 1", "handle 2", "store 2", "store 3"]
+
+
+def test_the_cursor_stays_before_a_task_whose_handling_fails(client):
+    cursors = []
+    with pytest.raises(KeyError):
+        for task in client.results(on_cursor=cursors.append):
+            {"1": "handled"}.pop(task.task_id)
+    assert cursors == ["1"]
+
+
+def test_a_time_out_ends_the_loop(client):
+    with pytest.raises(zkp_network.TimedOutError):
+        list(client.results(timeout=0.1))
