@@ -22,6 +22,8 @@ import { readSession } from "./session.js";
 import { taskPage } from "./task_page.js";
 import { tasksPage } from "./tasks_page.js";
 import { usagePage } from "./usage_page.js";
+import { workerPage } from "./worker_page.js";
+import { workersPage } from "./workers_page.js";
 
 const REFRESH_MS = 3000;
 const SKELETON_AFTER_MS = 300;
@@ -36,6 +38,7 @@ function pageOf({ page, name }) {
   if (page === "") return overviewPage;
   if (page === "tasks") return name ? taskPage : tasksPage;
   if (page === "circuits") return name ? circuitPage : circuitsPage;
+  if (page === "workers") return name ? workerPage : workersPage;
   if (page === "usage") return usagePage;
   return page === "access" ? accessPage : notFoundPage;
 }

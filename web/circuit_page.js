@@ -1,5 +1,6 @@
-// One circuit: a form that submits a proof, its keys and versions, and their deletion.
+// One circuit: a form that submits a proof, its times, its keys and versions, and their deletion.
 import { call, circuitPath, get } from "./api.js";
+import { loadTimes, timesView } from "./circuit_times.js";
 import { h } from "./dom.js";
 import { count, proofSystem, size } from "./format.js";
 import { inputForm } from "./input_form.js";
@@ -130,7 +131,7 @@ const command = (name) => `zkp proof submit ${name} --inputs input.json --wait`;
 export const circuitPage = {
   title: ({ name }) => name,
 
-  async load({ name }) {
+  async load({ name }, session, before) {
     const circuit = await get(circuitPath(name));
     const all = circuit.versions ?? [];
     const isOlder = !circuit.current && all.length > MOST_VERSIONS;
@@ -138,23 +139,26 @@ export const circuitPage = {
     const shown = all.length ? new Set([...all.slice(-MOST_VERSIONS), circuit.circuit, current.circuit]) : [];
     const others = [...shown].sort((first, second) => second.split("@")[1] - first.split("@")[1]);
     const versions = await Promise.all(others.map((id) => (id === circuit.circuit ? circuit : get(circuitPath(id)))));
-    return { circuit, versions };
+    return { circuit, versions, times: await loadTimes(name, circuit.circuit_type, before?.times) };
   },
 
-  view({ route: { name }, data: { circuit, versions }, ...context }) {
+  view({ route: { name }, data: { circuit, versions, times }, ...context }) {
     const { session, state, redraw } = context;
     const isBuiltIn = circuit.statement !== undefined;
     return [
       head(name, isBuiltIn ? badge("built-in", "built in") : badge(circuit.status)),
       isBuiltIn && h("p", { class: "lead", id: "statement" }, `The prover ${circuit.statement}.`),
       h("div", { class: "columns", id: "about" }, [
-        card(
-          "Prove",
-          { id: "prove" },
-          may(session, "submit")
-            ? inputForm({ name, circuit, state, redraw })
-            : h("p", {}, "Your API key only allows to read."),
-        ),
+        h("div", { class: "stack", id: "proofs" }, [
+          card(
+            "Prove",
+            { id: "prove" },
+            may(session, "submit")
+              ? inputForm({ name, circuit, state, redraw })
+              : h("p", {}, "Your API key only allows to read."),
+          ),
+          timesView(circuit.circuit_type, times),
+        ]),
         h("div", { class: "stack", id: "keys" }, [
           isBuiltIn
             ? card("Keys", { id: "shapes" }, builtInKeys(circuit))

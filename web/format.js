@@ -5,6 +5,7 @@ const number = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 });
 export const count = (value) => number.format(value);
 
 export function duration(ms) {
+  if (ms < 10) return `${Number(ms.toFixed(1))} ms`;
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 1)} s`;
   const seconds = Math.round(ms / 1000);

@@ -8,6 +8,7 @@ const pages = [
   { name: "Overview", page: "" },
   { name: "Circuits", page: "circuits" },
   { name: "Tasks", page: "tasks" },
+  { name: "Workers", page: "workers", role: "admin" },
   { name: "Usage", page: "usage" },
   { name: "Access", page: "access", role: "admin" },
 ];
@@ -52,6 +53,11 @@ const problemView = ({ code, severity, message, advice }) =>
     h("strong", {}, h("span", { class: "hidden" }, severity === "error" ? "Error: " : "Warning: "), message),
     h("p", {}, advice, " ", code && moreAbout(code)),
   ]);
+
+// The problems that belong to the subject of a page.
+export const problemList = (label, problems) =>
+  problems.length > 0 &&
+  h("ul", { class: "problems", id: "own-problems", "aria-label": label }, problems.map(problemView));
 
 // The overview shows all problems, the other pages only errors and an open gateway. `since`: the time of the data that the
 // page shows, if it could not be refreshed.

@@ -1,7 +1,8 @@
 // The coordinators and workers of the cluster.
 import { h } from "./dom.js";
 import { proofSystem, size } from "./format.js";
-import { badge, card, empty } from "./parts.js";
+import { badge, card, toneOf } from "./parts.js";
+import { isUnwell, noWorker, unwellFirst, workerBadges, workerLink } from "./workers.js";
 
 const coordinatorView = ({ id, address, role, problem }) =>
   h("li", { class: `node ${role}`, "data-key": id }, [
@@ -15,9 +16,11 @@ function slots({ used, slots: all }) {
   return h("div", { class: "slots", role: "img", "aria-label": `${used} of ${all} slots in use` }, boxes);
 }
 
+const classOf = (worker) => `node ${worker.state}${isUnwell(worker) ? ` unwell ${toneOf(worker.condition)}` : ""}`;
+
 const workerView = (worker) =>
-  h("li", { class: `node ${worker.state}`, "data-key": worker.id }, [
-    h("div", { class: "row" }, h("strong", {}, worker.id), badge(worker.state)),
+  h("li", { class: classOf(worker), "data-key": worker.id }, [
+    h("div", { class: "row" }, h("strong", {}, workerLink(worker.id)), workerBadges(worker)),
     slots(worker),
     h(
       "p",
@@ -36,12 +39,6 @@ export function nodesView({ coordinators, workers, term }) {
       { id: "coordinators" },
       h("ul", {}, coordinators.map(coordinatorView)),
     ),
-    card(
-      "Workers",
-      { id: "workers" },
-      workers.length
-        ? h("ul", {}, workers.map(workerView))
-        : empty("No worker is connected. Start one with ", h("code", {}, "zkp-worker"), "."),
-    ),
+    card("Workers", { id: "workers" }, workers.length ? h("ul", {}, unwellFirst(workers).map(workerView)) : noWorker()),
   ]);
 }

@@ -4,9 +4,9 @@ import { link } from "./route.js";
 
 const words = { running: "proving" };
 const tones = {
-  good: ["completed", "active", "leader", "available", "verified", "contributed", "ceremony"],
-  bad: ["failed", "dead", "quarantined", "unreachable", "rejected", "insecure", "revoked"],
-  busy: ["assigned", "running", "suspect", "draining", "candidate", "trial", "development"],
+  good: ["completed", "active", "leader", "available", "verified", "contributed", "ceremony", "healthy", "prepared"],
+  bad: ["failed", "dead", "quarantined", "unreachable", "rejected", "insecure", "revoked", "stalled"],
+  busy: ["assigned", "running", "suspect", "draining", "candidate", "trial", "development", "slow", "declining"],
 };
 export const toneOf = (state) => Object.keys(tones).find((tone) => tones[tone].includes(state)) ?? "plain";
 

@@ -1,9 +1,11 @@
 // The page and its filters are in the address, so that a link shows the same to others: #/tasks?status=failed
 
+// Only `label` can be repeated, so it is always a list.
 export function readRoute(hash = location.hash) {
-  const [path, query] = hash.replace(/^#\/?/, "").split("?");
+  const [path, ...rest] = hash.replace(/^#\/?/, "").split("?");
   const [page = "", name = ""] = path.split("/").map(decode);
-  return { page, name, query: Object.fromEntries(new URLSearchParams(query)) };
+  const query = new URLSearchParams(rest.join("?"));
+  return { page, name, query: { ...Object.fromEntries(query), label: query.getAll("label").filter(Boolean) } };
 }
 
 function decode(text) {
@@ -14,9 +16,15 @@ function decode(text) {
   }
 }
 
-// link("tasks", "", { status: "failed" }). Empty values are left out.
+// Empty values are left out, and a list repeats its name.
+export function queryText(query) {
+  const pairs = Object.entries(query).flatMap(([name, values]) => [values].flat().map((value) => [name, value]));
+  return String(new URLSearchParams(pairs.filter(([, value]) => value)));
+}
+
+// link("tasks", "", { status: "failed" })
 export function link(page, name = "", query = {}) {
-  const filled = Object.entries(query).filter(([, value]) => value);
+  const text = queryText(query);
   const path = [page, name].filter(Boolean).map(encodeURIComponent).join("/");
-  return `#/${path}${filled.length ? `?${new URLSearchParams(filled)}` : ""}`;
+  return `#/${path}${text && `?${text}`}`;
 }

@@ -2,12 +2,15 @@
 import { call, circuitPath, get, taskPath } from "./api.js";
 import { h } from "./dom.js";
 import { duration, time } from "./format.js";
+import { labelsView } from "./labels.js";
 import { badge, card, confirm, copyable, facts, head, moreAbout, say } from "./parts.js";
 import { proofView } from "./proof.js";
 import { link } from "./route.js";
 import { may } from "./session.js";
+import { stagesView } from "./stages.js";
 import { timeline } from "./timeline.js";
 import { warningsView } from "./warnings.js";
+import { workerLink } from "./workers.js";
 
 const TERMINAL = ["completed", "failed", "cancelled"];
 
@@ -99,14 +102,17 @@ export const taskPage = {
                 ? h("a", { href: link("circuits", circuit) }, task.circuit)
                 : h("span", {}, task.circuit, " ", badge("deleted")),
             ],
+            ["Labels", labelsView(task.labels)],
             ["Submitted", time(task.created_at)],
-            ["Worker", task.worker_id],
+            ["Worker", task.worker_id && workerLink(task.worker_id)],
             ["Waited", task.queue_ms !== undefined && duration(task.queue_ms)],
             ["Proving took", task.prove_ms !== undefined && duration(task.prove_ms)],
+            ["Trace ID", task.trace_id && copyable("the trace ID", task.trace_id)],
           ]),
         ),
         card("Timeline", { id: "timeline" }, timeline(task)),
       ]),
+      task.result && stagesView(task),
       task.result && proofView({ task, calldata, state, redraw }),
     ];
   },

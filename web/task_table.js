@@ -1,8 +1,12 @@
 // A list of tasks. On small screens, only the most important columns are shown.
 import { h } from "./dom.js";
 import { duration, time } from "./format.js";
+import { labelsView } from "./labels.js";
 import { badge, row, table } from "./parts.js";
 import { link } from "./route.js";
+import { workerLink } from "./workers.js";
+
+const MAX_LABELS = 3; // The task's page has all of them.
 
 const columns = [
   { name: "Task" },
@@ -14,7 +18,7 @@ const columns = [
 ];
 
 // Ids begin with the time, so their ends tell them apart.
-const taskLink = ({ task_id: id, circuit }) =>
+export const taskLink = ({ task_id: id, circuit }) =>
   h(
     "a",
     { class: "task", href: link("tasks", id) },
@@ -29,9 +33,9 @@ export const taskTable = (label, tasks) =>
     columns,
     tasks.map((task) =>
       row(task.task_id, columns, [
-        taskLink(task),
+        [taskLink(task), labelsView(task.labels, MAX_LABELS)],
         badge(task.status),
-        task.worker_id ?? "",
+        task.worker_id && workerLink(task.worker_id),
         String(task.attempts),
         task.prove_ms === undefined ? "" : duration(task.prove_ms),
         time(task.created_at),

@@ -1,70 +1,75 @@
 // All tasks, with a search, filters and pages.
 import { get } from "./api.js";
 import { h } from "./dom.js";
+import { labelTexts } from "./labels.js";
 import { card, empty, head, pages } from "./parts.js";
-import { link } from "./route.js";
+import { lineViews, problemView } from "./problem_view.js";
+import { link, queryText } from "./route.js";
+import { taskFilters } from "./task_filters.js";
 import { taskTable } from "./task_table.js";
 
 const PER_PAGE = 25;
-const states = ["pending", "assigned", "running", "completed", "failed", "cancelled"];
-const isTaskId = (text) => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text);
+const MAX_REQUESTS = 5; // for each refresh
 
-// The id of a task leads to its page. Any other text is the name of a circuit.
-function search(event) {
-  event.preventDefault();
-  const { text, status } = event.currentTarget.elements;
-  const wanted = text.value.trim();
-  location.hash = isTaskId(wanted)
-    ? link("tasks", wanted.toLowerCase())
-    : link("tasks", "", { circuit: wanted, status: status.value });
+// Unknown parts of the address go to the API too, which warns of misspelt filters.
+const requestOf = ({ circuit, after, ...filters }) => ({
+  ...filters,
+  circuit_type: circuit ?? filters.circuit_type,
+  limit: PER_PAGE,
+  cursor: after,
+});
+
+// One request examines a limited number of tasks, so a page can be empty although older tasks match. This function
+// skips such pages. A refresh reads the first page for new tasks, and then goes on at the cursor that it had `reached`.
+async function findTasks(request, reached) {
+  let { cursor } = request;
+  for (let count = 1; ; count++) {
+    const page = await get(`/api/v1/proof?${queryText({ ...request, cursor })}`);
+    if (page.tasks.length > 0 || !page.next_cursor || count === MAX_REQUESTS)
+      return { ...page, reached: count > 1 ? cursor : undefined };
+    cursor = (count === 1 && reached) || page.next_cursor;
+  }
 }
 
-const filters = ({ circuit = "", status = "" }) =>
-  h("form", { class: "filters", id: "filters", role: "search", onsubmit: search, onchange: search }, [
-    h(
-      "div",
-      {},
-      h("label", { for: "text" }, "Task ID or circuit"),
-      h("input", {
-        id: "text",
-        name: "text",
-        type: "search",
-        value: circuit,
-        autocomplete: "off",
-        spellcheck: "false",
-      }),
-    ),
-    h(
-      "div",
-      {},
-      h("label", { for: "status" }, "State"),
-      h("select", { id: "status", name: "status" }, [
-        h("option", { value: "" }, "all"),
-        ...states.map((name) => h("option", { value: name, selected: name === status }, name)),
-      ]),
-    ),
-    h("button", {}, "Search"),
-  ]);
-
-const nothing = ({ circuit, status, after }) =>
-  circuit || status || after
-    ? empty("No task matches. ", h("a", { href: link("tasks") }, "Show all tasks"))
+function nothing(query, next) {
+  if (next) return empty("No task matches so far. The search goes on among older tasks.");
+  return queryText(query)
+    ? empty(query.after ? "No older task matches. " : "No task matches. ", h("a", { href: link("tasks") }, "Show all tasks"))
     : empty("No tasks yet. ", h("a", { href: link("circuits") }, "Choose a circuit"), " and prove something.");
+}
+
+const ignoredView = (warnings) =>
+  h("section", { class: "callout busy", id: "warnings", role: "status" }, [
+    h("h2", {}, "Some filters were ignored"),
+    lineViews(warnings.map(({ detail }) => detail)),
+  ]);
 
 export const tasksPage = {
   title: () => "Tasks",
 
-  load({ query: { circuit = "", status = "", after = "" } }) {
-    const filter = new URLSearchParams({ limit: PER_PAGE, circuit_type: circuit, status, cursor: after });
-    return get(`/api/v1/proof?${filter}`);
+  // If the API refuses a filter, the page still shows the form, in which it can be corrected.
+  async load({ query }, session, before) {
+    const address = queryText(query);
+    try {
+      return { address, ...(await findTasks(requestOf(query), before?.address === address && before.reached)) };
+    } catch (problem) {
+      if (problem.status !== 400) throw problem;
+      return { tasks: [], problem };
+    }
   },
 
-  view({ route, data: { tasks, next_cursor: next } }) {
+  view({ route, health, data: { tasks, next_cursor: next, warnings, problem } }) {
+    const labels = tasks.flatMap((task) => labelTexts(task.labels));
+    const workers = health.cluster?.workers.map(({ id }) => id) ?? tasks.flatMap((task) => task.worker_id ?? []);
+    const isShort = next && tasks.length > 0 && tasks.length < PER_PAGE;
     return [
       head("Tasks"),
-      filters(route.query),
+      taskFilters(route.query, { labels, workers }),
+      warnings?.length > 0 && ignoredView(warnings),
       card("Newest first", { id: "tasks" }, [
-        tasks.length ? taskTable("Table of tasks", tasks) : nothing(route.query),
+        problemView("filter-problem", problem),
+        tasks.length ? taskTable("Table of tasks", tasks) : nothing(route.query, next),
+        isShort && h("p", { class: "quiet", id: "short-page" }, "Older tasks may match too."),
         pages("Pages of tasks", route, next),
       ]),
     ];

@@ -1,0 +1,50 @@
+// What the overview, the list of workers and the page of one worker have in common.
+import { h } from "./dom.js";
+import { badge } from "./parts.js";
+import { link } from "./route.js";
+
+/**
+ * A leader of release 4 reports none of the members from `condition` on.
+ * @typedef {{ id: string, state: string, slots: number, used: number, version: string, kernels: string,
+ *   memory_bytes: number, proof_systems?: string[], reason?: string, condition?: string, relative_speed?: number,
+ *   disk_delay_ms?: number, keys_in_memory?: number, last_heard_at?: string,
+ *   attempts?: { completed: number, failed: number, declined: number, stalled: number } }} Worker
+ * @typedef {{ code: string, severity: string, message: string, advice: string }} NetworkProblem
+ * @typedef {{ problems: NetworkProblem[], cluster?: { workers: Worker[] } }} Health
+ */
+
+export const ONLY_FOR_ADMINISTRATORS = "Only an API key with the role admin shows the state of workers.";
+
+/**
+ * The condition of a dead worker is out of date.
+ * @type {(worker: Worker) => boolean}
+ */
+export const isUnwell = ({ state, condition = "healthy" }) => condition !== "healthy" && state !== "dead";
+
+/** @type {(workers: Worker[]) => Worker[]} */
+export const unwellFirst = (workers) => [...workers].sort((a, b) => Number(isUnwell(b)) - Number(isUnwell(a)));
+
+/** @type {(worker: Worker) => HTMLElement} */
+export const workerBadges = (worker) =>
+  h("span", { class: "badges" }, badge(worker.state), isUnwell(worker) && [" ", badge(worker.condition)]);
+
+/** @type {(id: string) => HTMLElement} */
+export const workerLink = (id) => h("a", { href: link("workers", id) }, id);
+
+/** @type {(worker: Worker) => string} */
+export const speedOf = ({ relative_speed: speed }) => (speed ? `${Math.max(Math.round(100 * speed), 1)}\u00a0%` : "–");
+
+export const noWorker = () =>
+  h("p", { class: "empty" }, "No worker is connected. Start one with ", h("code", {}, "zkp-worker"), ".");
+
+/**
+ * Returns the problems whose messages have the id of one of these workers as a whole word. Ids contain no spaces.
+ * @type {(problems: NetworkProblem[], ids: string[]) => NetworkProblem[]}
+ */
+export function problemsNaming(problems, ids) {
+  const wanted = new Set(ids);
+  /** @type {(word: string) => boolean} */
+  const isWanted = (word) => wanted.has(word) || wanted.has(word.replace(/^\(|('s)?[),.:;]*$/g, ""));
+  // By text: this only chooses where a message is repeated. The overview shows all of them.
+  return problems.filter(({ message }) => message.split(" ").some(isWanted));
+}
