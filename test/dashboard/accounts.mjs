@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { file, zkpOk } from "../interop/tools.mjs";
-import { inspect, shows } from "./browser.mjs";
+import { inspect, keysOf, shows } from "./browser.mjs";
 import { startDevelopmentNetwork } from "./fixture.mjs";
 
 const data = (name) => fileURLToPath(new URL(`../../src/prover/testdata/${name}`, import.meta.url));
@@ -27,8 +27,6 @@ function addVersion(url, name, number) {
   writeFileSync(file("version.wasm"), Buffer.concat([readFileSync(data("product.wasm")), section]));
   zkpOk("circuit", "add", name, "--wasm", file("version.wasm"), "--zkey", data("product_plonk.zkey"), "--url", url);
 }
-
-const keysOf = (page, selector) => page.$$eval(selector, (all) => all.map((each) => each.dataset.key));
 
 export async function testAccounts(inPage) {
   await inPage("a refused deletion says why, and a version is deleted only after a question", async ({ page, t, allowErrors }) => {

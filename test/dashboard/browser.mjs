@@ -34,6 +34,10 @@ export async function look(page, { width, height, scheme }) {
 export const shows = (page, selector, text) =>
   page.waitForFunction((where, what) => document.querySelector(where)?.textContent.includes(what), {}, selector, text);
 
+// Returns the text, or the data-key, of each element with this selector.
+export const textsOf = (page, selector) => page.$$eval(selector, (all) => all.map((each) => each.textContent));
+export const keysOf = (page, selector) => page.$$eval(selector, (all) => all.map((each) => each.dataset.key));
+
 // Waits until a page of the dashboard has its title and its data. A slow page shows its title first.
 export function hasLoaded(page, title) {
   const isOpen = (text) => document.querySelector("h1")?.textContent === text && !document.querySelector(".skeleton");

@@ -34,7 +34,30 @@ export async function createSession() {
   return { name, value, domain: new URL(url).hostname, path: "/", httpOnly: true, sameSite: "Strict" };
 }
 
-export const submit = (circuit, inputs) => api("POST", "/api/v1/proof", { circuit_type: circuit, inputs });
+export const submit = (circuit, inputs, labels) =>
+  api("POST", "/api/v1/proof", { circuit_type: circuit, inputs, labels });
+
+// Returns the completed task.
+export async function prove(circuit, inputs, labels) {
+  const { task_id: id } = await submit(circuit, inputs, labels);
+  const task = await api("GET", `/api/v1/proof/${id}?wait=60s`);
+  assert.equal(task.status, "completed");
+  return task;
+}
+
+// Lets the page see states that a healthy cluster does not have. For each GET request with a path below /api/v1,
+// changes[path](json, parameters) returns what the page gets instead of the gateway's answer.
+export async function changeAnswers(page, changes) {
+  await page.setRequestInterception(true);
+  page.on("request", async (request) => {
+    const { pathname, search, searchParams } = new URL(request.url());
+    const change = request.method() === "GET" && changes[pathname.replace("/api/v1", "")];
+    if (!change) return request.continue();
+    const json = change(await api("GET", pathname + search), searchParams);
+    const status = json.status >= 400 ? json.status : 200; // A problem document has its status.
+    await request.respond({ status, contentType: "application/json", body: JSON.stringify(json) });
+  });
+}
 
 const keys = ["first.zkey", "second.zkey"];
 

@@ -11,16 +11,22 @@ import { createSession, prepareCluster } from "./cluster.mjs";
 import { testDevelopmentNetwork } from "./development.mjs";
 import { testDocumentation } from "./documentation.mjs";
 import { testFailures } from "./failures.mjs";
+import { testFilters } from "./filters.mjs";
 import { testsIn } from "./fixture.mjs";
 import { testKeyboard } from "./keyboard.mjs";
 import { testSpellings } from "./spellings.mjs";
+import { testStages } from "./stages.mjs";
 import { testTasks } from "./tasks.mjs";
+import { testWorkers } from "./workers.mjs";
 
 const groups = [
   testKeyboard,
   testCircuits,
   testSpellings,
   testTasks,
+  testFilters,
+  testStages,
+  testWorkers,
   testAccess,
   testDocumentation,
   testFailures,

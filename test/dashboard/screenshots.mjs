@@ -44,7 +44,7 @@ await inScratchFolder("screenshots", async () => {
     const { page } = await openPage(browser);
     await page.goto(url);
     await logIn(page, process.env.ZKP_API_KEY);
-    const { task_id: id } = await submit("vote", { weights: [1, 2, 3], choice: 1 });
+    const { task_id: id } = await submit("vote", { weights: [1, 2, 3], choice: 1 }, { poll: "budget", ballot: "42" });
     await picture(page, "task", `tasks/${id}`, "#head", "completed");
     await picture(page, "circuit", "circuits/vote", "h1", "vote");
     await picture(page, "overview", "", "#latest", "vote", { ...desktop, height: 1032 });
