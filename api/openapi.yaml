@@ -2039,8 +2039,8 @@ components:
         ended_at: {type: string, format: date-time}
         outcome:
           description: >-
-            Missing until the attempt ends. released: the worker was lost or stopped, and the task waited for another
-            one. superseded: another attempt completed the task. declined: the worker lacked a key, disk space or
+            Missing until the attempt ends. released: the worker was lost, stopped or busy, and the task waited for another
+            one. superseded: another attempt completed the task. declined: the worker stalled, or lacked a key, disk space or
             object storage.
             The other values are those of `status` and of `code`
           enum: [completed, cancelled, released, superseded, declined, invalid_input, unsatisfied, witness_error,
@@ -2364,6 +2364,9 @@ components:
                   - no_worker
                   - worker_quarantined
                   - worker_suspect
+                  - worker_stalled
+                  - worker_slow
+                  - worker_declining
                   - database_unable
                   - storage_unable
                   - gateway_open
@@ -2416,6 +2419,20 @@ components:
                 type: array
                 items: {type: string}
               reason: {type: string, description: Why it is in quarantine}
+              condition:
+                description: How well it works. This and the next members are missing without a leader after release 4
+                enum: [healthy, slow, declining, stalled]
+              relative_speed:
+                description: At most 1, which is the speed of the other workers. Missing until they have run the same tasks
+                type: number
+              disk_delay_ms: {type: integer, description: The time that its disk takes to store a small file}
+              attempts:
+                description: Since this leader was elected
+                type: object
+                required: [completed, failed, declined, stalled]
+                additionalProperties: {type: integer}
+              keys_in_memory: {type: integer}
+              last_heard_at: {type: string, format: date-time}
         capacity:
           type: object
           required: [total, used, available]

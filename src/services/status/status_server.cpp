@@ -15,10 +15,11 @@ using Reply = base::Result<http::Response>;
 
 class HttpStatusServer final : public StatusServer {
  public:
-  explicit HttpStatusServer(Pages pages) : pages_(std::move(pages)), pool_(1) {}
+  explicit HttpStatusServer(Pages pages) : pages_(std::move(pages)), pool_(1), disk_pool_(1) {}
   ~HttpStatusServer() override {
     if (server_) server_->stop();
     pool_.join();
+    disk_pool_.join();
     server_.reset();
   }
 
@@ -42,14 +43,16 @@ class HttpStatusServer final : public StatusServer {
     co_return readiness_.answer(http::Response{.body = *std::move(body)}, request);
   }
 
+  // The metrics include the free space of a disk, which may hang.
   http::Awaitable<Reply> metrics() {
+    std::string text = co_await disk_pool_.run([this] { return pages_.metrics(); });
     co_return http::Response{.content_type = "text/plain; version=0.0.4; charset=utf-8",
-                             .body = pages_.metrics()};
+                             .body = std::move(text)};
   }
 
   const Pages pages_;
   ReadinessLog readiness_;
-  http::BlockingPool pool_;
+  http::BlockingPool pool_, disk_pool_;
   std::unique_ptr<http::Server> server_;
 };
 

@@ -63,7 +63,7 @@ std::optional<WaitReason> WaitReasons::find(
   if (was_declined) {
     return WaitReason{
         "declined",
-        fmt::format("{} lacks a key, disk space or object storage for it. Its log says which",
+        fmt::format("{} has stalled, or lacks a key, disk space or object storage for it",
                     task.worker.value)};
   }
   if (!history.empty() && task.not_before > clock_.now()) {
