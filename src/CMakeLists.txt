@@ -196,7 +196,7 @@ zkp_module(network/certificates DEPS base/crypto base/reloaded OpenSSL::SSL)
 zkp_module(network/consensus DEPS base/log base/os)
 zkp_module(network/consensus/solo DEPS network/consensus)
 zkp_protocol(network_protocol ${PROJECT_SOURCE_DIR}/api
-  zkp/v1/worker.proto zkp/v1/administration.proto zkp/v1/cluster.proto)
+  zkp/v1/worker.proto zkp/v1/administration.proto zkp/v1/cluster.proto opentelemetry/otlp_traces.proto)
 zkp_module(network/consensus/raft DEPS network/certificates network/consensus network_protocol)
 target_link_libraries(zkp_network_consensus_raft PUBLIC ${ZKP_RAFT} ${ZKP_UV})
 zkp_module(network/rpc
@@ -207,6 +207,9 @@ if(ZKP_SANITIZE STREQUAL "thread")
   target_link_libraries(zkp_grpc_for_tsan PRIVATE gRPC::grpc++)
   target_link_libraries(zkp_network_rpc INTERFACE $<TARGET_OBJECTS:zkp_grpc_for_tsan>)
 endif()
+zkp_module(network/otlp
+  DEPS base/crypto base/log network/curl network_protocol Boost::headers ZLIB::ZLIB
+  TEST_DEPS network/s3)
 # Asio and Beast, compiled once. As headers only, each of their users would compile them again.
 file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/texts/asio.cpp
   CONTENT "#include <boost/asio/impl/src.hpp>\n#include <boost/asio/ssl/impl/src.hpp>\n#include <boost/beast/src.hpp>\n")
@@ -222,6 +225,7 @@ zkp_module(services/input_seal DEPS network/task
 zkp_module(services/format_1 DEPS prover services/input_seal network/store)
 zkp_module(services/receipts DEPS base/json network/certificates)
 zkp_module(services/status DEPS network/http prometheus-cpp::core)
+zkp_module(services/tracing DEPS network/otlp network/store TEST_DEPS testing/memory_store)
 zkp_module(services/worker
   DEPS prover services/input_seal services/receipts services/status network/worker network/rpc
   TEST_DEPS prover/proving testing/memory_store)
@@ -295,9 +299,9 @@ zkp_program(zkp
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network
   DEPS cli/command cli/certificates cli/cluster cli/views prover/checking prover/proving services/gateway services/coordinator
-       services/worker services/format_1 network/store/sqlite network/consensus/solo)
+       services/worker services/format_1 services/tracing network/store/sqlite network/consensus/solo)
 add_dependencies(zkp zkp-network)
 zkp_program(zkp-coordinator
-  DEPS cli/certificates cli/cluster prover/checking services/coordinator network/consensus/raft)
+  DEPS cli/certificates cli/cluster prover/checking services/coordinator services/tracing network/consensus/raft)
 zkp_program(zkp-worker DEPS cli/certificates cli/sandbox cli/storage prover/proving services/worker)
 zkp_program(zkp-api-gateway DEPS cli/certificates cli/cluster prover/checking services/format_1 services/gateway)

@@ -10,8 +10,8 @@
 namespace zkp::base {
 
 // Identifies the client request that some work belongs to. It holds the header `traceparent` of W3C
-// Trace Context (https://www.w3.org/TR/trace-context/), version 00. The network records no spans,
-// so it passes the client's header on unchanged.
+// Trace Context (https://www.w3.org/TR/trace-context/), version 00. The network passes the
+// client's header on unchanged. trace_parent.h tells whether a client has sent it.
 class Trace {
  public:
   Trace() = default;  // A default Trace means "no trace".

@@ -10,7 +10,7 @@ TOP = Path(__file__).resolve().parents[2]
 TIMEOUT_S = 120
 COMMAND_TIMEOUT_S = 600
 # The settings of whoever runs the tests do not reach the programs.
-ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith(("ZKP_", "AWS_"))}
+ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith(("ZKP_", "AWS_", "OTEL_"))}
 # The finished tasks in the stored data of releases grow old.
 ENVIRONMENT["ZKP_RETENTION_DAYS"] = "36500"
 # Debian's /usr/bin/psql is a Perl script, which needs four times as much CPU time as the query of a test.

@@ -131,10 +131,8 @@ async function checkAccounts({ client, proxy, url }) {
     assert.equal(refused.reason.errors[0].pointer, "/inputs/b");
     assert.match(unsent.reason.message, /not an integer/);
     assert.deepEqual(last.value.publicSignals, ["20"]);
-    assert.deepEqual(
-      proxy.requests.filter((line) => line.startsWith("POST")),
-      ["POST proofs", "POST proofs"],
-    );
+    assert.deepEqual([...new Set(proxy.requests.slice(2))], ["POST proofs/wait?wait=30s"]);
+    assert.deepEqual(proxy.requests.slice(0, 2), ["POST proofs", "POST proofs"]);
   });
   await check("client: a circuit is deleted, and its usage stays", async () => {
     const proofs = await countTasks(url);

@@ -27,6 +27,7 @@
 #include "services/format_1/conversion.h"
 #include "services/gateway/gateway.h"
 #include "services/gateway/lookup/remote_cluster.h"
+#include "services/tracing/task_tracer.h"
 #include "services/worker/status_pages.h"
 #include "services/worker/worker.h"
 
@@ -154,7 +155,9 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
 
   ZKP_TRY(const auto coordinator,
           services::coordinator::Coordinator::start(
-              {.scheduler = {.retention = std::chrono::days(options.retention_days)}},
+              {.scheduler = {.retention = std::chrono::days(options.retention_days)},
+               .leader_listener = services::tracing::start_tracing(
+                   {.version = version(), .instance = "dev"}, store->tasks(), random)},
               {.store = *store,
                .artifacts = *artifacts,
                .consensus = consensus,

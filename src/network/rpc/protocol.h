@@ -11,6 +11,7 @@
 namespace zkp::network::rpc {
 
 inline constexpr std::uint32_t kProtocol = 2;
+inline constexpr int kMaxBackgroundEntries = 64;  // The limit for one heartbeat.
 
 // These return `failed_precondition`, with both numbers, if the sender speaks another protocol.
 base::Status check_protocol(const v1::Hello& hello);

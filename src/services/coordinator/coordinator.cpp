@@ -10,6 +10,7 @@
 #include "base/log/log.h"
 #include "network/certificates/rejection_log.h"
 #include "network/rpc/protocol.h"
+#include "services/coordinator/background_usage.h"
 #include "services/coordinator/cluster_state.h"
 #include "services/coordinator/leader_work.h"
 #include "services/coordinator/membership_watch.h"
@@ -188,6 +189,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   void take_over(Term term) {
     term_ = term;
     subscription_ = deps_.store.subscribe([this](const store::Notification& notification) {
+      if (options_.leader_listener) options_.leader_listener(notification);
       if (!concerns_leader(notification)) return;
       loop_->post([this, notification] { on_notification(notification); });
     });
@@ -267,6 +269,11 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
     if (known == nullptr && event.has_hello()) {
       on_hello(session, event.hello());
     } else if (known != nullptr) {
+      if (event.heartbeat().background_size() > 0) {
+        loop_->run_blocking(EventLoop::Lane::work, [this, heartbeat = event.heartbeat()] {
+          count_background_work(heartbeat, deps_.store.accounts(), clock_.now());
+        });
+      }
       auto read = read_event(*known, std::move(event));
       if (read.ok()) {
         feed(*std::move(read));

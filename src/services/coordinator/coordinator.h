@@ -31,6 +31,8 @@ struct CoordinatorOptions {
   // This optional callback runs at most once, on the event loop, if the consensus has failed
   // permanently. The process should then exit.
   std::function<void(const std::string& why)> on_failure;
+  // This optional listener gets the store's notifications while the coordinator is the leader.
+  network::store::Store::Listener leader_listener = {};
 };
 
 // REQUIRES: all of these objects outlive the coordinator.

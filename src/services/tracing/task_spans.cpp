@@ -44,7 +44,7 @@ Span child_of(const Span& parent, const char* name, Period period, std::uint64_t
 }
 
 Span span_of_task(const Task& task, const std::vector<AttemptRecord>& attempts) {
-  // The time of the submission is from a gateway's clock, which may be ahead of the database's.
+  // A gateway of release 4 takes the time of the submission from its own clock, which may be ahead.
   const base::Time end = task.finished_at.value_or(task.created_at);
   base::Time start = std::min(task.created_at, end);
   if (!attempts.empty()) start = std::min(start, attempts.front().assigned_at);
@@ -80,7 +80,31 @@ std::vector<Span> spans_of_attempt(const Span& task, const AttemptRecord& attemp
                      {"zkp.attempt.outcome", attempt.outcome},
                      {"zkp.worker.id", attempt.worker.value}};
   if (is_failure(attempt.outcome)) span.error = attempt.outcome;
-  return {span};
+  if (!attempt.stages) return {span};
+
+  const network::task::Stages& stages = *attempt.stages;
+  span.attributes["zkp.key.prepared"] = stages.is_key_prepared;
+  span.attributes["zkp.key.references"] = stages.has_references;
+  const std::pair<const char*, std::chrono::microseconds> times[] = {
+      {"zkp.key", stages.key},
+      {"zkp.program", stages.program},
+      {"zkp.witness", stages.witness},
+      {"zkp.proof", stages.proof},
+      {"zkp.verification", stages.verification}};
+  std::chrono::microseconds total{0}, passed{0};
+  for (const auto& [name, time] : times) total += time;
+  const auto in_ms = [](auto time) { return std::chrono::round<base::Duration>(time); };
+  // The leader hears of a start late, so the worker may have begun before the stored time.
+  const base::Time began =
+      std::min(attempt.started_at.value_or(span.start), span.end - in_ms(total));
+  std::vector<Span> spans = {span};
+  for (const auto& [name, time] : times) {
+    if (time.count() == 0) continue;
+    spans.push_back(child_of(span, name, {began + in_ms(passed), began + in_ms(passed + time)}));
+    passed += time;
+  }
+  spans.push_back(child_of(span, "zkp.storing", {began + in_ms(total), span.end}));
+  return spans;
 }
 
 }  // namespace

@@ -54,6 +54,24 @@ class TaskSpans : public testing::Test {
   task::TaskRecord record_ = submitted();
 };
 
+TEST_F(TaskSpans, ShowTheStagesOfTheAttemptThatMadeTheProof) {
+  using std::chrono::milliseconds;
+  claim(110);
+  task::start(record_, {1}, at(112));
+  const task::Stages stages{.key = milliseconds(3),
+                            .witness = milliseconds(5),
+                            .proof = milliseconds(60),
+                            .verification = milliseconds(2),
+                            .is_key_prepared = true};
+  task::complete(record_, {1}, {}, {}, at(190), stages);
+  EXPECT_THAT(outline(), ElementsAre("zkp.task 100-190", "zkp.wait 100-110", "zkp.attempt 110-190",
+                                     "zkp.key 112-115", "zkp.witness 115-120", "zkp.proof 120-180",
+                                     "zkp.verification 180-182", "zkp.storing 182-190"));
+  const std::vector<Span> all = spans();
+  EXPECT_EQ(all[3].parent_id, all[2].span_id);
+  EXPECT_TRUE(std::get<bool>(all[2].attributes.at("zkp.key.prepared")));
+}
+
 TEST_F(TaskSpans, ShowEachWaitAndAttemptUnderTheCallersSpan) {
   claim(110);
   release(120, task::Failure{task::FailureCode::out_of_memory, "SECRET message"});

@@ -1,0 +1,30 @@
+#include <gtest/gtest.h>
+
+#include "services/coordinator/test_cluster.h"
+
+namespace zkp::services::coordinator::background_usage_test {
+namespace {
+
+TEST_F(CoordinatorTest, BackgroundWorkIsChargedOnlyToTheProjectThatUsesTheCircuit) {
+  const auto coordinator = lead();
+  const WorkerPtr worker = join(*coordinator, hello("worker-1"));
+  v1::WorkerEvent event;
+  const auto report = [&](const char* project, const char* circuit, std::uint32_t ms) {
+    v1::Heartbeat::BackgroundWork& work = *event.mutable_heartbeat()->add_background();
+    work.set_project(project);
+    work.set_circuit_id(circuit);
+    work.set_cpu_ms(ms);
+  };
+  report("game", "shop:vote@1", 5);
+  report("", "test/1", 6);
+  report("game", "test/1", 4'000'000'000);
+  report("shop", "shop:vote@1", 700);
+  coordinator->sessions().on_event(worker, event);
+
+  ASSERT_TRUE(base::eventually([&] { return !store_->accounts().usage_totals(9)->empty(); }));
+  const network::store::UsageTotal expected{{"shop"}, "vote", {.worker_ms = 700}};
+  EXPECT_EQ(store_->accounts().usage_totals(9).value(), std::vector{expected});
+}
+
+}  // namespace
+}  // namespace zkp::services::coordinator::background_usage_test
