@@ -154,7 +154,7 @@ spec:
             medium: Memory
             sizeLimit: 1Mi
         # If the pod is lost, the next one downloads the keys again, and unacknowledged proofs are made again.
-        # Old keys are removed only after a download, so the size is ZKP_KEY_DISK_MIB, plus the memory for the keys
+        # The keys of running proofs are never removed, so the size is ZKP_KEY_DISK_MIB, plus the memory for the keys
         # of running proofs, plus 1 GiB.
         - name: data
           emptyDir:

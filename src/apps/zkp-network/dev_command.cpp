@@ -127,7 +127,6 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
        .witness_limits = {.time = std::chrono::seconds(options.witness.time_s),
                           .memory_bytes =
                               options.witness.memory_bytes(usable_memory_bytes(), options.slots)},
-       .programs_folder = folder / "programs",
        .memory_bytes = usable_memory_bytes()});
 
   ZKP_TRY(const auto store, network::store::open_sqlite_store(folder));
@@ -159,6 +158,9 @@ base::Status run_dev(const DevOptions& options, const Environment& environment) 
   ZKP_TRY(const auto server,
           network::rpc::CoordinatorServer::start(
               {}, {coordinator->sessions(), coordinator->administration(), *artifacts}));
+  // Up to release 4, the unrolled programs were outside the worker's folder and its limit.
+  std::error_code absent;
+  std::filesystem::rename(folder / "programs", folder / kWorkerId / "programs", absent);
   ZKP_TRY(auto worker,
           services::worker::Worker::start(
               worker_options(options, *server),

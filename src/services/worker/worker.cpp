@@ -83,15 +83,18 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
         .pausing_computations = std::min(options_.slots, proofs_to_fill_cores),
         .memory_bytes = options_.memory_bytes};
     ZKP_TRY(circuits_,
-            CircuitCache::open({.folder = options_.data_dir / "artifacts",
-                                .max_disk_bytes = options_.key_disk_bytes,
-                                .max_key_memory_bytes = options_.key_memory_bytes,
-                                .preparing = preparing},
-                               prover_,
-                               [this](const std::string& digest, std::uint64_t offset,
-                                      const ArtifactFiles::Sink& sink, std::stop_token stop) {
-                                 return link_->fetch(digest, offset, sink, std::move(stop));
-                               }));
+            CircuitCache::open(
+                {.folder = options_.data_dir / "artifacts",
+                 .max_disk_bytes = options_.key_disk_bytes,
+                 .max_key_memory_bytes = options_.key_memory_bytes,
+                 .preparing = preparing,
+                 .programs_folder = options_.data_dir / "programs",
+                 .kept_folders = {options_.data_dir / "results", options_.data_dir / "first-keys"}},
+                prover_,
+                [this](const std::string& digest, std::uint64_t offset,
+                       const ArtifactFiles::Sink& sink, std::stop_token stop) {
+                  return link_->fetch(digest, offset, sink, std::move(stop));
+                }));
     {
       // The link's thread waits in hello() until link_ is set.
       const std::lock_guard lock(mutex_);
@@ -256,7 +259,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
     KeyPreparer::Sources sources{.r1cs_digest = assign.r1cs_digest(),
                                  .program_digest = assign.program_digest(),
-                                 .references_digest = assign.references_digest()};
+                                 .references_digest = assign.references_digest(),
+                                 .project = assign.project()};
     std::atomic<bool> is_declined = false;  // The error is this worker's fault.
     bool is_upload_wrong = false;           // No other worker would do better with this upload.
     const auto get_file = [&](prover::FileKind kind, std::stop_token stop) {
@@ -313,7 +317,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
     if (!proof.ok()) return failure_of(proof.error(), clock.stage());
     clock.end();
-    circuits_->preparer().count_proof(assign.zkey_digest(), sources);
+    circuits_->count_proof(assign.zkey_digest(), sources);
     return *proof;
   }
 
@@ -414,7 +418,9 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       return base::Error{base::ErrorCode::invalid_argument,
                          "only a built-in circuit gets its key from a worker"};
     }
-    const KeyPreparer::Computation computation(circuits_->preparer(), 0);
+    const KeyPreparer::Computation computation(circuits_->preparer(),
+                                               prover_.setup_memory_bytes(*circuit.shape()));
+    circuits_->trim_memory();
     return catch_bad_alloc([&]() -> base::Result<machine::KeyDigests> {
       ZKP_TRY(const prover::NewKey key,
               prover_.make_key(*circuit.shape(), {.threads = options_.threads, .stop = stop}));
