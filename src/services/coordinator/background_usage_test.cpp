@@ -6,6 +6,7 @@ namespace zkp::services::coordinator::background_usage_test {
 namespace {
 
 TEST_F(CoordinatorTest, BackgroundWorkIsChargedOnlyToTheProjectThatUsesTheCircuit) {
+  connection_.heal();
   const auto coordinator = lead();
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   v1::WorkerEvent event;
@@ -19,7 +20,7 @@ TEST_F(CoordinatorTest, BackgroundWorkIsChargedOnlyToTheProjectThatUsesTheCircui
   report("", "test/1", 6);
   report("game", "test/1", 4'000'000'000);
   report("shop", "shop:vote@1", 700);
-  coordinator->sessions().on_event(worker, event);
+  send_event(*coordinator, worker, event);
 
   ASSERT_TRUE(base::eventually([&] { return !store_->accounts().usage_totals(9)->empty(); }));
   const network::store::UsageTotal expected{{"shop"}, "vote", {.worker_ms = 700}};

@@ -25,6 +25,7 @@
 #include "services/worker/outbox.h"
 #include "services/worker/progress_watch.h"
 #include "services/worker/stage_clock.h"
+#include "services/worker/unreported_work.h"
 #include "services/worker/work_queue.h"
 
 namespace zkp::services::worker {
@@ -98,15 +99,19 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
         .pausing_computations = std::min(options_.slots, proofs_to_fill_cores),
         .memory_bytes = options_.memory_bytes};
     ZKP_TRY(circuits_,
-            CircuitCache::open({.folder = options_.data_dir / "artifacts",
-                                .max_disk_bytes = options_.key_disk_bytes,
-                                .max_key_memory_bytes = options_.key_memory_bytes,
-                                .preparing = preparing},
-                               prover_,
-                               [this](const std::string& digest, std::uint64_t offset,
-                                      const ArtifactFiles::Sink& sink, std::stop_token stop) {
-                                 return link_->fetch(digest, offset, sink, std::move(stop));
-                               }));
+            CircuitCache::open(
+                {.folder = options_.data_dir / "artifacts",
+                 .max_disk_bytes = options_.key_disk_bytes,
+                 .max_key_memory_bytes = options_.key_memory_bytes,
+                 .preparing = preparing,
+                 .programs_folder = options_.data_dir / "programs",
+                 .kept_folders = {options_.data_dir / "results", options_.data_dir / "first-keys"},
+                 .on_background_work = std::bind_front(&UnreportedWork::add, &unreported_)},
+                prover_,
+                [this](const std::string& digest, std::uint64_t offset,
+                       const ArtifactFiles::Sink& sink, std::stop_token stop) {
+                  return link_->fetch(digest, offset, sink, std::move(stop));
+                }));
     {
       // The link's thread waits in hello() until link_ is set.
       const std::lock_guard lock(mutex_);
@@ -184,7 +189,10 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   }
   void carry_out(const machine::Send& effect) {
     v1::WorkerEvent event = write_message(effect.message);
-    if (event.has_heartbeat()) event.mutable_heartbeat()->set_keys_in_memory(keys_in_memory_);
+    if (event.has_heartbeat()) {
+      event.mutable_heartbeat()->set_keys_in_memory(keys_in_memory_);
+      unreported_.move_to(*event.mutable_heartbeat());
+    }
     link_->send(std::move(event));
   }
   void carry_out(const machine::StartAttempt& effect) { slots_.push(jobs_.at(effect.ref)); }
@@ -277,8 +285,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
         feed(machine::AttemptEnded{job.ref, std::move(result)});
       }
       // This uses the disk, so it follows the sending of the result.
-      if (has_proof)
-        circuits_->preparer().count_proof(job.assignment.assign().zkey_digest(), job.sources);
+      if (has_proof) circuits_->count_proof(job.assignment.assign().zkey_digest(), job.sources);
       keys_in_memory_ = static_cast<std::uint32_t>(circuits_->loaded_keys().size());
     }
   }
@@ -290,7 +297,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     KeyPreparer::Sources& sources = job.sources;
     sources = {.r1cs_digest = assign.r1cs_digest(),
                .program_digest = assign.program_digest(),
-               .references_digest = assign.references_digest()};
+               .references_digest = assign.references_digest(),
+               .project = assign.project()};
     std::atomic<bool> is_declined = false;  // The error is this worker's fault.
     bool is_upload_wrong = false;           // No other worker would do better with this upload.
     const auto get_file = [&](prover::FileKind kind, const std::stop_token& stop) {
@@ -306,7 +314,11 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                     .attempt = job.ref.attempt.value,
                     .started_at = base::SystemClock().now()};
     StageClock clock(stages_);
+    KeyPreparer::CacheUse cache_use;  // It is read when the proof begins.
     const auto on_progress = [&](prover::Stage stage, double fraction) {
+      if (stage == prover::Stage::proof && clock.stage() != stage) {
+        cache_use = circuits_->preparer().cache_use(assign.zkey_digest(), sources);
+      }
       clock.note(stage, fraction);
       const std::lock_guard lock(mutex_);
       feed(machine::Progress{job.ref, fraction});
@@ -346,7 +358,10 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       return network::task::Failure{network::task::FailureCode::declined, proof.error().message};
     }
     if (!proof.ok()) return failure_of(proof.error(), clock.stage());
-    return Success{*proof, clock.end()};
+    network::task::Stages stages = clock.end();
+    stages.is_key_prepared = cache_use.has_cache;
+    stages.has_references = cache_use.has_references;
+    return Success{*proof, stages};
   }
 
   // An error with the subject `wtns` means that the task's upload is unusable.
@@ -451,7 +466,9 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
                          "only a built-in circuit gets its key from a worker"};
     }
     ProgressWatch::Work work(watch_, std::nullopt);
-    const KeyPreparer::Computation computation(circuits_->preparer(), 0);
+    const KeyPreparer::Computation computation(circuits_->preparer(),
+                                               prover_.setup_memory_bytes(*circuit.shape()));
+    circuits_->trim_memory();
     return catch_bad_alloc([&]() -> base::Result<machine::KeyDigests> {
       ZKP_TRY(const prover::NewKey key,
               prover_.make_key(*circuit.shape(), {.threads = options_.threads, .stop = stop}));
@@ -499,6 +516,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   FirstKeys first_keys_;
   ProgressWatch watch_;
   status::Durations stages_ = status::stage_durations();
+  UnreportedWork unreported_;
   std::unique_ptr<CircuitCache> circuits_;
   std::atomic<std::uint32_t> keys_in_memory_ = 0;  // Heartbeats never wait for circuits_.
   std::atomic<bool> ending_ = false;               // The worker itself is closing the link.
