@@ -183,9 +183,12 @@ def a_worker_lacks_the_key_of_inputs(cluster):
     """The other worker proves the tasks that it declines."""
     api, key = cluster.api(), cluster.scratch / "other.pem"
     run("openssl", "genpkey", "-algorithm", "X25519", "-out", key)
-    with with_settings(cluster, "worker-1", ZKP_INPUTS_PRIVATE_KEYS=str(key)), concurrent.futures.ThreadPoolExecutor(16) as clients:
-        with repeatedly(lambda _: list(clients.map(prove, [api] * 16, range(16)))):
-            yield
+    with (
+        with_settings(cluster, "worker-1", ZKP_INPUTS_PRIVATE_KEYS=str(key)),
+        concurrent.futures.ThreadPoolExecutor(16) as clients,
+        repeatedly(lambda _: list(clients.map(prove, [api] * 16, range(16)))),
+    ):
+        yield
 
 
 @contextlib.contextmanager
