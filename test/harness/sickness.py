@@ -33,7 +33,7 @@ def slow_disk(cluster: ClusterScript, node: str, delay_s: float) -> Iterator[Non
             assert "attached" in said, said
             yield
         finally:
-            strace.terminate()
+            strace.kill()  # After SIGTERM it would wait for ever for a process that is ending.
 
 
 @contextlib.contextmanager
