@@ -40,7 +40,7 @@ const char* zkp_wasm_kernels() {
 void zkp_wasm_translate(const zkp_program* program) {
   constexpr std::uint64_t kMemoryBytes = std::uint64_t{256} << 20;
   static_cast<void>(zkp::bindings::without_exceptions([program]() -> zkp::base::Status {
-    static_cast<const zkp::prover::CircomProgram&>(*program->program).unroll(kMemoryBytes, {});
-    return {};
+    const auto& circom = static_cast<const zkp::prover::CircomProgram&>(*program->program);
+    return circom.unroll(kMemoryBytes, {});
   }));
 }

@@ -129,14 +129,19 @@ Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProg
   if (proof.ok() || proof.error().code != ErrorCode::failed_precondition || !was_unrolled) {
     return proof;
   }
-  // The unrolled program may be wrong, so the interpreter calculates this and all later witnesses.
+  // Only the interpreter can show that the steps are wrong. The key may be at fault instead, and
+  // callers with other keys share the program.
+  const auto interpreted =
+      program.interpret(inputs, {.limits = {.time = options.witness_time}, .stop = options.stop});
+  if (!interpreted.ok()) {
+    if (interpreted.error().code == ErrorCode::failed_precondition) program.refute();
+    return interpreted.error();
+  }
+  if (std::ranges::equal(interpreted->reveal(), witness.reveal())) return proof;
   program.refute();
   Options again = options;
   again.progress = nullptr;
-  again.log = nullptr;
-  ZKP_TRY(const circuit::Witness interpreted, calculate_witness(program, inputs, again));
-  if (std::ranges::equal(interpreted.reveal(), witness.reveal())) return proof;
-  return attribute_to_inputs(prove(*key, interpreted, again));
+  return attribute_to_inputs(prove(*key, *interpreted, again));
 }
 
 Result<base::SecretBytes> prove_share(const LoadedKey& key, base::ByteView share,

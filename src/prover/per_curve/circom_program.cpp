@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <map>
 
 #include "base/size.h"
 #include "prover/parallel/threads.h"
@@ -17,6 +18,23 @@ witness::UnrollLimits limits_for(std::uint64_t memory_bytes, const std::stop_tok
   witness::UnrollLimits limits{.stop = stop};
   limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
   return limits;
+}
+
+// Returns the signals and buses without their fields, so that each value occurs once.
+std::vector<witness::Signal> outer_signals(const witness::DeclaredInputs& declared) {
+  std::map<std::uint32_t, witness::Signal> largest_at;
+  for (const witness::DeclaredInput& input : declared.all()) {
+    witness::Signal& largest = largest_at[input.position];
+    if (input.size > largest.size) largest = {input.name_hash, input.size};
+  }
+  std::vector<witness::Signal> signals;
+  std::uint64_t end = 0;
+  for (const auto& [position, signal] : largest_at) {
+    if (position < end) continue;
+    signals.push_back(signal);
+    end += signal.size;
+  }
+  return signals;
 }
 
 base::Error with_reason_and_subject(const base::Error& error) {
@@ -75,22 +93,26 @@ base::Result<circuit::Witness> CircomProgram::calculate(
   return values;
 }
 
-std::shared_ptr<const witness::Steps> CircomProgram::unroll(std::uint64_t memory_bytes,
-                                                            const std::stop_token& stop) const {
-  const auto [steps, trust] = code().unrolled();
-  if (steps || trust == witness::Program::Trust::refuted) return steps;
-  std::vector<witness::Signal> signals;
-  for (const statement::InputSignal& signal : input_signals()) {
-    signals.push_back({signal.name_hash, signal.value_count});
+base::Result<circuit::Witness> CircomProgram::interpret(
+    const witness::Inputs& inputs, const witness::CalculateOptions& options) const {
+  auto values = witness::interpret(code(), inputs, options);
+  if (!values.ok()) return with_reason_and_subject(values.error());
+  return values;
+}
+
+base::Status CircomProgram::unroll(std::uint64_t memory_bytes, const std::stop_token& stop) const {
+  if (mode() != Mode::interpreted) return {};
+  const witness::DeclaredInputs& declared = code().image().inputs;
+  if (!declared.are_known() && code().input_count() != 0) {
+    return base::Error{base::ErrorCode::failed_precondition, "it does not declare its inputs"};
   }
-  if (signals.empty() && code().input_count() != 0) return nullptr;
-  const base::Status unrolled = code().unroll(signals, limits_for(memory_bytes, stop));
-  return unrolled.ok() ? code().unrolled().steps : nullptr;
+  return code().unroll(outer_signals(declared), limits_for(memory_bytes, stop));
 }
 
 base::Bytes CircomProgram::export_steps(std::uint64_t memory_bytes,
                                         const std::stop_token& stop) const {
-  const auto steps = inputs_are_wires() ? unroll(memory_bytes, stop) : nullptr;
+  if (!inputs_are_wires() || !unroll(memory_bytes, stop).ok()) return {};
+  const auto steps = code().unrolled().steps;
   if (!steps || 4 * steps->memory_bytes() > memory_bytes) return {};
   base::ArrayWriter arrays;
   witness::write_steps(*steps, arrays);

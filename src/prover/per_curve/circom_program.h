@@ -15,10 +15,9 @@ class CircomProgram final : public WitnessProgram {
   static base::Result<CircomProgram> read(base::ByteView wasm, const Options& options);
 
   [[nodiscard]] const witness::Program& code() const;
-  // Unrolls the program on this thread, unless that was done before. Returns null if unrolling
-  // fails or needs more than `memory_bytes`, or if the steps have ever given a wrong witness.
-  std::shared_ptr<const witness::Steps> unroll(std::uint64_t memory_bytes,
-                                               const std::stop_token& stop) const;
+  // Unrolls the program on this thread, unless it has steps or has had wrong ones. Fails like
+  // witness::Program::unroll(), and with too_large if that needs more than `memory_bytes`.
+  base::Status unroll(std::uint64_t memory_bytes, const std::stop_token& stop) const;
 
   [[nodiscard]] const Curve& curve() const override;
   [[nodiscard]] const Digest& digest() const override;
@@ -29,6 +28,8 @@ class CircomProgram final : public WitnessProgram {
   [[nodiscard]] std::uint64_t memory_bytes() const override { return code().memory_bytes(); }
   [[nodiscard]] Mode mode() const override;
   base::Result<circuit::Witness> calculate(const witness::Inputs& inputs,
+                                           const witness::CalculateOptions& options) const override;
+  base::Result<circuit::Witness> interpret(const witness::Inputs& inputs,
                                            const witness::CalculateOptions& options) const override;
   void refute() const override { code().refute(); }
   [[nodiscard]] bool inputs_are_wires() const override { return code().image().inputs_are_wires; }

@@ -50,6 +50,9 @@ class WitnessProgram {
   // Calculates a witness. Fails like witness::calculate(), and adds a reason and a subject.
   virtual base::Result<circuit::Witness> calculate(
       const witness::Inputs& inputs, const witness::CalculateOptions& options) const = 0;
+  // Does the same without the steps.
+  virtual base::Result<circuit::Witness> interpret(
+      const witness::Inputs& inputs, const witness::CalculateOptions& options) const = 0;
   // Drops the steps, and interprets from now on. Call it if a witness turns out to be wrong.
   virtual void refute() const = 0;
 

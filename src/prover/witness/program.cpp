@@ -136,8 +136,8 @@ std::optional<circuit::Witness> run_steps(const Steps& steps, const DeclaredInpu
   return run(steps, values.reveal());
 }
 
-base::Result<circuit::Witness> interpret(const Image& image, const Inputs& inputs,
-                                         const CalculateOptions& options) {
+base::Result<circuit::Witness> run_machine(const Image& image, const Inputs& inputs,
+                                           const CalculateOptions& options) {
   const MachineOptions machine_options{
       .time = options.limits.time, .stop = options.stop, .log = options.log};
   ZKP_TRY(Machine machine, Machine::start(image, machine_options));
@@ -146,12 +146,22 @@ base::Result<circuit::Witness> interpret(const Image& image, const Inputs& input
   return read_witness(machine, image);
 }
 
+std::uint64_t bytes_of_image(const Image& image) {
+  std::uint64_t sum = std::span(image.code.instructions).size_bytes() +
+                      std::span(image.code.functions).size_bytes() +
+                      std::span(image.table).size_bytes() + image.inputs.all().size_bytes();
+  for (const DataSegment& segment : image.data) sum += sizeof(segment) + segment.bytes.size();
+  for (const std::string& name : image.function_names) sum += sizeof(std::string) + name.size();
+  return sum;
+}
+
 }  // namespace
 
 struct Program::State {
-  explicit State(Image loaded) : image(std::move(loaded)) {}
+  explicit State(Image loaded) : image(std::move(loaded)), image_bytes(bytes_of_image(image)) {}
 
   const Image image;
+  const std::uint64_t image_bytes;
   mutable std::mutex mutex;
   Unrolled unrolled;
 };
@@ -165,12 +175,8 @@ base::Result<Program> Program::read(base::ByteView wasm, const Limits& limits) {
 const Image& Program::image() const { return state_->image; }
 
 std::uint64_t Program::memory_bytes() const {
-  std::uint64_t sum = image().code.instructions.size() * sizeof(Instruction);
-  for (const DataSegment& segment : image().data) {
-    sum += sizeof(segment) + segment.bytes.size();
-  }
   const Unrolled current = unrolled();
-  return current.steps ? sum + current.steps->memory_bytes() : sum;
+  return state_->image_bytes + (current.steps ? current.steps->memory_bytes() : 0);
 }
 
 base::Status Program::unroll(std::span<const Signal> inputs, const UnrollLimits& limits) const {
@@ -208,12 +214,12 @@ base::Result<circuit::Witness> calculate(const Program& program, const Inputs& i
                                          const CalculateOptions& options) {
   ZKP_CHECK(check_inputs(inputs));
   const DeclaredInputs& declared = program.image().inputs;
-  if (!declared.are_known()) return interpret(program.image(), inputs, options);
+  if (!declared.are_known()) return run_machine(program.image(), inputs, options);
   ZKP_TRY(const auto arranged, declared.arrange(inputs));
   const auto [steps, trust] = program.unrolled();
   const bool is_foreign = trust == Program::Trust::foreign;
   if (!steps || (options.log && steps->omits_logs) || (is_foreign && !options.is_verified)) {
-    return interpret(program.image(), inputs, options);
+    return run_machine(program.image(), inputs, options);
   }
   auto fast = run_steps(*steps, declared, arranged.reveal());
   if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
@@ -223,12 +229,20 @@ base::Result<circuit::Witness> calculate(const Program& program, const Inputs& i
     }
     program.set_trust(steps, Program::Trust::refuted);
   }
-  auto witness = interpret(program.image(), inputs, options);
+  auto witness = run_machine(program.image(), inputs, options);
   if (witness.ok() && fast && trust == Program::Trust::untested) {
     const bool same = std::ranges::equal(fast->reveal(), witness->reveal());
     program.set_trust(steps, same ? Program::Trust::confirmed : Program::Trust::refuted);
   }
   return witness;
+}
+
+base::Result<circuit::Witness> interpret(const Program& program, const Inputs& inputs,
+                                         const CalculateOptions& options) {
+  const Image& image = program.image();
+  ZKP_CHECK(check_inputs(inputs));
+  if (image.inputs.are_known()) ZKP_CHECK(image.inputs.arrange(inputs));
+  return run_machine(image, inputs, options);
 }
 
 base::Status observe(const Program& program, const Inputs& inputs, const CalculateOptions& options,

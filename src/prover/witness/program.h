@@ -90,6 +90,10 @@ class Program {
 base::Result<circuit::Witness> calculate(const Program& program, const Inputs& inputs,
                                          const CalculateOptions& options = {});
 
+// Works like calculate(), but never uses the steps.
+base::Result<circuit::Witness> interpret(const Program& program, const Inputs& inputs,
+                                         const CalculateOptions& options);
+
 // Interprets the program and reports its execution to the observer. Fails like calculate().
 base::Status observe(const Program& program, const Inputs& inputs, const CalculateOptions& options,
                      Observer& observer);
