@@ -197,10 +197,11 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
       "Ready: {} slots, {} threads, kernels {}, HTTP {}; decrypts inputs with the keys {}",
       settings.slots, settings.threads, kernels->name, status_server->address(),
       fmt::join(inputs.key_ids(), ", "));
-  const std::jthread resolver = watch_resolver([&](const std::filesystem::path& file) {
+  const std::jthread watch = watch_sandbox(needs_of(settings), [&](const std::filesystem::path&
+                                                                       file) {
     base::log_warning(
-        "{} was replaced, and the sandbox forbids the new file. This worker cannot look up names "
-        "any more, so it ends. Restart it",
+        "{} was replaced or removed, and the sandbox allows only the old one. This worker ends, "
+        "so that it can be started again",
         file.string());
     signals.request_stop();
   });

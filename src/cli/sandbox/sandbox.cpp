@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 #include <openssl/crypto.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 
 #include "base/log/log.h"
 #include "base/os/folder.h"
@@ -65,9 +66,41 @@ constexpr std::array kReadByResolvers{"/etc/hosts", "/etc/resolv.conf", "/etc/ns
                                       "/etc/host.conf"};
 
 // Returns 0 if the file can be opened, and errno otherwise.
-int try_to_read(const char* file) {
-  const int descriptor = ::open(file, O_RDONLY | O_CLOEXEC);
+int try_to_read(const path& file) {
+  const int descriptor = ::open(file.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
   return descriptor < 0 ? errno : ::close(descriptor);
+}
+
+// Kubernetes makes each file of a volume a link through "..data", which it swaps for an update.
+bool is_file_of_volume(const path& file) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(file, error)) return false;
+  for (path folder = std::filesystem::canonical(file, error); folder.has_relative_path();) {
+    folder = folder.parent_path();
+    if (std::filesystem::is_symlink(folder / "..data", error)) return true;
+  }
+  return false;
+}
+
+using Identity = std::pair<dev_t, ino_t>;
+Identity identity_of(const path& file) {
+  struct stat status{};
+  if (::stat(file.c_str(), &status) != 0) return {};
+  return {status.st_dev, status.st_ino};
+}
+
+struct Watched {
+  path file;
+  Identity identity;
+  bool is_writable;
+};
+
+// A restart would not cure wrong permissions of the same file. A missing file may be about to come
+// back, but only a new process can create its folder again.
+bool is_lost(const Watched& watched) {
+  const int error = try_to_read(watched.file);
+  if (error == ENOENT) return watched.is_writable;
+  return error == EACCES && identity_of(watched.file) != watched.identity;
 }
 
 std::vector<path> files_for_names() {
@@ -121,17 +154,23 @@ base::Status enter_sandbox(const Needs& needs) {
   return {};
 }
 
-std::jthread watch_resolver(std::function<void(const path& file)> on_lost) {
-  std::vector<const char*> files;
-  std::ranges::copy_if(kReadByResolvers, std::back_inserter(files),
-                       [](const char* file) { return try_to_read(file) == 0; });
-  return std::jthread([files, on_lost = std::move(on_lost)](const std::stop_token& stop) {
-    while (base::pause(std::chrono::seconds(2), stop)) {
-      const auto lost =
-          std::ranges::find_if(files, [](const char* file) { return try_to_read(file) == EACCES; });
-      if (lost != files.end()) return on_lost(*lost);
-    }
-  });
+std::jthread watch_sandbox(const Needs& needs, std::function<void(const path& file)> on_lost,
+                           std::chrono::milliseconds interval) {
+  std::vector<path> files(kReadByResolvers.begin(), kReadByResolvers.end());
+  std::ranges::remove_copy_if(needs.readable, std::back_inserter(files), is_file_of_volume);
+  files.push_back(needs.folder);
+  std::vector<Watched> watched;
+  for (const path& file : files) {
+    if (try_to_read(file) != 0) continue;
+    watched.push_back({file, identity_of(file), file == needs.folder});
+  }
+  return std::jthread(
+      [watched, interval, on_lost = std::move(on_lost)](const std::stop_token& stop) {
+        while (base::pause(interval, stop)) {
+          const auto lost = std::ranges::find_if(watched, is_lost);
+          if (lost != watched.end()) return on_lost(lost->file);
+        }
+      });
 }
 
 bool allows(const Needs& needs, const std::string& address) {

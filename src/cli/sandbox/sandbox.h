@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <filesystem>
 #include <functional>
 #include <string>
@@ -28,9 +29,13 @@ struct Needs {
 // thread confines only itself and the threads that it starts.
 base::Status enter_sandbox(const Needs& needs);
 
-// Starts a thread that calls `on_lost` once if a resolver file such as /etc/resolv.conf becomes
-// unreadable. This happens if it is replaced, as Landlock grants access to a file, not to its name.
-std::jthread watch_resolver(std::function<void(const std::filesystem::path& file)> on_lost);
+// Starts a thread that calls `on_lost` once if the process loses a file or folder of `needs`, or a
+// resolver file such as /etc/resolv.conf. This happens if that is replaced, as Landlock grants
+// access to a file, not to its name. A file of a Kubernetes volume is left out, because each update
+// of the volume replaces it. The process must have read it at its start, or need its whole folder.
+std::jthread watch_sandbox(const Needs& needs,
+                           std::function<void(const std::filesystem::path& file)> on_lost,
+                           std::chrono::milliseconds interval = std::chrono::seconds(2));
 
 // Returns whether the sandbox allows connections to HOST:PORT. The kernel checks only ports, so any
 // peer's port is allowed at any address. Host names work only if some peer has a host name.

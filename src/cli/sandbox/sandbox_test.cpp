@@ -2,6 +2,7 @@
 
 #include <csignal>
 #include <functional>
+#include <future>
 #include <semaphore>
 #include <thread>
 #include <unistd.h>
@@ -17,6 +18,7 @@
 #include "base/os/folder.h"
 #include "base/os/new_file.h"
 #include "base/os/test_files.h"
+#include "base/test_timeout.h"
 #include "cli/sandbox/landlock.h"
 #include "test/escape/attempts.h"
 
@@ -156,6 +158,81 @@ TEST_F(SandboxTest, WhatTheProcessNeedsIsWithinReach) {
     const Server own;  // The constructor checks that listening works.
     std::thread([&] { EXPECT_EQ(base::read_file(readable_ / "node.crt").value(), "old"); }).join();
   });
+}
+
+class SandboxWatchTest : public SandboxTest {
+ protected:
+  void SetUp() override {
+    SandboxTest::SetUp();
+    if (!landlock_.files) GTEST_SKIP() << "this kernel has no Landlock";
+    std::filesystem::create_directory(readable_);
+    update_volume("..1");
+    std::filesystem::create_symlink("..data/key", volume_ / "key");
+    std::filesystem::create_symlink("..data/key", readable_ / "key");
+  }
+  // Updates two volumes as Kubernetes does. One is allowed as a folder, and of the other one file.
+  void update_volume(const char* version) const {
+    for (const auto& volume : {volume_, readable_}) {
+      std::filesystem::create_directories(volume / version);
+      ASSERT_TRUE(base::write_file(volume / version / "key", base::as_bytes(version)).ok());
+      std::filesystem::create_symlink(version, volume / "..next");
+      std::filesystem::rename(volume / "..next", volume / "..data");
+    }
+  }
+  void replace_folder(const std::filesystem::path& folder) const {
+    std::filesystem::rename(folder, folder.native() + ".old");
+    std::filesystem::create_directory(folder);
+  }
+  // Returns the file that a thread in the sandbox loses after `change`. The watch looks at the
+  // volumes first, and at the worker's folder last.
+  std::filesystem::path lost_after(const std::function<void()>& change) {
+    Needs all = needs();
+    all.readable = {volume_ / "key", readable_, file_};
+    std::promise<std::filesystem::path> lost;
+    std::binary_semaphore watching(0), changed(0);
+    std::filesystem::path found;
+    std::jthread confined([&] {
+      EXPECT_TRUE(enter_sandbox(all).ok());
+      const std::jthread watch = watch_sandbox(
+          all, [&](const auto& file) { lost.set_value(file); }, std::chrono::milliseconds(1));
+      watching.release();
+      changed.acquire();
+      auto future = lost.get_future();
+      if (future.wait_for(base::kTestTimeout) == std::future_status::ready) found = future.get();
+      const auto key = base::read_file(readable_ / "key");
+      key_ = key.ok() ? *key : "";
+    });
+    watching.acquire();
+    change();
+    changed.release();
+    confined.join();
+    return found;
+  }
+
+  const std::filesystem::path volume_ = folder_.path() / "volume";
+  std::string key_;  // What the thread in the sandbox has read in the end.
+};
+
+TEST_F(SandboxWatchTest, NoticesAReplacedFolder) {
+  EXPECT_EQ(lost_after([&] { replace_folder(readable_); }), readable_);
+}
+
+TEST_F(SandboxWatchTest, NoticesAReplacedFile) {
+  EXPECT_EQ(lost_after([&] { EXPECT_TRUE(base::write_file(file_, {}).ok()); }), file_);
+}
+
+TEST_F(SandboxWatchTest, NoticesTheLossOfItsOwnFolder) {
+  EXPECT_EQ(lost_after([&] { replace_folder(worker_); }), worker_);
+  EXPECT_EQ(lost_after([&] { std::filesystem::remove(worker_); }), worker_);
+}
+
+TEST_F(SandboxWatchTest, AnUpdateOfAKubernetesVolumeLosesNothing) {
+  const auto change = [&] {
+    update_volume("..2");
+    replace_folder(worker_);
+  };
+  EXPECT_EQ(lost_after(change), worker_);
+  EXPECT_EQ(key_, "..2");
 }
 
 TEST_F(SandboxTest, KnowsWhichAddressesItAllows) {
