@@ -26,6 +26,14 @@ enum class FileKind : std::uint8_t {
   program,
 };
 
+// How a program calculates witnesses. See Prover::unroll().
+enum class ProgramMode : std::uint8_t {
+  interpreted,
+  untested,   // It is unrolled, and its next witness will be compared with the interpreter's.
+  confirmed,  // It is unrolled, and has given the interpreter's witness.
+  refuted,    // It has given another witness than the interpreter, and remains interpreted.
+};
+
 // A key or a program in the form that proofs use. It is thread-safe.
 class LoadedFile {
  public:
@@ -36,6 +44,9 @@ class LoadedFile {
   [[nodiscard]] virtual bool can_have_cache() const { return true; }
   // Returns whether the key dropped its cache after an invalid proof. No such proof is returned.
   [[nodiscard]] virtual bool has_refuted_cache() const { return false; }
+  [[nodiscard]] virtual ProgramMode program_mode() const { return ProgramMode::interpreted; }
+  // Estimates the further memory that a program takes while it calculates one witness.
+  [[nodiscard]] virtual std::uint64_t running_bytes() const { return 0; }
 };
 using LoadedFileRef = std::shared_ptr<const LoadedFile>;
 
@@ -124,6 +135,11 @@ class Prover {
   // Makes a key for a built-in circuit. Fails with invalid_argument if there is no such circuit.
   virtual base::Result<NewKey> make_key(const statement::Shape& circuit,
                                         const ProveOptions& options) const = 0;
+  // Predicts the memory of make_key(). Returns 0 if that would fail at once.
+  [[nodiscard]] virtual std::uint64_t setup_memory_bytes(
+      const statement::Shape& /*circuit*/) const {
+    return 0;
+  }
 
   // Makes a cache with which the key's proofs are faster. options.progress is called often, and may
   // block to pause the work, which takes no threads away from proofs. The errors are:
@@ -142,6 +158,24 @@ class Prover {
   virtual base::Status use_cache(const LoadedFile& /*key*/,
                                  const base::SharedBytes& /*cache*/) const {
     return base::Error{base::ErrorCode::data_loss, "this proof system has no caches"};
+  }
+
+  // Unrolls an interpreted program on this thread, which makes its witnesses many times faster.
+  // Fails with too_large if that needs more than `memory_bytes` and twice its running_bytes(), with
+  // cancelled, or with failed_precondition if the program cannot be unrolled.
+  virtual base::Status unroll(const LoadedFile& /*program*/, std::uint64_t /*memory_bytes*/,
+                              const std::stop_token& /*stop*/) const {
+    return base::Error{base::ErrorCode::failed_precondition, "this prover unrolls no programs"};
+  }
+  // Returns the unrolled form of a program as a file. It is empty unless the mode is `confirmed`.
+  [[nodiscard]] virtual base::Bytes export_unrolled(const LoadedFile& /*program*/) const {
+    return {};
+  }
+  // Makes a program use a result of export_unrolled(). Fails with data_loss if it is damaged or has
+  // another version. REQUIRES: this machine has exported it from the same .wasm, because it decides
+  // what the witnesses are.
+  virtual base::Status use_unrolled(const LoadedFile& /*program*/, base::ByteView /*file*/) const {
+    return base::Error{base::ErrorCode::data_loss, "this prover unrolls no programs"};
   }
 };
 

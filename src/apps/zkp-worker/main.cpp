@@ -37,6 +37,7 @@ struct Settings {
   unsigned threads = core_count();
   std::uint64_t memory_mib = usable_memory_bytes() >> 20;
   std::uint64_t key_memory_mib = usable_memory_bytes() >> 22;
+  const CLI::Option* key_memory_option = nullptr;
   std::uint64_t key_disk_mib = 20 << 10;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
   WitnessSettings witness;
@@ -66,11 +67,12 @@ void declare(CLI::App& app, Settings& settings) {
   add_setting(app, "threads", settings.threads, "Maximum number of threads per proof")
       ->check(CLI::Range(1, 1024));
   add_setting(app, "memory-mib", settings.memory_mib,
-              "Memory for proofs and keys in MiB; proofs that need more go to other workers");
-  add_setting(app, "key-memory-mib", settings.key_memory_mib,
-              "Part of --memory-mib for cached keys; at most half of --key-disk-mib is used");
+              "Memory for proofs and all caches in MiB; proofs that need more go to other workers");
+  settings.key_memory_option = add_setting(app, "key-memory-mib", settings.key_memory_mib,
+                                           "Part of --memory-mib for cached keys, by default a "
+                                           "quarter; at most half of --key-disk-mib is used");
   add_setting(app, "key-disk-mib", settings.key_disk_mib,
-              "Disk space for cached keys, their preparations and witness programs in MiB");
+              "Disk space for all files in MiB; less is used if the disk has less");
   add_prepare_setting(app, settings.prepare_after);
   add_witness_settings(app, settings.witness);
   add_setting(app, "drain-grace-s", settings.drain_grace_s,
@@ -81,6 +83,11 @@ void declare(CLI::App& app, Settings& settings) {
       app, "no-sandbox", settings.no_sandbox,
       "Do not restrict this process to its folder and to the ports of --coordinators and --s3-url");
   add_log_settings(app, settings.log);
+}
+
+std::uint64_t key_memory_mib(const Settings& settings) {
+  const bool is_set = settings.key_memory_option->count() > 0;
+  return is_set ? settings.key_memory_mib : settings.memory_mib / 4;
 }
 
 // Returns everything that the sandbox must allow this process.
@@ -162,7 +169,6 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
        .witness_limits = {.time = std::chrono::seconds(settings.witness.time_s),
                           .memory_bytes = settings.witness.memory_bytes(settings.memory_mib << 20,
                                                                         settings.slots)},
-       .programs_folder = std::filesystem::path(settings.data_dir) / "programs",
        .memory_bytes = settings.memory_mib << 20});
   ZKP_TRY(const auto worker,
           services::worker::Worker::start(
@@ -173,7 +179,7 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
                .cores = core_count(),
                .data_dir = settings.data_dir,
                .memory_bytes = settings.memory_mib << 20,
-               .key_memory_bytes = settings.key_memory_mib << 20,
+               .key_memory_bytes = key_memory_mib(settings) << 20,
                .key_disk_bytes = settings.key_disk_mib << 20,
                .prepare_after_proofs = settings.prepare_after,
                .coordinators = {.coordinators = settings.coordinators,

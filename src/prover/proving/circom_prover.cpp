@@ -1,20 +1,18 @@
 #include "prover/proving/circom_prover.h"
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 
 #include <fmt/format.h>
 
 #include "base/log/log.h"
-#include "base/os/folder.h"
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/circuit/catalogue/inputs_json.h"
 #include "prover/curves/all_curves.h"
 #include "prover/engine/prepared.h"
 #include "prover/formats/r1cs.h"
 #include "prover/parallel/threads.h"
-#include "prover/proving/saved_programs.h"
+#include "prover/proving/unrolled_programs.h"
 #include "prover/systems/groth16/ceremony/new_key.h"
 #include "prover/systems/groth16/setup.h"
 
@@ -76,6 +74,12 @@ std::uint64_t witness_bytes_of(const LoadedKey& key) {
   return std::uint64_t{key.wire_count()} * sizeof(field::Uint256);
 }
 
+// Estimates the tables with which a key verifies its proofs. They are most of a small key's memory.
+std::uint64_t verifier_bytes_of(const LoadedKey& key) {
+  constexpr std::uint64_t kPairingBytes = 64 << 10, kTableBytes = 6 << 10, kMaxTables = 64;
+  return kPairingBytes + kTableBytes * std::min<std::uint64_t>(key.public_count(), kMaxTables);
+}
+
 // Estimates the memory for reading inputs. A value takes three times its size while its list grows.
 std::uint64_t memory_to_read(std::string_view json) {
   constexpr std::uint64_t kPerByte = 4, kPerValue = 3 * sizeof(field::Uint256), kPerName = 512;
@@ -98,7 +102,9 @@ struct CircomProver::Key final : LoadedFile {
   Key(base::MappedFile zkey, std::unique_ptr<const LoadedKey> new_key)
       : file(std::move(zkey)), key(std::move(new_key)) {}
 
-  [[nodiscard]] std::uint64_t memory_bytes() const override { return key->memory_bytes(); }
+  [[nodiscard]] std::uint64_t memory_bytes() const override {
+    return key->memory_bytes() + verifier_bytes_of(*key);
+  }
   [[nodiscard]] bool can_have_cache() const override {
     return engine::system_of_key(file.bytes()).name() == statement::kGroth16;
   }
@@ -111,26 +117,19 @@ struct CircomProver::Key final : LoadedFile {
 };
 
 struct CircomProver::Program final : LoadedFile {
-  Program(std::unique_ptr<const WitnessProgram> given_program, const base::Sha256Digest& new_digest)
-      : program(std::move(given_program)), digest(new_digest) {}
+  explicit Program(std::unique_ptr<const WitnessProgram> given_program)
+      : program(std::move(given_program)),
+        unrolled(implementation_for<UnrolledPrograms>(program->curve())) {}
 
   [[nodiscard]] std::uint64_t memory_bytes() const override { return program->memory_bytes(); }
-  [[nodiscard]] const SavedPrograms& saved_programs() const {
-    return implementation_for<SavedPrograms>(program->curve());
+  [[nodiscard]] ProgramMode program_mode() const override { return unrolled.mode(*program); }
+  [[nodiscard]] std::uint64_t running_bytes() const override {
+    return unrolled.running_bytes(*program);
   }
 
   std::unique_ptr<const WitnessProgram> program;
-  base::Sha256Digest digest;  // The digest of the .wasm names the saved steps.
-  // Whether the unrolled program has been saved, or is about to be.
-  mutable std::atomic<bool> is_saved = false;
+  const UnrolledPrograms& unrolled;
 };
-
-CircomProver::CircomProver(const Options& options) : options_(options) {
-  if (options_.programs_folder.empty()) return;
-  if (const base::Status created = base::make_folder(options_.programs_folder); !created.ok()) {
-    base::log_warning("Unrolled programs cannot be kept: {}", created.error().message);
-  }
-}
 
 statement::ProofSystems CircomProver::proof_systems() const {
   statement::ProofSystems names;
@@ -149,36 +148,27 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
     ZKP_TRY(auto key, engine::load_key(file.bytes()));
     return LoadedFileRef(std::make_shared<Key>(std::move(file), std::move(key)));
   }
-  const auto explain = [](const Error& reason) {
-    base::log_info("A witness program remains interpreted: {}", reason.message);
-  };
-  auto program =
-      engine::read_program(file.bytes(), {.limits = options_.witness_limits,
-                                          .background = &background_,
-                                          .on_not_unrolled = explain,
-                                          .max_unrolling_bytes = options_.memory_bytes / 2});
-  if (program.ok()) {
-    const auto loaded = std::make_shared<Program>(*std::move(program), base::sha256(file.bytes()));
-    loaded->is_saved =
-        !options_.programs_folder.empty() &&
-        loaded->saved_programs().load(options_.programs_folder, loaded->digest, *loaded->program);
-    return LoadedFileRef(loaded);
-  }
+  auto program = engine::read_program(file.bytes(), {.limits = options_.witness_limits});
+  if (program.ok()) return LoadedFileRef(std::make_shared<Program>(*std::move(program)));
   Error error = std::move(program).error();
   if (error.code != ErrorCode::resource_exhausted) error.code = ErrorCode::failed_precondition;
   return error;
 }
 
-void CircomProver::save_when_confirmed(const Program& program) const {
-  if (options_.programs_folder.empty() || program.is_saved) return;
-  auto save =
-      program.saved_programs().saver(options_.programs_folder, program.digest, *program.program);
-  if (!save || program.is_saved.exchange(true)) return;
-  background_.add([save = std::move(save)](const std::stop_token&) {
-    if (const base::Status saved = save(); !saved.ok()) {
-      base::log_warning("An unrolled program is not kept: {}", saved.error().message);
-    }
-  });
+base::Status CircomProver::unroll(const LoadedFile& program, std::uint64_t memory_bytes,
+                                  const std::stop_token& stop) const {
+  const auto& loaded = dynamic_cast<const Program&>(program);
+  return loaded.unrolled.unroll(*loaded.program, memory_bytes, stop);
+}
+
+base::Bytes CircomProver::export_unrolled(const LoadedFile& program) const {
+  const auto& loaded = dynamic_cast<const Program&>(program);
+  return loaded.unrolled.export_file(*loaded.program);
+}
+
+base::Status CircomProver::use_unrolled(const LoadedFile& program, base::ByteView file) const {
+  const auto& loaded = dynamic_cast<const Program&>(program);
+  return loaded.unrolled.use_file(*loaded.program, file);
 }
 
 engine::Options CircomProver::for_engine(const ProveOptions& options) const {
@@ -233,8 +223,14 @@ Result<statement::Proof> CircomProver::prove_registered(const LoadedKey& key, co
     reached = stage;
     if (options.progress) options.progress(stage, fraction);
   };
+  const bool was_refuted = file->program_mode() == ProgramMode::refuted;
   auto proof = engine::full_prove(key, *file->program, inputs, watched);
-  save_when_confirmed(*file);
+  if (!was_refuted && file->program_mode() == ProgramMode::refuted) {
+    base::log_warning(
+        "The unrolled witness program of {} gave another witness than the interpreter, which no "
+        "task got. It is dropped, and the program is interpreted",
+        task.statement.circuit.to_string());
+  }
   if (proof.ok() || (reached == Stage::witness && proof.error().code != ErrorCode::conflict)) {
     return proof;
   }
@@ -266,6 +262,12 @@ Result<NewKey> CircomProver::make_key(const Shape& shape, const ProveOptions& op
     key.contributions = groth16::initial_contributions(key);
     return NewKey{.constraints = formats::write_r1cs(system), .key = groth16::write_zkey(key)};
   });
+}
+
+std::uint64_t CircomProver::setup_memory_bytes(const Shape& shape) const {
+  const auto wires = circuit::wire_count(shape);
+  const std::uint64_t bytes = wires.ok() ? *wires * kSetupBytesPerWire : 0;
+  return bytes <= options_.memory_bytes ? bytes : 0;
 }
 
 // The running program may take half of the memory, the witnesses a quarter, and the program's code

@@ -2,7 +2,6 @@
 
 #include <filesystem>
 
-#include "base/os/background_thread.h"
 #include "base/random.h"
 #include "prover/backend/kernels.h"
 #include "prover/engine/prove.h"
@@ -17,15 +16,13 @@ class CircomProver final : public Prover {
   struct Options {
     const backend::Kernels& kernels;
     base::Random& random;
-    witness::Limits witness_limits = {};  // They apply to circom's witness programs.
-    // The folder where unrolled programs are kept for the next start, or empty. Only this process
-    // may write to it, because its files decide what the witnesses are.
-    std::filesystem::path programs_folder = {};
-    // The worker's memory. make_key() fails if it needs more, and unrolling may use half of it.
+    witness::Limits witness_limits = {};         // They apply to circom's witness programs.
+    std::filesystem::path programs_folder = {};  // It is not used: the worker keeps the programs.
+    // The worker's memory. make_key() fails if it needs more.
     std::uint64_t memory_bytes = UINT64_MAX;
   };
   // REQUIRES: The objects that the options refer to outlive the prover.
-  explicit CircomProver(const Options& options);
+  explicit CircomProver(const Options& options) : options_(options) {}
 
   [[nodiscard]] std::string_view kernels() const override { return options_.kernels.name; }
   [[nodiscard]] statement::ProofSystems proof_systems() const override;
@@ -37,9 +34,14 @@ class CircomProver final : public Prover {
       const ProveOptions& options) const override;
   base::Result<NewKey> make_key(const statement::Shape& circuit,
                                 const ProveOptions& options) const override;
+  [[nodiscard]] std::uint64_t setup_memory_bytes(const statement::Shape& circuit) const override;
   base::Result<base::SharedBytes> make_cache(const CacheTask& task,
                                              const ProveOptions& options) const override;
   base::Status use_cache(const LoadedFile& key, const base::SharedBytes& cache) const override;
+  base::Status unroll(const LoadedFile& program, std::uint64_t memory_bytes,
+                      const std::stop_token& stop) const override;
+  [[nodiscard]] base::Bytes export_unrolled(const LoadedFile& program) const override;
+  base::Status use_unrolled(const LoadedFile& program, base::ByteView file) const override;
 
  private:
   struct Key;
@@ -53,11 +55,8 @@ class CircomProver final : public Prover {
   // REQUIRES: the task has references.
   base::Result<std::vector<circuit::Witness>> calculate_references(
       const LoadedKey& key, const CacheTask& task, const ProveOptions& options) const;
-  // Lets the background thread save an unrolled program once it has given a correct witness.
-  void save_when_confirmed(const Program& program) const;
 
   const Options options_;
-  mutable base::BackgroundThread background_;
 };
 
 }  // namespace zkp::prover

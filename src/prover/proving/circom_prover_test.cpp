@@ -10,7 +10,6 @@
 
 #include "base/os/system_random.h"
 #include "base/os/test_files.h"
-#include "base/test_timeout.h"
 #include "prover/circuit/catalogue/catalogue.h"
 #include "prover/formats/generic/r1cs_header.h"
 #include "prover/formats/points.h"
@@ -23,7 +22,6 @@
 #include "prover/systems/groth16/setup.h"
 #include "prover/systems/groth16/verify.h"
 #include "prover/witness/circom/test_module.h"
-#include "prover/witness/saved/steps_file.h"
 
 namespace zkp::prover {
 namespace {
@@ -115,45 +113,6 @@ TEST_F(CircomProverTest, AProgramOfAnotherCircuitIsNotRun) {
             "(Invalid witness length. Circuit: 4, witness: 33554432). " +
                 std::string(formats::kOtherCompilation));
   EXPECT_EQ(stages_, (std::vector{Stage::key, Stage::program, Stage::witness}));
-}
-
-// The first proof lets the background thread unroll the program, a later one lets it save the
-// result.
-TEST_F(CircomProverTest, KeepsUnrolledProgramsForTheNextStart) {
-  const base::TemporaryFolder folder;
-  const auto system = formats::read_r1cs(witness::test_file("weigh.r1cs")).value();
-  const auto key =
-      groth16::setup(system, {.kernels = backend::portable_kernels(), .random = random_}).value();
-  const base::Bytes wasm = witness::test_file("weigh.wasm");
-  const auto is_saved = [&] { return witness::load_steps(folder.path(), base::sha256(wasm)).ok(); };
-  const auto until = std::chrono::steady_clock::now() + base::kTestTimeout;
-  for (const bool restarted : {false, true}) {
-    const CircomProver prover({.kernels = backend::portable_kernels(),
-                               .random = random_,
-                               .programs_folder = folder.path()});
-    const std::map<FileKind, LoadedFileRef> files = {
-        {FileKind::key,
-         prover.load(FileKind::key, base::mapped_file(groth16::write_zkey(key))).value()},
-        {FileKind::program, prover.load(FileKind::program, base::mapped_file(wasm)).value()}};
-    const std::uint64_t loaded_bytes = files.at(FileKind::program)->memory_bytes();
-    const auto get_file = [&](FileKind kind, const std::stop_token&) {
-      return base::Result(files.at(kind));
-    };
-    do {
-      const Statement statement{"default:vote@1", InputKind::signals};
-      const auto proof =
-          prover.prove({statement,
-                        [] {
-                          return base::Result(base::SecretBytes::copy_of(
-                              base::as_bytes(R"({"a": [1, 2, 3, 4, 5, 6], "b": 7})")));
-                        }},
-                       get_file, {});
-      ASSERT_TRUE(proof.ok()) << proof.error().message;
-    } while (!is_saved() && std::chrono::steady_clock::now() < until);
-    ASSERT_TRUE(is_saved());
-    ASSERT_EQ(base::files_in(folder.path()).size(), 1U);
-    if (restarted) EXPECT_EQ(files.at(FileKind::program)->memory_bytes(), loaded_bytes);
-  }
 }
 
 // The key belongs to the addition, but has the private input a as a second public signal.
@@ -268,6 +227,51 @@ class CircomProverReferenceTest : public CircomProverTest {
   const base::Bytes wasm_ = witness::test_file("weigh.wasm");
   std::map<std::size_t, std::string> unusable_;
 };
+
+class CircomProverUnrollingTest : public CircomProverReferenceTest {
+ protected:
+  const LoadedFile& program() { return *files_.at(FileKind::program); }
+  base::Result<statement::Proof> prove_marked() {
+    return prove({"default:vote@1", InputKind::signals}, kMarked);
+  }
+  void unroll_and_confirm() {
+    ASSERT_TRUE(prover_.unroll(program(), 1 << 28, {}).ok());
+    ASSERT_EQ(program().program_mode(), ProgramMode::untested);
+    EXPECT_TRUE(prover_.export_unrolled(program()).empty());
+    ASSERT_TRUE(prove_marked().ok());
+    ASSERT_EQ(program().program_mode(), ProgramMode::confirmed);
+  }
+};
+
+TEST_F(CircomProverUnrollingTest, AnExportedProgramIsTestedAgain) {
+  EXPECT_EQ(prover_.unroll(program(), 100, {}).error().code, ErrorCode::too_large);
+  const std::uint64_t interpreted_bytes = program().memory_bytes();
+  unroll_and_confirm();
+  EXPECT_GT(program().memory_bytes(), interpreted_bytes);
+  const base::Bytes file = prover_.export_unrolled(program());
+
+  files_[FileKind::program] = prover_.load(FileKind::program, base::mapped_file(wasm_)).value();
+  EXPECT_EQ(prover_.use_unrolled(program(), wasm_).error().code, ErrorCode::data_loss);
+  ASSERT_TRUE(prover_.use_unrolled(program(), file).ok());
+  EXPECT_EQ(program().program_mode(), ProgramMode::untested);
+  EXPECT_TRUE(prove_marked().ok());
+  EXPECT_EQ(program().program_mode(), ProgramMode::confirmed);
+}
+
+// Projects with the same .wasm share the loaded program.
+TEST_F(CircomProverUnrollingTest, AKeyThatDoesNotFitLeavesTheProgramUnrolled) {
+  unroll_and_confirm();
+  auto system = formats::read_r1cs(witness::test_file("weigh.r1cs")).value();
+  for (auto& term : system.c.terms) term.coefficient = term.coefficient + term.coefficient;
+  const auto key =
+      groth16::setup(system, {.kernels = backend::portable_kernels(), .random = random_}).value();
+  files_[FileKind::key] =
+      prover_.load(FileKind::key, base::mapped_file(groth16::write_zkey(key))).value();
+  const auto refused = prove_marked();
+  ASSERT_FALSE(refused.ok());
+  EXPECT_TRUE(refused.error().message.starts_with("the proof does not verify"));
+  EXPECT_EQ(program().program_mode(), ProgramMode::confirmed);
+}
 
 TEST_F(CircomProverReferenceTest, TheCacheHasTheUsableReferences) {
   const auto cache = make_cache({kUnsatisfied, kMarked, R"({"b": 7})", "{"}).value();

@@ -4,8 +4,6 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "base/os/new_file.h"
-#include "base/os/test_files.h"
 #include "prover/circuit/catalogue/element_text.h"
 #include "prover/formats/wtns.h"
 #include "prover/witness/circom/test_module.h"
@@ -147,35 +145,22 @@ TEST(Unroll, CanBeCancelledAndLimited) {
 }
 
 TEST(StepsFile, ReturnsWhatWasSaved) {
-  const base::TemporaryFolder folder;
-  const base::Bytes wasm = test_file("weigh.wasm");
-  const base::Sha256Digest digest = base::sha256(wasm);
-  const Program program = Program::read(wasm).value();
-  ASSERT_TRUE(program.unroll(signals_of(weighed())).ok());
-  EXPECT_EQ(load_steps(folder.path(), digest).error().code, ErrorCode::not_found);
-  ASSERT_TRUE(save_steps(folder.path(), digest, *program.unrolled().steps).ok());
-
-  const Program other = Program::read(wasm).value();
-  other.use(load_steps(folder.path(), digest).value());
+  const Program program = unrolled_program("weigh.wasm", weighed());
+  const Program other = Program::read(test_file("weigh.wasm")).value();
+  other.use(read_steps_file(write_steps_file(*program.unrolled().steps)).value());
   EXPECT_THAT(formats::write_wtns(*calculate(other, weighed())).reveal(),
               testing::ElementsAreArray(test_file("weigh.wtns")));
 }
 
 TEST(StepsFile, DamageIsFound) {
-  const base::TemporaryFolder folder;
-  const base::Sha256Digest digest{};
   const Program program = unrolled_program("weigh.wasm", weighed());
-  ASSERT_TRUE(save_steps(folder.path(), digest, *program.unrolled().steps).ok());
-  const auto path = folder.path() / (std::string(64, '0') + ".steps");
-  const std::string good = base::read_file(path).value();
+  const base::Bytes good = write_steps_file(*program.unrolled().steps);
   for (const std::size_t at : {std::size_t{0}, good.size() / 2, good.size() - 1}) {
-    std::string bad = good;
-    bad[at] = static_cast<char>(bad[at] ^ 1);
-    ASSERT_TRUE(base::write_file(path, base::as_bytes(bad)).ok());
-    EXPECT_EQ(load_steps(folder.path(), digest).error().code, ErrorCode::data_loss) << at;
+    base::Bytes bad = good;
+    bad[at] ^= 1;
+    EXPECT_EQ(read_steps_file(bad).error().code, ErrorCode::data_loss) << at;
   }
-  ASSERT_TRUE(base::write_file(path, base::as_bytes(good.substr(0, 10))).ok());
-  EXPECT_EQ(load_steps(folder.path(), digest).error().code, ErrorCode::data_loss);
+  EXPECT_EQ(read_steps_file(base::ByteView(good).first(10)).error().code, ErrorCode::data_loss);
 }
 
 TEST(StepsFile, SizesOfInputsCannotOverflow) {
@@ -198,18 +183,6 @@ TEST(StepsFile, EveryPlaceOfAStepMustExist) {
   EXPECT_TRUE(is_valid(StepKind::write_small, {.to = 8, .b = UINT32_MAX}));
   EXPECT_FALSE(is_valid(StepKind::write_small, {.to = 9}));
   EXPECT_FALSE(is_valid(static_cast<StepKind>(255), {}));
-}
-
-TEST(StepsFile, TheLeastRecentlyUsedFilesAreRemoved) {
-  const base::TemporaryFolder folder;
-  for (const char* name : {"a.steps", "b.steps", "other"}) {
-    ASSERT_TRUE(base::write_file(folder.path() / name, base::as_bytes("1234567890")).ok());
-  }
-  using Clock = std::filesystem::file_time_type::clock;
-  std::filesystem::last_write_time(folder.path() / "b.steps", Clock::now() - std::chrono::hours(1));
-  trim_steps(folder.path(), 15);
-  EXPECT_THAT(base::files_in(folder.path()),
-              testing::ElementsAre(testing::Key("a.steps"), testing::Key("other")));
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "services/worker/artifact_files.h"
 #include "services/worker/file_cache.h"
 #include "services/worker/key_preparer.h"
+#include "services/worker/program_unroller.h"
 
 namespace zkp::services::worker {
 
@@ -23,40 +24,59 @@ class CircuitCache {
     // Keys in memory are mapped files that hold disk space, so they are limited to the smaller of
     // max_key_memory_bytes and half of max_disk_bytes.
     std::uint64_t max_disk_bytes, max_key_memory_bytes;
-    KeyPreparer::Options preparing = {};
+    KeyPreparer::Options preparing = {};  // It has the limit for all memory.
+    // The folder for unrolled programs, if it is not `folder`. Only this process may write to it,
+    // because its files decide what the witnesses are.
+    std::filesystem::path programs_folder = {};
+    // The worker's other folders. Their files count towards max_disk_bytes, but are never evicted.
+    std::vector<std::filesystem::path> kept_folders = {};
+    // This optional callback gets the CPU time of each preparation and unrolling. It must not
+    // block, and can run until the cache's destructor returns.
+    OnBackgroundWork on_background_work = {};
+    // Tests can replace std::filesystem::space() with this function.
+    std::function<std::filesystem::space_info()> measure_disk = {};
   };
   // REQUIRES: the prover outlives the cache.
-  static base::Result<std::unique_ptr<CircuitCache>> open(Options options,
+  static base::Result<std::unique_ptr<CircuitCache>> open(const Options& options,
                                                           const prover::Prover& prover,
                                                           ArtifactFiles::Fetch fetch);
+  ~CircuitCache();
 
-  // Returns the loaded file. A prepared key uses the cache that was made for `sources`. If the
-  // circuit had other sources before, which no other circuit has, the key that was loaded for them
-  // is evicted, and a cache with their references is deleted. Fails as ArtifactFiles::get() and
-  // Prover::load() do.
+  // Returns the loaded file, and evicts the idle ones whose memory the running proofs need. A
+  // prepared key uses the cache that was made for `sources`. If the circuit had other sources
+  // before, which no other circuit has, the key that was loaded for them is evicted, and a cache
+  // with their references is deleted. Fails as ArtifactFiles::get() and Prover::load() do.
   base::Result<prover::LoadedFileRef> get(prover::FileKind kind, const std::string& digest,
                                           std::stop_token stop,
                                           const KeyPreparer::Sources& sources = {});
+  // Evicts the idle files whose memory the running proofs, setups and background jobs need.
+  void trim_memory();
+  // Counts a finished proof, and queues the background work that is due for its key and program.
+  void count_proof(const std::string& key_digest, const KeyPreparer::Sources& sources);
 
   // Returns the preparer of the loaded keys. Their caches count towards the memory and disk limits.
-  KeyPreparer& preparer() { return preparer_; }
+  KeyPreparer& preparer() { return *preparer_; }
 
   // Returns the digests of the keys in memory.
   [[nodiscard]] std::vector<std::string> loaded_keys() const;
 
   // These return how many keys and programs have been loaded so far.
-  [[nodiscard]] std::size_t key_loads() const { return keys_.loads(); }
-  [[nodiscard]] std::size_t program_loads() const { return programs_.loads(); }
+  [[nodiscard]] std::size_t key_loads() const { return loaded_.loads(prover::FileKind::key); }
+  [[nodiscard]] std::size_t program_loads() const {
+    return loaded_.loads(prover::FileKind::program);
+  }
 
  private:
-  CircuitCache(const Options& options, const prover::Prover& prover,
-               std::unique_ptr<ArtifactFiles> files);
+  CircuitCache(const Options& options, const prover::Prover& prover);
 
-  base::Result<prover::LoadedFileRef> load(prover::FileKind kind, const std::string& id,
-                                           std::stop_token stop);
+  base::Result<prover::LoadedFileRef> find_or_load(const FileCache::Id& id,
+                                                   const KeyPreparer::Sources& sources,
+                                                   const std::stop_token& stop);
   base::Result<prover::LoadedFileRef> get_key(const std::string& digest,
                                               const KeyPreparer::Sources& sources,
-                                              std::stop_token stop);
+                                              const std::stop_token& stop);
+  void on_evict(const FileCache::Id& id);
+  void unload(const std::string& name);
   // A key as one circuit uses it.
   struct KeyUse {
     std::string id;  // The result of KeyPreparer::id_of().
@@ -66,11 +86,14 @@ class CircuitCache {
   void drop_if_unused(const KeyUse& use);
 
   const prover::Prover& prover_;
+  MemoryBudget memory_;
   std::unique_ptr<ArtifactFiles> files_;
-  FileCache keys_, programs_;
+  FileCache loaded_;
   std::mutex mutex_;  // It guards uses_, and is locked before the mutexes of the other members.
   std::map<std::string, KeyUse> uses_;  // Each circuit's latest use, which outlasts an eviction.
-  KeyPreparer preparer_;  // The preparer's thread uses all other members, so it comes last.
+  // The threads of these two use all other members, so they come last.
+  std::unique_ptr<KeyPreparer> preparer_;
+  std::unique_ptr<ProgramUnroller> unroller_;
 };
 
 }  // namespace zkp::services::worker

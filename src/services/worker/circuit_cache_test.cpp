@@ -112,12 +112,13 @@ TEST_F(CircuitCacheTest, ContinuesATransferAfterTheDiskFailed) {
   }
 }
 
-TEST_F(CircuitCacheTest, AnEvictedKeyStaysValidForItsHolder) {
+TEST_F(CircuitCacheTest, AKeyInUseStaysInMemoryAndOnTheDisk) {
   const auto cache = open(1, 1);
   const prover::LoadedFileRef held = cache->get(FileKind::key, digests[0], {}).value();
   ASSERT_TRUE(cache->get(FileKind::key, digests[1], {}).ok());
-  EXPECT_EQ(cache->loaded_keys(), std::vector{digests[1]});
-  EXPECT_GT(held->memory_bytes(), 0U);
+  ASSERT_TRUE(cache->get(FileKind::key, digests[2], {}).ok());
+  EXPECT_EQ(cache->loaded_keys(), (std::vector{digests[2], digests[0]}));
+  EXPECT_TRUE(std::filesystem::exists(folder.path() / digests[0].substr(7)));
 }
 
 TEST_F(CircuitCacheTest, EvictsPartialDownloads) {

@@ -14,53 +14,71 @@
 
 namespace zkp::services::worker {
 
-// An in-memory cache of the files that the prover has loaded. A file is loaded once, however many
-// slots ask for it. The cache evicts the least recently used files, but never the most recent one.
-// An evicted file stays alive while a caller holds it. Thread-safe.
+// An in-memory cache of the keys and programs that the prover has loaded. A file is loaded once,
+// however many slots ask for it. It is idle while no caller holds a result of find() or get() for
+// it. Only idle files are evicted for their size, because the others would stay alive. Thread-safe.
 class FileCache {
  public:
-  using Load = std::function<base::Result<prover::LoadedFileRef>(const std::string& id,
-                                                                 std::stop_token stop)>;
+  struct Id {
+    prover::FileKind kind;
+    std::string name;
+    auto operator<=>(const Id&) const = default;
+  };
+  struct Options {
+    // The most recently used file of each kind may exceed these limits.
+    std::uint64_t max_key_bytes, max_program_bytes;
+    std::function<void(const Id& id)> on_evict;  // This callback must not call the cache.
+  };
+  explicit FileCache(Options options) : options_(std::move(options)) {}
 
-  // This callback runs for each evicted file. It must not call the cache.
-  using OnEvict = std::function<void(const std::string& id)>;
-
-  FileCache(std::uint64_t max_bytes, Load load, OnEvict on_evict = {})
-      : max_bytes_(max_bytes), load_(std::move(load)), on_evict_(std::move(on_evict)) {}
+  // Returns the file, or null if it is not loaded.
+  prover::LoadedFileRef find(const Id& id);
 
   // Blocks while the file is being loaded. Fails with cancelled, or with the error of `load`.
   // If this call loads the file, it passes it to `on_load` before any caller gets it.
+  using Load = std::function<base::Result<prover::LoadedFileRef>()>;
   using OnLoad = std::function<void(const prover::LoadedFileRef& file)>;
-  base::Result<prover::LoadedFileRef> get(const std::string& id, std::stop_token stop,
-                                          const OnLoad& on_load = {});
+  base::Result<prover::LoadedFileRef> get(const Id& id, std::stop_token stop, const Load& load,
+                                          const OnLoad& on_load);
 
-  // Evicts a file, if it is in the cache.
-  void evict(const std::string& id);
+  // Evicts the files that `wanted` accepts, which must not call the cache. A file that is in use
+  // stays alive while a caller holds it.
+  void evict_if(const std::function<bool(const Id& id)>& wanted);
+  // Does the same for idle files only.
+  void evict_idle(const std::function<bool(const Id& id)>& wanted);
+  // Evicts the least recently used idle files, until each kind is within its limit and all files
+  // together take at most `max_bytes`. Returns what the files in use take. That leaves out a key
+  // without its cache, which is a part of the memory that is predicted for its proof.
+  std::uint64_t trim(std::uint64_t max_bytes);
 
-  // Evicts files beyond the limit. Call this when a file has grown.
-  void trim();
-
-  // Returns how many files have been loaded so far.
-  [[nodiscard]] std::size_t loads() const;
-  // Returns the ids of the files in the cache.
-  [[nodiscard]] std::vector<std::string> ids() const;
+  // Returns how many files of this kind have been loaded so far.
+  [[nodiscard]] std::size_t loads(prover::FileKind kind) const;
+  // Returns the names of the loaded files of this kind.
+  [[nodiscard]] std::vector<std::string> names(prover::FileKind kind) const;
 
  private:
   struct Entry {
-    std::string id;
-    prover::LoadedFileRef file;
-  };
-  prover::LoadedFileRef find(const std::string& id);
-  void evict_excess();
+    // Returns how many callers hold the file.
+    [[nodiscard]] std::uint64_t users() const {
+      return static_cast<std::uint64_t>(file.use_count() - 1);
+    }
+    // Returns what trim() counts for the file while it is in use.
+    [[nodiscard]] std::uint64_t bytes_in_use() const;
 
-  const std::uint64_t max_bytes_;
-  const Load load_;
-  const OnEvict on_evict_;
+    Id id;
+    prover::LoadedFileRef file;  // Only the cache and its callers share this reference's count.
+    std::uint64_t loaded_bytes;  // The file took this memory before it got a cache.
+  };
+  prover::LoadedFileRef find_locked(const Id& id);
+  void evict_entries(const std::function<bool(const Entry& entry)>& wanted,
+                     std::unique_lock<std::mutex>& lock);
+
+  const Options options_;
   mutable std::mutex mutex_;
   std::condition_variable_any changed_;
   std::list<Entry> entries_;  // The most recently used entry comes first.
-  std::set<std::string> loading_;
-  std::size_t loads_ = 0;
+  std::set<Id> loading_;
+  std::size_t key_loads_ = 0, program_loads_ = 0;
 };
 
 }  // namespace zkp::services::worker

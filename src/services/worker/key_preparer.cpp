@@ -78,7 +78,7 @@ void KeyPreparer::add(const std::string& digest, const Sources& sources,
   if (key->id == plain_id) key->best = basis_below(*key, Basis::references);
   std::size_t discarded = 0;
   for (Basis basis = key->best; basis != Basis::none; basis = basis_below(*key, basis)) {
-    const base::Status used = use_stored(*key, basis);
+    const base::Status used = use_stored(*key, basis, sources.project);
     if (used.ok()) {
       base::log_info("The key {} uses its cache from the disk", digest);
       key->in_use = basis;
@@ -96,8 +96,9 @@ void KeyPreparer::add(const std::string& digest, const Sources& sources,
   discarded_ += discarded;
 }
 
-base::Status KeyPreparer::use_stored(const Key& key, Basis basis) const {
-  ZKP_TRY(base::MappedFile cache, deps_.files.find_derived(name_of(key, basis)));
+base::Status KeyPreparer::use_stored(const Key& key, Basis basis,
+                                     const std::string& project) const {
+  ZKP_TRY(PinnedFile cache, deps_.files.find_derived(name_of(key, basis), project));
   if (key.plain_bytes + cache.bytes().size() > max_key_bytes_) {
     return base::Error{base::ErrorCode::resource_exhausted,
                        "it does not fit into the memory for keys"};
@@ -108,7 +109,9 @@ base::Status KeyPreparer::use_stored(const Key& key, Basis basis) const {
 void KeyPreparer::drop(const std::string& id) {
   const std::lock_guard lock(mutex_);
   const auto dropped = keys_.extract(id);
-  if (dropped) stop_preparing(*dropped.mapped());
+  if (!dropped) return;
+  jobs_.remove(id);
+  stop_preparing(*dropped.mapped());
 }
 
 // REQUIRES: the caller holds mutex_.
@@ -121,11 +124,17 @@ void KeyPreparer::remove_cache(const std::string& id) const {
 }
 
 void KeyPreparer::count_proof(const std::string& digest, const Sources& sources) {
+  const std::string id = id_of(digest, sources);
   std::unique_lock lock(mutex_);
-  const auto found = keys_.find(id_of(digest, sources));
+  const auto found = keys_.find(id);
   if (found == keys_.end()) return;
   const std::shared_ptr<Key> key = found->second;
-  if (key->in_use != Basis::none && key->file->has_refuted_cache()) discard_refuted(*key);
+  if (key->in_use != Basis::none && key->file->has_refuted_cache()) {
+    const std::string name = discard_refuted(*key);
+    lock.unlock();
+    deps_.files.remove_derived(name);
+    lock.lock();
+  }
   if (key->proofs_left > 0) --key->proofs_left;
   if (key->postponed != Basis::none && !key->is_preparing && --key->proofs_until_retry == 0) {
     key->best = std::exchange(key->postponed, Basis::none);
@@ -136,27 +145,50 @@ void KeyPreparer::count_proof(const std::string& digest, const Sources& sources)
   lock.unlock();
   if (in_use != Basis::none) deps_.files.mark_used(name_of(*key, in_use));
   if (!begins) return;
-  background_.add(
-      [this, waiting = std::weak_ptr(key), basis, sources](const std::stop_token& shutdown) {
-        if (const auto kept = waiting.lock()) run(*kept, basis, sources, shutdown);
-      });
+  jobs_.add({.id = id,
+             .project = sources.project,
+             .circuit = sources.circuit,
+             .run = [this, waiting = std::weak_ptr(key), basis,
+                     sources](const std::stop_token& shutdown) {
+               if (const auto kept = waiting.lock()) run(*kept, basis, sources, shutdown);
+             }});
+}
+
+KeyPreparer::CacheUse KeyPreparer::cache_use(const std::string& digest,
+                                             const Sources& sources) const {
+  const std::string id = id_of(digest, sources);
+  const std::lock_guard lock(mutex_);
+  const auto found = keys_.find(id);
+  if (found == keys_.end() || found->second->file->has_refuted_cache()) return {};
+  const Basis basis = found->second->in_use;
+  return {.has_cache = basis != Basis::none, .has_references = basis == Basis::references};
+}
+
+bool KeyPreparer::maps(const std::string& id, const std::string& name) const {
+  const std::lock_guard lock(mutex_);
+  const auto found = keys_.find(id);
+  if (found == keys_.end()) return false;
+  const Key& key = *found->second;
+  return key.in_use != Basis::none && name_of(key, key.in_use) == name;
 }
 
 // Discards a cache that gave an invalid proof. The constraints are the likely cause, so the next
-// cache is made from the key alone. REQUIRES: the caller holds mutex_.
-void KeyPreparer::discard_refuted(Key& key) {
+// cache is made from the key alone. Returns the name of the file, which the caller must remove.
+// REQUIRES: the caller holds mutex_.
+std::string KeyPreparer::discard_refuted(Key& key) {
   base::log_warning(
       "The cache of the key {} gave an invalid proof, which no task got. It is removed, and {}",
       key.digest,
       key.was_refuted ? "the key stays unprepared"
                       : "will be made again without the .r1cs and references");
   stop_preparing(key);  // A better cache would be made from the same constraints.
-  deps_.files.remove_derived(name_of(key, key.in_use));
+  std::string name = name_of(key, key.in_use);
   key.in_use = key.postponed = Basis::none;
   key.best = key.was_refuted ? Basis::none : Basis::key;
   key.was_refuted = true;
   key.proofs_left = 0;
   ++discarded_;
+  return name;
 }
 
 void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
@@ -173,25 +205,25 @@ void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
       return;
     }
     running_ = running;
-    stop_if_memory_is_short();
   }
   const base::Status status =
       catch_bad_alloc([&] { return prepare(key, basis, sources, running); });
   const bool was_stopped = running.stop.stop_requested();
   if (status.ok()) {
-    deps_.on_key_grown();
+    deps_.trim_memory();
   } else if (!was_stopped) {
     const char* with = basis == Basis::constraints ? " with its .r1cs" : "";
     if (basis == Basis::references) with = " with its references";
     base::log_warning("The key {} is not prepared{}: {}", key.digest, with, status.error().message);
   }
-  const std::lock_guard lock(mutex_);
+  std::unique_lock lock(mutex_);
   running_.reset();
-  key.is_preparing = false;
   if (status.ok() && basis > key.best) {
     // A refuted cache has ruled this one out at the last moment. The loaded key has it until the
     // next cache replaces it, which is safe because each proof is verified.
+    lock.unlock();
     deps_.files.remove_derived(name_of(key, basis));
+    lock.lock();
   } else if (status.ok()) {
     key.in_use = basis;
   } else if (was_stopped) {
@@ -199,6 +231,7 @@ void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
   } else {
     give_up(key, basis, status.error());
   }
+  key.is_preparing = false;
 }
 
 // Lets the key go on with the next best basis. After a temporary failure, the basis is tried again,
@@ -219,19 +252,23 @@ base::Status KeyPreparer::prepare(const Key& key, Basis basis, const Sources& so
     return base::Error{base::ErrorCode::resource_exhausted, "it fills the memory for keys"};
   }
   const std::stop_token stop = running.stop.get_token();
-  if (!wait_for_idle_time(stop)) return base::Error{base::ErrorCode::cancelled, "cancelled"};
+  const base::Error stopped{base::ErrorCode::cancelled, "cancelled"};
+  if (!wait_for_idle_time(stop)) return stopped;
+  const MemoryBudget::Reservation reservation(deps_.memory, running.memory_bytes, running.stop);
+  deps_.trim_memory();
+  if (stop.stop_requested()) return stopped;
   base::log_info("Preparing the key {}", key.digest);
   prover::CacheTask task{.key = *key.file, .memory_bytes = running.memory_bytes};
-  std::optional<base::MappedFile> r1cs, program, references;
+  std::optional<PinnedFile> r1cs, program, references;
   if (basis >= Basis::constraints && sources.built_in) {
     task.built_in = sources.built_in;
   } else if (basis >= Basis::constraints && !sources.r1cs_digest.empty()) {
-    ZKP_TRY(r1cs, deps_.files.get(sources.r1cs_digest, stop));
+    ZKP_TRY(r1cs, deps_.files.get(sources.r1cs_digest, stop, sources.project));
     task.constraints = r1cs->bytes();
   }
   if (basis == Basis::references) {
-    ZKP_TRY(references, deps_.files.get(sources.references_digest, stop));
-    ZKP_TRY(program, deps_.files.get(sources.program_digest, stop));
+    ZKP_TRY(references, deps_.files.get(sources.references_digest, stop, sources.project));
+    ZKP_TRY(program, deps_.files.get(sources.program_digest, stop, sources.project));
     const auto warn = [&](std::size_t index, std::string_view why) {
       base::log_warning("The key {} cannot use /reference/{} of {}: {}", key.digest, index,
                         sources.references_digest, why);
@@ -242,13 +279,13 @@ base::Status KeyPreparer::prepare(const Key& key, Basis basis, const Sources& so
   const auto pause = [&](prover::Stage, double) { wait_for_idle_time(stop); };
   ZKP_TRY(base::SharedBytes cache,
           deps_.prover.make_cache(task, {.threads = 1, .stop = stop, .progress = pause}));
-  return store_and_use(key, basis, std::move(cache), stop);
+  return store_and_use(key, basis, sources.project, std::move(cache), stop);
 }
 
 // Prefers the mapped file to the copy in memory, because the kernel can free the pages of a file.
-base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, base::SharedBytes cache,
-                                        const std::stop_token& stop) {
-  auto stored = deps_.files.store_derived(name_of(key, basis), cache.bytes, stop);
+base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, const std::string& project,
+                                        base::SharedBytes cache, const std::stop_token& stop) {
+  auto stored = deps_.files.store_derived(name_of(key, basis), project, cache.bytes, stop);
   if (stop.stop_requested()) {
     // The references may have been removed just before the file appeared.
     if (basis == Basis::references) remove_cache(key.id);
@@ -275,25 +312,15 @@ bool KeyPreparer::wait_for_idle_time(const std::stop_token& stop) {
   return !stop.stop_requested();
 }
 
-// REQUIRES: the caller holds mutex_.
-void KeyPreparer::stop_if_memory_is_short() {
-  if (running_ && computing_bytes_ > options_.memory_bytes - running_->memory_bytes) {
-    running_->stop.request_stop();
-  }
-}
-
 KeyPreparer::Computation::Computation(KeyPreparer& preparer, std::uint64_t memory_bytes)
-    : preparer_(preparer), memory_bytes_(memory_bytes) {
+    : preparer_(preparer), reservation_(preparer.deps_.memory, memory_bytes) {
   const std::lock_guard lock(preparer_.mutex_);
   ++preparer_.computations_;
-  preparer_.computing_bytes_ += memory_bytes_;
-  preparer_.stop_if_memory_is_short();
 }
 
 KeyPreparer::Computation::~Computation() {
   const std::lock_guard lock(preparer_.mutex_);
   --preparer_.computations_;
-  preparer_.computing_bytes_ -= memory_bytes_;
   preparer_.idle_.notify_one();
 }
 

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <condition_variable>
-#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -9,15 +8,13 @@
 #include <stop_token>
 #include <string>
 
-#include "base/os/background_thread.h"
-#include "prover/prover.h"
-#include "services/worker/artifact_files.h"
+#include "services/worker/background_work.h"
 
 namespace zkp::services::worker {
 
 // Prepares frequently used proving keys: it precomputes a cache that makes their proofs faster
-// (docs/PREPARED_KEYS.md). It prepares one key at a time, on a thread with the lowest priority, and
-// stores the caches on disk beside the keys. Thread-safe.
+// (docs/PREPARED_KEYS.md). It prepares one key at a time, with the projects taking turns (FairJobs),
+// and stores the caches on disk beside the keys. Thread-safe.
 class KeyPreparer {
  public:
   struct Options {
@@ -25,18 +22,16 @@ class KeyPreparer {
     // The preparation pauses while this many proofs or setups run, because they leave no core free.
     // A low priority is not enough, because all threads of a container have one CPU quota.
     unsigned pausing_computations = 1;
-    std::uint64_t memory_bytes = 0;  // The limit for proofs, setups and the preparation together.
-  };
-  struct Dependencies {
-    const prover::Prover& prover;
-    ArtifactFiles& files;
-    std::function<void()> on_key_grown;  // It runs when a key has got a cache, which takes memory.
+    // The worker's limit for proofs, setups, background work and loaded files together.
+    std::uint64_t memory_bytes = UINT64_MAX;
   };
   // A key may use `max_key_bytes` together with its cache, or with its preparation. A cache that
   // the preparation replaces does not count, because the new one would stay smaller for ever.
-  // REQUIRES: the objects in `deps` outlive this object.
-  KeyPreparer(const Options& options, std::uint64_t max_key_bytes, Dependencies deps)
-      : options_(options), max_key_bytes_(max_key_bytes), deps_(std::move(deps)) {}
+  KeyPreparer(const Options& options, std::uint64_t max_key_bytes, BackgroundDependencies deps)
+      : options_(options),
+        max_key_bytes_(max_key_bytes),
+        deps_(std::move(deps)),
+        jobs_(deps_.on_work) {}
 
   // What a circuit has for a cache besides its key. The constraints come from a built-in circuit,
   // an .r1cs file, or neither. The program is needed only for the witnesses of the references.
@@ -44,7 +39,8 @@ class KeyPreparer {
     std::optional<statement::Shape> built_in = {};
     std::string r1cs_digest = {};
     std::string program_digest = {}, references_digest = {};
-    std::string circuit = {};  // The id of the circuit, which is no part of the id of its key.
+    // The id of the circuit and the project of the task are no part of the id of a key.
+    std::string circuit = {}, project = {};
   };
   // Returns the id under which a key is loaded for these sources. Each id has its own cache, so a
   // task only uses a cache that was made from its own sources. Otherwise one project could learn
@@ -62,7 +58,15 @@ class KeyPreparer {
   // Counts a finished proof, and queues the key's preparation if it is due. It does not wait.
   void count_proof(const std::string& digest, const Sources& sources);
 
-  // Exists while a proof or setup runs. A preparation is stopped if there is no memory for both.
+  struct CacheUse {
+    bool has_cache = false, has_references = false;
+  };
+  // Returns what the proofs of a loaded key use now. It does not wait for any disk or preparation.
+  [[nodiscard]] CacheUse cache_use(const std::string& digest, const Sources& sources) const;
+  // Returns whether the key with this id maps the cache with this name.
+  [[nodiscard]] bool maps(const std::string& id, const std::string& name) const;
+
+  // Exists while a proof or setup runs. Background work is stopped if there is no memory for both.
   class Computation {
    public:
     Computation(KeyPreparer& preparer, std::uint64_t memory_bytes);
@@ -72,7 +76,7 @@ class KeyPreparer {
 
    private:
     KeyPreparer& preparer_;
-    const std::uint64_t memory_bytes_;
+    const MemoryBudget::Reservation reservation_;
   };
 
   struct Counts {
@@ -95,30 +99,28 @@ class KeyPreparer {
   static std::string name_of(const Key& key, Basis basis);
   // Returns the next best basis for which the key's circuit has the sources.
   static Basis basis_below(const Key& key, Basis basis);
-  base::Status use_stored(const Key& key, Basis basis) const;
-  void discard_refuted(Key& key);
+  base::Status use_stored(const Key& key, Basis basis, const std::string& project) const;
+  std::string discard_refuted(Key& key);
   void give_up(Key& key, Basis basis, const base::Error& error) const;
   void run(Key& key, Basis basis, const Sources& sources, const std::stop_token& shutdown);
   base::Status prepare(const Key& key, Basis basis, const Sources& sources, const Running& running);
-  base::Status store_and_use(const Key& key, Basis basis, base::SharedBytes cache,
-                             const std::stop_token& stop);
+  base::Status store_and_use(const Key& key, Basis basis, const std::string& project,
+                             base::SharedBytes cache, const std::stop_token& stop);
   // Waits until a core is free. Returns false if `stop` is requested.
   bool wait_for_idle_time(const std::stop_token& stop);
   void stop_preparing(const Key& key);
-  void stop_if_memory_is_short();
 
   const Options options_;
   const std::uint64_t max_key_bytes_;
-  const Dependencies deps_;
+  const BackgroundDependencies deps_;
 
-  mutable std::mutex mutex_;
+  mutable std::mutex mutex_;  // It is never held while the disk is used.
   std::condition_variable_any idle_;
   std::map<std::string, std::shared_ptr<Key>> keys_;  // The map's key is the result of id_of().
   unsigned computations_ = 0;
-  std::uint64_t computing_bytes_ = 0;
   std::optional<Running> running_;
   std::size_t discarded_ = 0;
-  base::BackgroundThread background_;  // The thread uses all other members, so it comes last.
+  FairJobs jobs_;  // Its thread uses all other members, so it comes last.
 };
 
 }  // namespace zkp::services::worker

@@ -11,6 +11,7 @@
 #include "base/os/test_files.h"
 #include "base/test_timeout.h"
 #include "services/worker/circuit_cache.h"
+#include "services/worker/test_cpu_time.h"
 
 namespace zkp::services::worker {
 namespace {
@@ -31,6 +32,7 @@ class TextProver final : public prover::Prover {
     const std::string text;
     mutable std::atomic<std::size_t> cache_bytes = 0;
     mutable std::atomic<bool> is_refuted = false;
+    mutable base::SharedBytes cache;
   };
 
   [[nodiscard]] std::string_view kernels() const override { return "text"; }
@@ -53,6 +55,7 @@ class TextProver final : public prover::Prover {
     threads = options.threads;
     niceness = ::getpriority(PRIO_PROCESS, 0);
     ++begun;
+    if (uses_cpu) spend_cpu_time(std::chrono::milliseconds(2));
     do {
       options.progress(prover::Stage::key, 0);
       if (options.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "stop"};
@@ -79,6 +82,7 @@ class TextProver final : public prover::Prover {
       return base::Error{base::ErrorCode::data_loss, "it is of another key"};
     }
     if (before_use) std::exchange(before_use, {})();
+    key.cache = cache;
     key.cache_bytes = cache.bytes.size();
     key.is_refuted = false;
     return {};
@@ -86,6 +90,7 @@ class TextProver final : public prover::Prover {
 
   std::atomic<bool> keeps_running = false;  // While it is true, make_cache() does not return.
   std::atomic<bool> is_slow = false;        // While it is true, references exceed their time.
+  std::atomic<bool> uses_cpu = false;
   mutable std::atomic<std::uint64_t> begun = 0, steps = 0, memory_bytes = 0, threads = 0;
   mutable std::atomic<int> niceness = 0;
   mutable std::function<void()> before_use;  // The next use_cache() calls this.
@@ -495,17 +500,74 @@ TEST_F(KeyPreparerTest, TheCacheCountsTowardsTheMemoryForKeys) {
 }
 
 TEST_F(KeyPreparerTest, TheCacheCountsTowardsTheDiskLimit) {
-  options.max_disk_bytes = 4 * kKeyBytes;
+  constexpr std::size_t kBlockBytes = 4096;
+  options.max_disk_bytes = 3 * kBlockBytes;
   restart();
   const std::filesystem::path old = cache_file("b");
-  ASSERT_TRUE(base::write_file(old, base::Bytes(2 * kKeyBytes - 1)).ok());
-  std::filesystem::last_write_time(old,
-                                   std::filesystem::last_write_time(old) - std::chrono::hours(1));
+  ASSERT_TRUE(base::write_file(old, base::Bytes(2 * kBlockBytes)).ok());
   prove("a", kProofs - 1);
   EXPECT_TRUE(std::filesystem::exists(old));
   prove("a", 1);
   finish();
   EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
+}
+
+TEST_F(KeyPreparerTest, TheMappedCacheOfAnIdleKeyGivesItsDiskSpaceToAnotherKey) {
+  options.max_disk_bytes = 8192;  // The disk has two blocks.
+  options.max_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  prove_slowly(kProofs, {});
+  restart();
+  EXPECT_GT(load("a").cache_bytes, 0U);
+  load("b");
+  EXPECT_THAT(caches_on_disk(), IsEmpty());
+  EXPECT_THAT(cache->loaded_keys(), ElementsAre(digest_of("b")));
+  EXPECT_TRUE(std::filesystem::exists(folder.path() / digest_of("a").substr(7)));
+}
+
+TEST_F(KeyPreparerTest, TellsWhichCacheTheProofsUse) {
+  options.max_key_memory_bytes = 10 * kKeyBytes;
+  restart();
+  const auto use = [&](const KeyPreparer::Sources& sources) {
+    const KeyPreparer::CacheUse found = cache->preparer().cache_use(digest_of("a"), sources);
+    return std::pair(found.has_cache, found.has_references);
+  };
+  load("a", r1cs);
+  EXPECT_EQ(use(r1cs), std::pair(false, false));
+  prove_slowly(kProofs, r1cs);
+  load("a", with(kOne));
+  EXPECT_EQ(use(with(kOne)), std::pair(true, false));
+  prove_slowly(kProofs, with(kOne));
+  EXPECT_EQ(use(with(kOne)), std::pair(true, true));
+  load("a", with(kOne)).is_refuted = true;
+  EXPECT_EQ(use(with(kOne)), std::pair(false, false));
+}
+
+TEST_F(KeyPreparerTest, AProjectWaitsForOnlyOneOfTheSlowReferencesOfAnother) {
+  std::vector<std::string> billed;
+  std::atomic<std::size_t> jobs = 0;
+  options.max_key_memory_bytes = 5 * kKeyBytes;
+  options.preparing.memory_bytes = 100 * kKeyBytes;
+  options.on_background_work = [&](const std::string& project, const std::string& circuit, auto) {
+    billed.push_back(project + " " + circuit);
+    ++jobs;
+  };
+  restart();
+  prover.is_slow = prover.keeps_running = prover.uses_cpu = true;
+  const auto prove_for = [&](const char* project, const char* circuit,
+                             KeyPreparer::Sources sources) {
+    sources.project = project;
+    prove("a", kProofs, of(circuit, sources));
+  };
+  prove_for("slow", "1", with(kOne));
+  ASSERT_TRUE(base::eventually([&] { return prover.steps > 0; }));
+  prove_for("slow", "2", with(kTwo));
+  prove_for("slow", "3", with(kOne, "q"));
+  prove_for("other", "4", r1cs);
+  prover.keeps_running = false;
+  EXPECT_TRUE(base::eventually([&] { return jobs == 4; }));
+  cache.reset();
+  EXPECT_THAT(billed, ElementsAre("slow 1", "other 4", "slow 2", "slow 3"));
 }
 
 TEST_F(KeyPreparerTest, KeepsTheCacheInMemoryIfTheDiskFails) {
