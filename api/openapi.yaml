@@ -1700,8 +1700,8 @@ components:
     LostCursor:
       description: >-
         The stream cannot continue at the cursor. The type urn:zkp:problem:cursor_expired means that the next tasks were
-        deleted. urn:zkp:problem:database_restored means that the database went back to a backup, so tasks can be lost or
-        end again
+        deleted. urn:zkp:problem:database_restored means that the database went back to a backup, so tasks can be lost
+        or end again
       content:
         application/problem+json:
           schema:
@@ -1711,7 +1711,7 @@ components:
                 required: [next_cursor]
                 properties:
                   next_cursor:
-                    description: Continues without skipping a task that still exists. After a restore, tasks can come again
+                    description: Skips no task that still exists. After a restore, tasks can come again
                     type: string
     Webhook:
       description: The webhook
@@ -1785,8 +1785,8 @@ components:
         labels: {$ref: "#/components/schemas/Labels"}
     Labels:
       description: >-
-        Up to 16 texts by which tasks can be found. They are stored unencrypted, and cannot be changed. A key has 1 to 63
-        letters, digits and `_-./:`. A value has at most 256 bytes, and no control characters. A request with a token
+        Up to 16 texts by which tasks can be found. They are stored unencrypted, and cannot be changed. A key has 1 to
+        63 letters, digits and `_-./:`. A value has at most 256 bytes, and no control characters. A request with a token
         cannot have labels (403)
       type: object
       maxProperties: 16
@@ -1794,7 +1794,7 @@ components:
       additionalProperties: {type: string, maxLength: 256}
       examples: [{order: "42"}]
     Remaining:
-      description: The ids of the tasks that have not ended, or whose results did not fit into the 4 MiB of this response
+      description: The tasks that have not ended, or whose results did not fit into the 4 MiB of this response
       type: array
       items: {type: string, format: uuid}
     QueryWarnings:
@@ -1822,7 +1822,7 @@ components:
         labels: {$ref: "#/components/schemas/Labels"}
         state:
           description: >-
-            failing: the latest delivery has failed. In the last three states, nothing is sent and the backlog grows.
+            failing: the latest delivery has failed. In the last three states, nothing is sent.
             disabled: the receiver has answered 410. not_allowed: the operator no longer allows the URL.
             needs_new_secret: the operator has replaced the gateways' key, so rotate the secret
           enum: [active, failing, disabled, not_allowed, needs_new_secret]
@@ -2000,7 +2000,7 @@ components:
           type: array
           items: {$ref: "#/components/schemas/Attempt"}
         labels: {$ref: "#/components/schemas/Labels"}
-        trace_id: {type: string, pattern: "^[0-9a-f]{32}$", description: "From the submission's traceparent, or a new one"}
+        trace_id: {type: string, pattern: "^[0-9a-f]{32}$", description: "From the traceparent, or a new one"}
         circuit_digest: {$ref: "#/components/schemas/Digest"}
         verification_key: {type: string, description: URL of the verification key}
         worker_id: {type: string}
@@ -2045,7 +2045,7 @@ components:
             maxProperties: 1
             additionalProperties: false
             properties:
-              task: {$ref: "#/components/schemas/Task", description: "Without `history`, and with `result` only after `wait`"}
+              task: {$ref: "#/components/schemas/Task", description: "No `history`; `result` only after `wait`"}
               problem: {$ref: "#/components/schemas/Problem"}
         remaining: {$ref: "#/components/schemas/Remaining", description: Only with `wait`}
     Usage:
