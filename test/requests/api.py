@@ -104,6 +104,8 @@ class Values:
     SOURCES = {
         "id": ["task_id"],
         "key_id": ["id"],
+        "task_ids": ["remaining"],
+        "Last-Event-ID": ["next_cursor"],
         "type": ["circuit_type", "circuit"],
         "shape": ["circuit"],
         "circuit_type": ["circuit_type", "circuit"],

@@ -129,7 +129,8 @@ def send(url, request, timeout):
         try:
             response = http.client.HTTPResponse(connection, method=request.method)
             response.begin()
-            return Answer(response.status, response.headers.get_content_type(), response.read())
+            is_endless = response.status == 200 and request.path == "/api/v1/results/events"
+            return Answer(response.status, response.headers.get_content_type(), response.readline() if is_endless else response.read())
         except (http.client.BadStatusLine, ConnectionResetError):
             return None
 

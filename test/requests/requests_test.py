@@ -1,8 +1,11 @@
 """`zkp dev` answers valid and invalid requests as api/openapi.yaml declares. `scripts/ci integration requests` sets the variables."""
 
+import http.server
 import os
 import shlex
 import subprocess
+import threading
+from collections.abc import Iterator
 
 import pytest
 from harness import ENVIRONMENT, TIMEOUT_S, TOP, dev, program, run
@@ -10,14 +13,24 @@ from harness import ENVIRONMENT, TIMEOUT_S, TOP, dev, program, run
 PRESET = os.environ.get("REQUESTS_PRESET", "release")
 
 
+@pytest.fixture
+def receiver() -> Iterator[str]:
+    """The URL of a server that refuses each webhook, because it knows no method."""
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), http.server.BaseHTTPRequestHandler) as server:
+        threading.Thread(target=server.serve_forever).start()
+        yield f"http://127.0.0.1:{server.server_port}/hook"
+        server.shutdown()
+
+
 @pytest.mark.timeout(0)  # The caller chooses the duration, and each request has a limit.
-def test_each_answer_is_declared_and_the_server_lives(tmp_path):
+def test_each_answer_is_declared_and_the_server_lives(tmp_path, receiver):
     zkp, data = program("zkp", preset=PRESET), tmp_path / "data"
     public = ["--public-url", "https://proofs.example", "--cors-origin", "https://shop.example"]  # so it needs API keys
-    with dev(data, "--max-pending", "30", *public, preset=PRESET) as service:
+    with dev(data, "--max-pending", "30", "--webhook-destinations", receiver, *public, preset=PRESET) as service:
         url = service.api().url
         key = run(zkp, "keys", "create", "--role", "admin", "--max-pending", "0", "--data-dir", data).strip()
-        command = [TOP / "test/requests/run", "--url", url, "--bin", zkp.parent, *shlex.split(os.environ.get("REQUESTS_ARGUMENTS", ""))]
+        command = [TOP / "test/requests/run", "--url", url, "--webhook-url", receiver, "--bin", zkp.parent]
+        command += shlex.split(os.environ.get("REQUESTS_ARGUMENTS", ""))
         sent = subprocess.run(command, env={**ENVIRONMENT, "ZKP_API_KEY": key}, check=False)
         has_lived = service.process.poll() is None
         service.process.terminate()
