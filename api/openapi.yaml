@@ -1830,7 +1830,7 @@ components:
           description: The tasks that are not delivered yet, with those that the filters have yet to leave out
           type: integer
           minimum: 0
-        retrying: {type: integer, minimum: 0, description: The tasks of the backlog whose delivery has failed or is slow}
+        retrying: {type: integer, minimum: 0, description: Those of the backlog whose delivery failed or is slow}
         delivered: {type: integer, minimum: 0}
         expired: {type: integer, minimum: 0, description: The tasks that were deleted before they could be delivered}
         last_delivered_at: {type: string, format: date-time}
