@@ -38,6 +38,8 @@ inline void add_commands_for_files(CLI::App& app, Chosen& chosen) {
 
 void add_proof_commands(CLI::App& app, Chosen& chosen);
 void add_submit_command(CLI::App& proof, Chosen& chosen);
+void add_list_command(CLI::App& proof, Chosen& chosen);
+void add_results_command(CLI::App& proof, Chosen& chosen);
 void add_circuit_commands(CLI::App& app, Chosen& chosen);
 void add_usage_command(CLI::App& app, Chosen& chosen);
 void add_certs_commands(CLI::App& app, Chosen& chosen);

@@ -1,4 +1,4 @@
-// The commands of `zkp proof`, which call the HTTP API. `submit` has its own file.
+// The commands of `zkp proof`, which call the HTTP API. The larger ones have their own files.
 #include <fmt/format.h>
 
 #include "apps/zkp/calldata.h"
@@ -7,6 +7,7 @@
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
 #include "base/hex.h"
+#include "cli/client/task_request.h"
 #include "cli/views/views.h"
 
 namespace zkp::apps {
@@ -51,34 +52,6 @@ base::Status cancel_task(const TaskOptions& options, const Environment& environm
   return {};
 }
 
-struct ListOptions {
-  ApiOptions api;
-  std::string circuit, status;
-  PageOptions page;
-  AnswerFormat format;
-};
-
-base::Status list_tasks(const ListOptions& options, const Environment& environment) {
-  ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
-  std::string target = "/api/v1/proof?" + page_query(options.page);
-  if (!options.status.empty()) target += "&status=" + encode_path(options.status);
-  if (!options.circuit.empty()) target += "&circuit_type=" + encode_path(options.circuit);
-  ZKP_TRY(const Json page, api.call({.target = target, .stop = environment.stop}));
-  print_page(options.format, page, describe_tasks);
-  return {};
-}
-
-void declare_list(CLI::App& command, ListOptions& options) {
-  command.add_option("--status", options.status, "Only tasks in this state")
-      ->check(
-          CLI::IsMember({"pending", "assigned", "running", "completed", "failed", "cancelled"}));
-  command.add_option("--circuit", options.circuit, "Only tasks of this circuit")
-      ->type_name(kCircuitType);
-  declare_page(command, options.page);
-  add_api_answer_format(command, options.format);
-  declare_api(command, options.api);
-}
-
 void declare_task_id(CLI::App& command, TaskOptions& options) {
   command.add_option("task_id", options.task_id, "The task's id")
       ->type_name(kTaskType)
@@ -95,6 +68,7 @@ void declare_task(CLI::App& command, TaskOptions& options) {
 struct BatchOptions {
   ApiOptions api;
   std::string file, idempotency_key;
+  std::vector<std::string> labels;
   AnswerFormat format;
 };
 
@@ -107,6 +81,7 @@ void declare_batch(CLI::App& command, BatchOptions& options) {
   command.add_option(
       "--idempotency-key", options.idempotency_key,
       "With the same key and file, only the tasks that were refused are submitted again");
+  declare_labels(command, options.labels, "A label for each task that has none with this key");
   add_answer_format(command, options.format);
   declare_api(command, options.api);
 }
@@ -119,12 +94,15 @@ base::Status submit_batch(const BatchOptions& options, const Environment& enviro
                        "idempotency key: want a text without line breaks"};
   }
   ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
+  ZKP_TRY(const Labels labels, parse_labels(options.labels));
   ZKP_TRY(const UserFile file, UserFile::open(options.file, Kind::json));
+  auto body = write_batch_request(file.text(), labels);
+  if (!body.ok()) return about_file(options.file, body.error());
   const std::string again =
       fmt::format("The same command with --idempotency-key {} submits no task twice", key);
   auto answer = api.call({.method = "POST",
                           .target = "/api/v1/proofs",
-                          .body = std::string(file.text()),
+                          .body = *std::move(body),
                           .idempotency_key = key,
                           .stop = environment.stop,
                           .needs_answer = true});
@@ -137,6 +115,12 @@ base::Status submit_batch(const BatchOptions& options, const Environment& enviro
   print_answer(options.format, *answer, describe_batch);
   const double refused = number_at(*answer, "refused").value_or(0);
   if (refused == 0) return {};
+  for (const Json& result : list_at(*answer, "results")) {
+    if (!lacks_labels(member_at(result, "problem"))) continue;
+    base::Error error = needs_newer_gateway("labels");
+    error.message += ". " + again;
+    return error;
+  }
   return base::Error{base::ErrorCode::failed_precondition,
                      fmt::format("the network refused {} of {} tasks. {}", refused,
                                  list_at(*answer, "results").size(), again)};
@@ -159,8 +143,8 @@ void add_proof_commands(CLI::App& app, Chosen& chosen) {
                            "Print the arguments of the Solidity verifier for the proof of a task",
                            declare_task_id, print_calldata);
   add_command<TaskOptions>(*group, chosen, "cancel", "Cancel a task", declare_task, cancel_task);
-  add_command<ListOptions>(*group, chosen, "list", "List tasks, newest first", declare_list,
-                           list_tasks);
+  add_list_command(*group, chosen);
+  add_results_command(*group, chosen);
   add_command<BatchOptions>(*group, chosen, "batch", "Submit up to 1,000 tasks from a file",
                             declare_batch, submit_batch);
 }

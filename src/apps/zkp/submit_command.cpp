@@ -18,7 +18,7 @@ namespace {
 struct SubmitOptions {
   ApiOptions api;
   std::string circuit, inputs_file, witness_file, operators_file, idempotency_key;
-  std::vector<std::string> public_inputs;
+  std::vector<std::string> public_inputs, labels;
   std::optional<int> priority, deadline_s, max_attempts;
   bool wait = false;
   ResultOptions result;
@@ -31,6 +31,7 @@ base::Result<std::string> request_body(const SubmitOptions& options, const ApiCl
                       .priority = options.priority,
                       .deadline_s = options.deadline_s,
                       .max_attempts = options.max_attempts};
+  ZKP_TRY(request.labels, parse_labels(options.labels));
   request.is_registered = [&]() -> base::Result<bool> {
     const auto circuit = api.call({.target = circuit_path(options.circuit), .stop = stop});
     if (circuit.ok()) return circuit->contains("program_digest");
@@ -86,6 +87,10 @@ base::Status submit_privately(const SubmitOptions& options, const Environment& e
   return {};
 }
 
+bool is_about_labels(const base::Error& error) {
+  return !error.details.empty() && error.details.front().pointer.starts_with("/labels");
+}
+
 base::Status submit(const SubmitOptions& options, const Environment& environment) {
   ZKP_CHECK(
       check_proof_folder(options.result.folder, {options.inputs_file, options.operators_file}));
@@ -106,7 +111,8 @@ base::Status submit(const SubmitOptions& options, const Environment& environment
   auto answer = submit_with_uploads(api, std::move(request), environment.random);
   line.reset();
   if (!answer.ok() && answer.error().code == base::ErrorCode::invalid_argument &&
-      options.inputs_file.empty() && options.witness_file.empty()) {
+      options.inputs_file.empty() && options.witness_file.empty() &&
+      !is_about_labels(answer.error())) {
     base::Error error = std::move(answer).error();
     error.message +=
         fmt::format(". `zkp circuit show {}` lists the inputs, for --inputs FILE.json or --public",
@@ -148,12 +154,14 @@ void declare_submit(CLI::App& command, SubmitOptions& options) {
                   "Witness (.wtns) instead of inputs; only for registered circuits")
       ->excludes(inputs)
       ->excludes(publics);
+  declare_labels(command, options.labels, "A label to find the task by. It is not encrypted");
   command
       .add_option(
           "--private", options.operators_file,
           "Prove with the three operators of this file (operators.json). None of them learns "
           "the inputs")
-      ->needs(inputs);
+      ->needs(inputs)
+      ->excludes("--label");
   command.add_option("--priority", options.priority, "0 to 9 (default 5)");
   command.add_option("--deadline", options.deadline_s, "Seconds until an unfinished task fails");
   command.add_option("--max-attempts", options.max_attempts,

@@ -61,24 +61,39 @@ void warn_if_revoked(const Json& task) {
        base::Reason::unsafe_key);
 }
 
+void warn_about_query(const Json& page) {
+  for (const Json& warning : list_at(page, "warnings")) {
+    warn({text_at(warning, "parameter"), text_at(warning, "detail")});
+  }
+}
+
+bool has_proof(const Json& task) { return member_at(task, "result").contains("proof"); }
+
+base::Status save_task(const Json& task, const base::Result<Json>& key, const std::string& folder) {
+  if (!key.ok()) {
+    const bool is_revoked = key.error().reason == base::Reason::unsafe_key;
+    if (!is_revoked && key.error().code != base::ErrorCode::not_found) return key.error();
+    warn({"verification_key.json",
+          fmt::format(
+              "a {} key is not written, so a file with this name may be that of another proof",
+              is_revoked ? "revoked" : "deleted")},
+         key.error().reason);
+  }
+  const Json& result = member_at(task, "result");
+  std::vector<ReceiptFile> receipts;
+  const std::string receipt = text_at(result, "receipt");
+  if (!receipt.empty()) receipts.push_back({"receipt.jws", receipt});
+  return save_proof(result, key.ok() ? key->dump(1) + "\n" : "", receipts, folder);
+}
+
 base::Status take_result(const ApiClient& api, const std::string& task_id,
                          const ResultOptions& options, const Environment& environment) {
   ZKP_TRY(const Json task, wait_with_progress(api, task_id, options.timeout_s, environment.stop));
   const bool completed = text_at(task, "status") == "completed";
-  // A task of private proving has no proof, only an encrypted answer for its client.
-  const Json& result = member_at(task, "result");
-  if (!options.folder.empty() && !member_at(result, "proof").is_null()) {
+  if (!options.folder.empty() && has_proof(task)) {
     const auto key =
         api.call({.target = text_at(task, "verification_key"), .stop = environment.stop});
-    if (!key.ok() && key.error().reason != base::Reason::unsafe_key) return key.error();
-    if (!key.ok())
-      warn({"verification_key.json",
-            "a revoked key is not written, so a file with this name may be that of another proof"},
-           base::Reason::unsafe_key);
-    std::vector<ReceiptFile> receipts;
-    const std::string receipt = text_at(result, "receipt");
-    if (!receipt.empty()) receipts.push_back({"receipt.jws", receipt});
-    ZKP_CHECK(save_proof(result, key.ok() ? key->dump(1) + "\n" : "", receipts, options.folder));
+    ZKP_CHECK(save_task(task, key, options.folder));
   }
   warn_if_revoked(task);
   if (completed && options.calldata) {

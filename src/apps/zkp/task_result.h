@@ -29,6 +29,16 @@ base::Error why_failed(const Json& task);
 // Warns if the network says that the key of a task's proof has since been revoked.
 void warn_if_revoked(const Json& task);
 
+// Warns of the query parameters that the gateway has ignored for this page.
+void warn_about_query(const Json& page);
+
+// A completed task of private proving has no proof, only an encrypted answer for its client.
+bool has_proof(const Json& task);
+
+// Writes the files of a task into the folder. `key` is the answer to the request for its
+// verification key, which is left out if it was revoked or deleted. REQUIRES: has_proof(task).
+base::Status save_task(const Json& task, const base::Result<Json>& key, const std::string& folder);
+
 // Waits for a task, saves its files and prints it. Fails if the task has no proof.
 base::Status take_result(const ApiClient& api, const std::string& task_id,
                          const ResultOptions& options, const Environment& environment);

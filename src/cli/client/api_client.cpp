@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <chrono>
+#include <condition_variable>
 #include <cstdlib>
+#include <mutex>
 #include <strings.h>
 #include <thread>
 
@@ -27,6 +29,7 @@ ErrorCode code_of(long status) {
     case 404:
       return ErrorCode::not_found;
     case 409:
+    case 410:
       return ErrorCode::conflict;
     case 413:
       return ErrorCode::too_large;
@@ -76,6 +79,10 @@ Error error_of(long status, const Json& problem) {
     for (const Json& place : problem["errors"]) {
       error.details.push_back({text_at(place, "pointer"), text_at(place, "detail")});
     }
+  }
+  if (lacks_labels(problem)) error.message += "; " + needs_newer_gateway("labels").message;
+  if (const std::string cursor = text_at(problem, "next_cursor"); !cursor.empty()) {
+    error.details.push_back({std::string(kNextCursor), cursor});
   }
   return error;
 }
@@ -192,6 +199,26 @@ base::Result<Json> ApiClient::call(const Request& request) const {
   }
 }
 
+base::Result<Json> ApiClient::call_until_answered(const Request& request) const {
+  constexpr std::chrono::milliseconds kFirstPause{100}, kMaxPause{8000};
+  std::mutex mutex;
+  std::unique_lock lock(mutex);
+  for (auto pause = kFirstPause;; pause = std::min(2 * pause, kMaxPause)) {
+    auto answer = call_once(request);
+    if (answer.ok()) return answer;
+    const Error& error = answer.error();
+    // During an upgrade, a gateway without the route can get the request.
+    if (error.code != ErrorCode::unavailable && error.code != ErrorCode::resource_exhausted &&
+        error.reason != base::Reason::unknown_route) {
+      return answer;
+    }
+    if (pause == kFirstPause) {
+      fmt::print(stderr, "Waiting for the network: {}\n", printable(error.message));
+    }
+    std::condition_variable_any().wait_for(lock, request.stop, pause, [] { return false; });
+  }
+}
+
 base::Result<Json> ApiClient::submit_task(Request request, base::Random& random) const {
   request.method = "POST";
   request.target = "/api/v1/proof";
@@ -244,6 +271,20 @@ base::Result<Json> ApiClient::wait_for_task(const std::string& task_id, int time
   }
   return Error{ErrorCode::cancelled,
                fmt::format("interrupted; task {} continues. {}", task_id, how_to_go_on)};
+}
+
+Error needs_newer_gateway(std::string_view feature) {
+  return {ErrorCode::not_found,
+          fmt::format("gateways up to release 4 have no {}: upgrade the network", feature),
+          base::Reason::unknown_route};
+}
+
+bool lacks_labels(const Json& problem) {
+  return std::ranges::any_of(list_at(problem, "errors"), [](const Json& place) {
+    // By text: a gateway of release 4 gives no reason for an unknown field.
+    return text_at(place, "pointer").ends_with("/labels") &&
+           text_at(place, "detail") == "there is no such field";
+  });
 }
 
 std::string encode_path(const std::string& text) {

@@ -43,6 +43,9 @@ class ApiClient {
   [[nodiscard]] base::Result<Json> call(const Request& request) const;
   // Works like call(), but never retries, and so shows the current state of the network.
   [[nodiscard]] base::Result<Json> call_once(Request request) const;
+  // Works like call(), but waits through an outage of any length, with pauses of up to 8 s.
+  // REQUIRES: the request can be repeated, and the network has its route.
+  [[nodiscard]] base::Result<Json> call_until_answered(const Request& request) const;
 
   // Submits a task, with a random Idempotency-Key unless it has one, so that a retry creates no
   // second task. After a stop request, it still returns the task if one was created.
@@ -59,6 +62,15 @@ class ApiClient {
  private:
   HttpServer server_;
 };
+
+// If the stream of results has lost a cursor, the error has a detail with this pointer. Its text is
+// the cursor at which the stream can continue.
+inline constexpr std::string_view kNextCursor = "next_cursor";
+
+// Returns the error for a gateway that lacks a feature, such as "webhooks".
+base::Error needs_newer_gateway(std::string_view feature);
+// Returns whether a problem document refuses a task because the gateway knows no labels.
+bool lacks_labels(const Json& problem);
 
 // Percent-encodes a segment of a path, or a value in a query.
 std::string encode_path(const std::string& text);

@@ -4,6 +4,16 @@
 #include "base/json/json_text.h"
 
 namespace zkp::apps {
+namespace {
+
+void add_labels(nlohmann::json& task, const Labels& labels) {
+  if (labels.empty() || !task.is_object()) return;
+  nlohmann::json& own = task["labels"];
+  if (!own.is_null() && !own.is_object()) return;
+  for (const auto& [key, value] : labels) own.emplace(key, value);
+}
+
+}  // namespace
 
 base::Result<std::string> write_task_request(const TaskRequest& request) {
   using nlohmann::json;
@@ -33,7 +43,17 @@ base::Result<std::string> write_task_request(const TaskRequest& request) {
     if (value) options[name] = *value;
   }
   if (!options.empty()) body["options"] = std::move(options);
+  add_labels(body, request.labels);
   return base::to_string(base::write_json(body).reveal());
+}
+
+base::Result<std::string> write_batch_request(std::string_view batch_json, const Labels& labels) {
+  if (labels.empty()) return std::string(batch_json);
+  ZKP_TRY(nlohmann::json batch, base::parse_json(batch_json));
+  if (const auto tasks = batch.find("tasks"); tasks != batch.end() && tasks->is_array()) {
+    for (nlohmann::json& task : *tasks) add_labels(task, labels);
+  }
+  return base::to_string(base::write_json(batch).reveal());
 }
 
 }  // namespace zkp::apps

@@ -3,9 +3,11 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/result.h"
+#include "cli/client/labels.h"
 
 namespace zkp::apps {
 
@@ -16,6 +18,7 @@ struct TaskRequest {
   // A JSON object with named inputs, or with the members public_inputs and private_inputs.
   std::optional<std::string> inputs_json = {};
   std::optional<int> priority = {}, deadline_s = {}, max_attempts = {};
+  Labels labels = {};
   // Returns whether a user has registered the circuit. It is called only if the inputs have one of
   // those two members, which for a registered circuit are ordinary names of signals.
   std::function<base::Result<bool>()> is_registered = [] { return false; };
@@ -24,5 +27,9 @@ struct TaskRequest {
 // Returns the JSON body for POST /api/v1/proof. Numbers in the inputs keep their original digits,
 // so integers of any size are exact. Fails with invalid_argument unless inputs_json is an object.
 base::Result<std::string> write_task_request(const TaskRequest& request);
+
+// Returns the body for POST /api/v1/proofs. Each task of the batch gets those labels whose keys it
+// lacks. The gateway refuses what is not a batch.
+base::Result<std::string> write_batch_request(std::string_view batch_json, const Labels& labels);
 
 }  // namespace zkp::apps

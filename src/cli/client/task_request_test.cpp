@@ -58,6 +58,16 @@ TEST(TaskRequest, SignalsOfARegisteredCircuitCanHaveAnyName) {
   EXPECT_EQ(body.value(), R"({"circuit_type":"vote","inputs":{"public_inputs":[1]}})");
 }
 
+TEST(TaskRequest, LabelsOfABatchKeepItsNumbersAndItsOwnLabels) {
+  const char* const batch =
+      R"({"tasks": [{"inputs": 18446744073709551617}, {"labels": {"a": "own"}}, {"labels": 1}, 2]})";
+  EXPECT_EQ(write_batch_request(batch, {{"a", "1"}, {"b", "2"}}).value(),
+            R"({"tasks":[{"inputs":18446744073709551617,"labels":{"a":"1","b":"2"}},)"
+            R"({"labels":{"a":"own","b":"2"}},{"labels":1},2]})");
+  EXPECT_EQ(write_batch_request(batch, {}).value(), batch);
+  EXPECT_EQ(write_batch_request("[]", {{"a", "1"}}).value(), "[]");
+}
+
 TEST(TaskRequest, ReportsErrorsInTheInputs) {
   const auto broken = write_task_request({.circuit_type = "vote", .inputs_json = "{\n\"a\" 1}"});
   ASSERT_FALSE(broken.ok());

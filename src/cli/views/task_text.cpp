@@ -35,7 +35,43 @@ void add_attempts(const Json& task, Table& table) {
   }
 }
 
+// Returns whether the text has a character from U+2000 to U+207F. Some of these are invisible,
+// break the line, or make a terminal show the rest of it backwards.
+bool has_format_characters(const std::string& text) {
+  return text.find("\xe2\x80") != std::string::npos || text.find("\xe2\x81") != std::string::npos;
+}
+
+void add_stages(const Json& task, Table& table) {
+  std::string text;
+  for (const char* stage :
+       {"waiting", "key", "program", "witness", "proof", "verification", "storing"}) {
+    const auto ms = number_at(member_at(task, "stages"), fmt::format("{}_ms", stage).c_str());
+    if (!ms) continue;
+    text += fmt::format("{}{} {}", text.empty() ? "" : ", ", stage,
+                        *ms < 10 ? fmt::format("{:.1f} ms", *ms) : duration_text(*ms));
+  }
+  table.add_value("Stages", text);
+  for (const auto& [title, name] :
+       {std::pair("Prepared key", "key_prepared"), {"References", "references_used"}}) {
+    if (task.contains(name)) table.add_value(title, flag_at(task, name) ? "used" : "not used");
+  }
+}
+
 }  // namespace
+
+std::string labels_text(const Json& owner) {
+  std::string text;
+  for (const auto& [key, value] : member_at(owner, "labels").items()) {
+    if (!value.is_string()) continue;
+    const auto& word = value.get_ref<const std::string&>();
+    const bool escapes = has_format_characters(word);
+    const bool is_plain = !escapes && word.find_first_of(" \"") == std::string::npos;
+    text +=
+        fmt::format("{}{}={}", text.empty() ? "" : " ", key,
+                    is_plain ? word : value.dump(-1, ' ', escapes, Json::error_handler_t::replace));
+  }
+  return text;
+}
 
 std::string describe_task(const Json& task, std::size_t width) {
   const Json& error = member_at(task, "error");
@@ -47,24 +83,40 @@ std::string describe_task(const Json& task, std::size_t width) {
   table.add_value("Error", text_at(error, "message"));
   table.add_value("What to do", text_at(error, "advice"));
   table.add_value("Circuit", text_at(task, "circuit"));
+  table.add_value("Labels", labels_text(task));
   table.add_value("Submitted", moment_at(task, "created_at"));
   table.add_value("Waited", duration_at(task, "queue_ms"));
   table.add_value("Proved in", duration_at(task, "prove_ms"));
+  add_stages(task, table);
   table.add_value("Worker", text_at(task, "worker_id"));
   add_attempts(task, table);
+  table.add_value("Trace", text_at(task, "trace_id"));
   table.add_value("Proof system", text_at(member_at(result, "proof"), "protocol"));
   table.add_value("Public signals", joined(list_at(result, "public_signals")));
   return table.text(width);
 }
 
 std::string describe_tasks(const Json& page, std::size_t width) {
-  Table table({"TASK", "STATE", "CIRCUIT", "SUBMITTED (UTC)", "WAITED", "PROVED IN", "ERROR"});
+  Table table(
+      {"TASK", "STATE", "CIRCUIT", "SUBMITTED (UTC)", "WAITED", "PROVED IN", "LABELS", "ERROR"});
   for (const Json& task : list_at(page, "tasks")) {
     table.add({text_at(task, "task_id"), state_of(task), text_at(task, "circuit"),
                time_text(text_at(task, "created_at")), duration_at(task, "queue_ms"),
-               duration_at(task, "prove_ms"), text_at(member_at(task, "error"), "message")});
+               duration_at(task, "prove_ms"), labels_text(task),
+               text_at(member_at(task, "error"), "message")});
   }
   return table.empty() ? "There are no tasks.\n" : table.text(width);
+}
+
+std::string finished_task_line(const Json& task) {
+  std::string line =
+      fmt::format("{}  {}  {:9}  {}", time_text(text_at(task, "completed_at")),
+                  text_at(task, "task_id"), text_at(task, "status"), text_at(task, "circuit"));
+  for (const std::string& more :
+       {labels_text(task), text_at(member_at(task, "error"), "message")}) {
+    if (!more.empty()) line += "  " + more;
+  }
+  return printable(line) + "\n";
 }
 
 }  // namespace zkp::apps

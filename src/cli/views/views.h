@@ -11,6 +11,10 @@ namespace zkp::apps {
 std::string describe_task(const Json& task, std::size_t width);
 std::string describe_tasks(const Json& page, std::size_t width);
 std::string describe_batch(const Json& batch, std::size_t width);
+// Returns one line, with its line feed, for a task of the stream of results.
+std::string finished_task_line(const Json& task);
+// Returns the member `labels` as "a=1 b=2". A value that is not one plain word is in quotes.
+std::string labels_text(const Json& owner);
 
 std::string describe_circuit(const Json& circuit, std::size_t width);
 std::string describe_circuits(const Json& list, std::size_t width);

@@ -32,6 +32,33 @@ TEST(TaskText, ShowsWhatATaskHas) {
             "Attempt 2   w2: under way since 2026-11-23 20:23:00 UTC\n");
 }
 
+TEST(TaskText, ShowsLabelsStagesAndTheTrace) {
+  const Json task = Json::parse(R"({
+      "labels": {"order": "42", "city": "Köln"}, "trace_id": "0af7", "key_prepared": true,
+      "references_used": false,
+      "stages": {"waiting_ms": 1500.2, "key_ms": 0.04, "program_ms": 0.26, "witness_ms": 3,
+                 "proof_ms": 67.4, "verification_ms": 1.26, "storing_ms": 12.7}})");
+  EXPECT_EQ(describe_task(task, kAnyWidth),
+            "Labels        order=42 city=Köln\n"
+            "Stages        waiting 1.5 s, key 0.0 ms, program 0.3 ms, witness 3.0 ms, proof 67 ms, "
+            "verification 1.3 ms, storing 13 ms\n"
+            "Prepared key  used\n"
+            "References    not used\n"
+            "Trace         0af7\n");
+}
+
+TEST(TaskText, LabelsStayText) {
+  const Json task = Json::parse(R"({
+      "task_id": "0198-1", "status": "failed", "circuit": "vote@1", "error": {"message": "a\nb"},
+      "completed_at": "2026-11-23T20:21:20.123Z",
+      "labels": {"a": "1 b=2", "c": "\u001b[2J\u009b{}", "d": "\u202etxt"}})");
+  const std::string labels = R"(a="1 b=2" c=?[2J?{} d="\u202etxt")";
+  EXPECT_EQ(finished_task_line(task),
+            "2026-11-23 20:21:20  0198-1  failed     vote@1  " + labels + "  a b\n");
+  EXPECT_THAT(describe_task(task, kAnyWidth), HasSubstr(labels));
+  EXPECT_THAT(describe_tasks({{"tasks", Json::array({task})}}, kAnyWidth), HasSubstr(labels));
+}
+
 TEST(AccountText, ListsTheResultsOfABatch) {
   const Json batch = Json::parse(R"({"results": [
       {"task": {"task_id": "0198-1", "status": "pending", "circuit": "vote@1"}},

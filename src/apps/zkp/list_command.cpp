@@ -1,0 +1,92 @@
+// The command `zkp proof list`.
+#include <fmt/format.h>
+
+#include "apps/zkp/commands.h"
+#include "apps/zkp/network_names.h"
+#include "apps/zkp/task_result.h"
+#include "cli/client/labels.h"
+#include "cli/views/views.h"
+
+namespace zkp::apps {
+namespace {
+
+struct ListOptions {
+  ApiOptions api;
+  std::string circuit, status, worker, created_after, created_before;
+  std::vector<std::string> labels;
+  PageOptions page;
+  AnswerFormat format;
+};
+
+// Turns a day, or a time as the tables show it, into RFC 3339. The gateway checks the result.
+std::string completed_time(std::string time) {
+  constexpr std::size_t kDay = sizeof "2027-01-31" - 1, kSecond = sizeof "2027-01-31 09:00:00" - 1;
+  if (time.size() == kDay) time += " 00:00:00";
+  if (time.size() > kDay && time[kDay] == ' ') time[kDay] = 'T';
+  return time.size() == kSecond ? time + "Z" : time;
+}
+
+std::string filter(const char* name, const std::string& value) {
+  return value.empty() ? "" : fmt::format("&{}={}", name, encode_path(value));
+}
+
+// A gateway of release 4 would ignore the newer filters without a warning, and list all tasks. It
+// is recognized by its lack of the stream of results.
+base::Status check_has_filters(const ApiClient& api, const std::stop_token& stop) {
+  const auto page = api.call({.target = "/api/v1/results?from=now", .stop = stop});
+  if (page.ok()) return {};
+  if (page.error().reason != base::Reason::unknown_route) return page.error();
+  return needs_newer_gateway("filters by label, worker or time");
+}
+
+base::Status list_tasks(const ListOptions& options, const Environment& environment) {
+  ZKP_TRY(const Labels labels, parse_labels(options.labels));
+  ZKP_TRY(const ApiClient api, ApiClient::open(options.api));
+  std::string filters = label_query(labels) + filter("worker_id", options.worker) +
+                        filter("created_after", completed_time(options.created_after)) +
+                        filter("created_before", completed_time(options.created_before));
+  if (!filters.empty()) ZKP_CHECK(check_has_filters(api, environment.stop));
+  filters += filter("status", options.status) + filter("circuit_type", options.circuit);
+  for (PageOptions wanted = options.page;;) {
+    ZKP_TRY(const Json page, api.call({.target = "/api/v1/proof?" + page_query(wanted) + filters,
+                                       .stop = environment.stop}));
+    // One request examines a limited number of tasks, so an empty page need not be the last.
+    wanted.cursor = text_at(page, "next_cursor");
+    if (list_at(page, "tasks").empty() && !wanted.cursor.empty()) continue;
+    warn_about_query(page);
+    print_page(options.format, page, describe_tasks);
+    return {};
+  }
+}
+
+void declare_list(CLI::App& command, ListOptions& options) {
+  command.footer(
+      "A TIME is a day (2027-01-31) or a time (\"2027-01-31 09:00:00\") in UTC, or has its zone\n"
+      "(2027-01-31T09:00:00+01:00).");
+  command.add_option("--status", options.status, "Only tasks in this state")
+      ->check(
+          CLI::IsMember({"pending", "assigned", "running", "completed", "failed", "cancelled"}));
+  command.add_option("--circuit", options.circuit, "Only tasks of this circuit")
+      ->type_name(kCircuitType);
+  declare_labels(command, options.labels, "Only tasks with this label");
+  command.add_option("--worker", options.worker, "Only tasks whose latest attempt had this worker")
+      ->check(refuse_empty);
+  command.add_option("--created-after", options.created_after, "Only tasks from this time on")
+      ->type_name("TIME")
+      ->check(refuse_empty);
+  command.add_option("--created-before", options.created_before, "Only tasks before this time")
+      ->type_name("TIME")
+      ->check(refuse_empty);
+  declare_page(command, options.page);
+  add_api_answer_format(command, options.format);
+  declare_api(command, options.api);
+}
+
+}  // namespace
+
+void add_list_command(CLI::App& proof, Chosen& chosen) {
+  add_command<ListOptions>(proof, chosen, "list", "List tasks, newest first", declare_list,
+                           list_tasks);
+}
+
+}  // namespace zkp::apps
