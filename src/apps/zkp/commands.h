@@ -42,6 +42,7 @@ void add_list_command(CLI::App& proof, Chosen& chosen);
 void add_results_command(CLI::App& proof, Chosen& chosen);
 void add_circuit_commands(CLI::App& app, Chosen& chosen);
 void add_usage_command(CLI::App& app, Chosen& chosen);
+void add_webhook_commands(CLI::App& app, Chosen& chosen);
 void add_certs_commands(CLI::App& app, Chosen& chosen);
 void add_receipt_commands(CLI::App& app, Chosen& chosen);
 void add_operator_commands(CLI::App& app, Chosen& chosen);

@@ -62,6 +62,7 @@ void add_commands(CLI::App& app, Chosen& chosen) {
   add_proof_commands(app, chosen);
   add_circuit_commands(app, chosen);
   add_usage_command(app, chosen);
+  add_webhook_commands(app, chosen);
   add_top_command(app, chosen);
   add_doctor_command(app, chosen);
   add_receipt_commands(app, chosen);

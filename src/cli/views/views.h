@@ -16,6 +16,10 @@ std::string finished_task_line(const Json& task);
 // Returns the member `labels` as "a=1 b=2". A value that is not one plain word is in quotes.
 std::string labels_text(const Json& owner);
 
+std::string describe_webhook(const Json& webhook, std::size_t width);
+std::string describe_removed_webhook(const Json& webhook, std::size_t width);
+std::string describe_webhooks(const Json& list, std::size_t width);
+
 std::string describe_circuit(const Json& circuit, std::size_t width);
 std::string describe_circuits(const Json& list, std::size_t width);
 std::string describe_revocation(const Json& revocation, std::size_t width);

@@ -1,0 +1,73 @@
+"""`zkp webhooks`, with `zkp dev` and a receiver on this machine."""
+
+import base64
+import hmac
+import http.server
+import json
+import queue
+import re
+import threading
+
+import pytest
+from harness import TIMEOUT_S, attempt, dev, program, wait_until
+
+
+class Receiver(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        delivery, status = (self.headers, self.rfile.read(int(self.headers["Content-Length"]))), self.server.status
+        self.send_response(status)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+        if status == 200:
+            self.server.deliveries.put(delivery)
+
+
+@pytest.fixture
+def receiver():
+    with http.server.HTTPServer(("127.0.0.1", 0), Receiver) as server:
+        server.url, server.status, server.deliveries = f"http://127.0.0.1:{server.server_port}/hooks", 410, queue.Queue()
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture
+def zkp(tmp_path, receiver):
+    def run_zkp(*arguments, status=0):
+        result = attempt(program("zkp"), *arguments, "--url", service.api().url)
+        assert result.returncode == status, result.stdout + result.stderr
+        return result.stdout if status == 0 else result.stderr
+
+    with dev(tmp_path / "data", "--webhook-destinations", receiver.url) as service:
+        yield run_zkp
+
+
+def is_signed(delivery, secret):
+    headers, body = delivery
+    content = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.".encode() + body
+    signature = hmac.digest(base64.b64decode(secret.removeprefix("whsec_")), content, "sha256")
+    return f"v1,{base64.b64encode(signature).decode()}" in headers["webhook-signature"].split()
+
+
+def test_a_webhook_is_added_rotated_resumed_and_removed(zkp, receiver):
+    assert "--webhook-destinations" in zkp("webhooks", "add", receiver.url.replace("hooks", "other"), status=1)
+    filters = ["--circuit", "test", "--event", "task.completed", "--label", "shop=7"]
+    added = json.loads(zkp("webhooks", "add", *filters, receiver.url, "--json"))
+    webhook = added["webhook_id"]
+    assert (added["circuit_type"], added["event_types"], added["labels"]) == ("test", ["task.completed"], {"shop": "7"})
+
+    zkp("proof", "submit", "test", "--public", "1", "--label", "shop=7")
+    wait_until("the answer 410 has disabled the webhook", lambda: "disabled" in zkp("webhooks", "list"))
+    row = zkp("webhooks", "list").splitlines()[1]
+    assert row.split()[:8] == [webhook, receiver.url, "task.completed", "test", "shop=7", "disabled", "0", "1"]
+    assert "410" in row.split(" UTC: ")[1]
+
+    secret = re.search(r"Secret +(\S+)", zkp("webhooks", "rotate", webhook))[1]
+    receiver.status = 200
+    zkp("webhooks", "resume", webhook)
+    delivery = receiver.deliveries.get(timeout=TIMEOUT_S)
+    assert secret != added["secret"] and is_signed(delivery, secret) and is_signed(delivery, added["secret"])
+
+    assert zkp("webhooks", "remove", webhook).split()[:2] == ["Removed", webhook]
+    assert zkp("webhooks", "list") == "There are no webhooks.\n"
+    zkp("webhooks", "resume", webhook, status=1)
