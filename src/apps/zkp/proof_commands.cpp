@@ -116,7 +116,10 @@ base::Status submit_batch(const BatchOptions& options, const Environment& enviro
   const double refused = number_at(*answer, "refused").value_or(0);
   if (refused == 0) return {};
   for (const Json& result : list_at(*answer, "results")) {
-    if (lacks_labels(member_at(result, "problem"))) return needs_newer_gateway("labels");
+    if (!lacks_labels(member_at(result, "problem"))) continue;
+    base::Error error = needs_newer_gateway("labels");
+    error.message += ". " + again;
+    return error;
   }
   return base::Error{base::ErrorCode::failed_precondition,
                      fmt::format("the network refused {} of {} tasks. {}", refused,
