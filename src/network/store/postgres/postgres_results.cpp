@@ -44,7 +44,7 @@ class PostgresResults final : public ResultStore {
     ZKP_TRY(const Rows rows, database_.pool.read(kStreamHeads, Params().texts(names)));
     std::map<ProjectId, std::uint64_t> found;
     for (int row = 0; row < rows.count(); ++row)
-      found[{rows.text(row, 0)}] = rows.unsigned_number(row, 1);
+      found.emplace(ProjectId{rows.text(row, 0)}, rows.unsigned_number(row, 1));
     return found;
   }
 

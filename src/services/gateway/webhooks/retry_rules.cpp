@@ -58,7 +58,7 @@ void note_answer(network::store::WebhookProgress& progress,
         std::min<std::uint64_t>(progress.failures_in_a_row - kFailuresOfReceiverDown, 8);
     pause = std::max(pause, std::min(std::chrono::seconds(1 << doublings), kMaxProbePause));
   }
-  if (pause > 0s && (!is_pausing || now + pause > progress.paused_until))
+  if (pause.count() > 0 && (!is_pausing || now + pause > progress.paused_until))
     progress.paused_until = now + pause;
 }
 
