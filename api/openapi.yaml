@@ -80,6 +80,18 @@ info:
 
     - Processor time of a batch: 5 s. Beyond it: 429 for its remaining tasks.
 
+    - Labels of a task: 16. Beyond it: 422. A key has up to 63 letters, digits and `_-./:`.
+
+    - Value of a label: 256 bytes. Beyond it: 422.
+
+    - Tasks that a page of a list skips: 10,000. Beyond it: the page ends early, with a cursor.
+
+    - Results in one answer: 4 MiB. Beyond it: the others follow after the cursor, or are in `remaining`.
+
+    - Webhooks of a project: 10. Beyond it: 409.
+
+    - Time for a webhook to answer: 15 s. Beyond it: the delivery is repeated.
+
     - Priority: 9. Beyond it: 422. The lowest is 0, and the default 5.
 
     - Deadline: 30 days. Beyond it: 422. Without `deadline_s`, a task can wait for ever.

@@ -12,10 +12,10 @@ FAIL_LARGE_TASKS = """
   if (std::ranges::none_of(workers_.all(), [&](auto& w) { return w.second.memory_bytes >= need.memory_bytes; }))
     emit(Fail{latest_attempt(first.task), {task::FailureCode::out_of_memory, "no worker is large enough"}}), queue->head.pop_front();"""
 # The store leaves out the queues that no worker can run. This lets the scheduler see them, as another driver may.
-ABILITIES = "emit(ReadQueues{read_limit_, workers_.abilities(lease_now_)});"
-READ_ALL_QUEUES = """auto abilities = workers_.abilities(lease_now_);
-  for (auto& each : abilities) each.second = 1ULL << 62;
-  emit(ReadQueues{read_limit_, abilities});"""
+ABILITIES = "emit(last_read_);"
+READ_ALL_QUEUES = """auto read = last_read_;
+  for (auto& each : read.abilities) each.second = 1ULL << 62;
+  emit(read);"""
 FAIR_ORDER = "const std::vector<ProjectId> order = fair_queuing_.order();"
 ONE_QUEUE = """auto order = fair_queuing_.order();
   std::erase_if(order, [&](auto& p) { return queues_.sorted_queues(p).empty(); });

@@ -89,6 +89,8 @@ const probes = {
     post("api-keys", JSON.stringify({ role: "read", label: "a" }).padEnd(n)),
   "Witness or share, beyond 32 bytes for each wire of its circuit": (n) => share(3 * 32 + n),
   "Tasks in one request": (n) => post("proofs", { tasks: list(n, {}) }),
+  "Labels of a task": (n) => post("proof", { ...task, labels: { ...list(n, "a") } }),
+  "Value of a label": (n) => post("proof", { ...task, labels: { a: text(n) } }),
   Priority: (n) => withOptions({ priority: n }),
   Deadline: (n) => withOptions({ deadline_s: n }),
   "Failed attempts": (n) => withOptions({ max_attempts: n }),

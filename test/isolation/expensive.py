@@ -79,6 +79,14 @@ def others(proof):
     return [
         Request("GET /api/v1/proof", "200 tasks", "proof?limit=200"),
         Request("GET /api/v1/proof", "a filter that finds none", "proof?status=running&circuit_type=copy-9999"),
+        Request("GET /api/v1/results", "200 results", "results?limit=200"),
+        Request("GET /api/v1/results/events", "a wrong cursor, because a stream has no end", "results/events?cursor={n}"),
+        Request("POST /api/v1/proofs/wait", "1,000 ids", "proofs/wait",
+                plain({"task_ids": [f"{proof['task_id'][:-3]}{n:03}" for n in range(1000)]})),
+        Request("POST /api/v1/webhooks", "a URL that is not allowed", "webhooks", plain({"url": "https://shop.example/{n}"})),
+        Request("GET /api/v1/webhooks", "", "webhooks"),
+        *(Request(f"{method} /api/v1/webhooks/{{webhook_id}}{end}", "an unknown one", f"webhooks/wh_0{end}") for method, end in
+          [("GET", ""), ("DELETE", ""), ("POST", "/secret"), ("POST", "/resume")]),
         *(Request(f"{method} /api/v1/proof/{{id}}{end}", "1,024 values", task + end) for method, end in
           [("GET", ""), ("GET", "/calldata"), ("GET", "/events"), ("DELETE", "")]),
         Request("POST /api/v1/verify", "1,024 values", "verify", plain(verify)),

@@ -93,9 +93,11 @@ class StandIn final : public rpc::LinkHandler {
         if (const auto* send = std::get_if<machine::Send>(&effect)) {
           link_->send(services::worker::write_message(send->message));
         } else if (const auto* start = std::get_if<machine::StartAttempt>(&effect)) {
-          events.emplace_back(machine::AttemptEnded{start->ref, fleet_.next_proof()});
-        } else if (const auto* store = std::get_if<machine::StoreResult>(&effect)) {
-          events.emplace_back(machine::ResultStored{store->ref});
+          events.emplace_back(
+              machine::AttemptEnded{start->ref, machine::Success{fleet_.next_proof()}});
+        } else if (std::holds_alternative<machine::StoreResult>(effect) ||
+                   std::holds_alternative<machine::ProbeDisk>(effect)) {
+          events.emplace_back(machine::DiskWritten{});
         }
       }
     }

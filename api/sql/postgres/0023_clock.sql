@@ -34,6 +34,12 @@ BEGIN
     -- An interval of days would depend on the session's time zone.
     UPDATE uploads SET expires_at = now + extract(epoch FROM expires_at - previous) * interval '1 s'
     WHERE expires_at BETWEEN previous AND now;
+    -- Nobody pays for a gap. A NULL stays, because least() would ignore it.
+    UPDATE attempts a
+    SET assigned_at = now + extract(epoch FROM least(a.assigned_at, previous) - previous) * interval '1 s',
+        started_at = now + extract(epoch FROM CASE WHEN a.started_at > previous THEN previous ELSE a.started_at END - previous)
+                           * interval '1 s'
+    FROM tasks t WHERE t.status IN ('assigned', 'running') AND a.task_id = t.id AND a.attempt = t.attempt AND a.ended_at IS NULL;
   END IF;
   INSERT INTO clock_mark VALUES (true, now, new_database_time, new_steady_since)
   ON CONFLICT (only_row) DO UPDATE SET marked_at = now, database_time = new_database_time, steady_since = new_steady_since;

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <filesystem>
-
 #include "base/random.h"
 #include "prover/backend/kernels.h"
 #include "prover/engine/prove.h"
@@ -16,8 +14,7 @@ class CircomProver final : public Prover {
   struct Options {
     const backend::Kernels& kernels;
     base::Random& random;
-    witness::Limits witness_limits = {};         // They apply to circom's witness programs.
-    std::filesystem::path programs_folder = {};  // It is not used: the worker keeps the programs.
+    witness::Limits witness_limits = {};  // They apply to circom's witness programs.
     // The worker's memory. make_key() fails if it needs more.
     std::uint64_t memory_bytes = UINT64_MAX;
   };

@@ -200,7 +200,8 @@ TEST_F(ResultsTest, TheStreamResumesAtEachCursor) {
   EXPECT_EQ(get("results?circuit_type=vote")["results"], json::array());
   std::string damaged = after(last);
   damaged[20] ^= 3;
-  for (const std::string& target : Ids{damaged, "results?from=later", "results?status=pending"})
+  for (const std::string& target :
+       Ids{damaged, "results?from=later", "results?status=pending", "results?circuit_type=vote@1"})
     EXPECT_EQ(client().get("/api/v1/" + target).status, 400U) << target;
 }
 

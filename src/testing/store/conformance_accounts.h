@@ -336,6 +336,9 @@ TEST_P(StoreConformance, TheBacklogHasTheSecondsOfUnfinishedTasksByMemory) {
 
   now_ += milliseconds(2499);  // The last submission has added another millisecond.
   complete(ids[0], 1);
+  // The preparation of a key says nothing about the next task.
+  const task::Task done = find(ids[0]);
+  ok(store_->accounts().add_worker_time(done.project, done.statement.circuit, days(1), now_));
   release(ids[1], 1, {.not_before = now_ + days(1), .memory_floor_bytes = 2000});
   EXPECT_THAT(
       ok(store_->tasks().backlog()),

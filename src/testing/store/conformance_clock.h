@@ -38,6 +38,17 @@ TEST_P(StoreConformance, AnUploadDoesNotExpireInAGap) {
   EXPECT_EQ(ok(store_->uploads().find(upload.id)).expires_at, upload.expires_at + gap);
 }
 
+TEST_P(StoreConformance, AGapIsNotBilled) {
+  const TaskId id = running_task();
+  for (const base::Duration step : {base::Duration(7), base::Duration(std::chrono::days(365))}) {
+    now_ += step;
+    ok(store_->clock().write(kTerm, mark_at(now_), ClockStore::Condition::always));
+  }
+  now_ += base::Duration(20);
+  complete(id, 1);
+  EXPECT_EQ(ok(store_->accounts().usage_totals(1)).at(0).usage.worker_ms, 27U);
+}
+
 TEST_P(StoreConformance, TheTimeIsSetOnlyWhileNoTaskDependsOnIt) {
   const auto can_set = [&] {
     return ok(store_->clock().write(kTerm, mark_at(now_ - std::chrono::hours(1)),

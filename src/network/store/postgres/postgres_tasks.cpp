@@ -72,7 +72,9 @@ constexpr Query kUnfinished{
     "SELECT circuit_id COLLATE \"C\", memory_floor_bytes FROM tasks "
     "WHERE status IN ('assigned', 'running')) t GROUP BY 1, 2) n "
     "JOIN circuits c ON c.id = n.circuit_id COLLATE \"default\", "
-    "LATERAL (SELECT sum(proofs)::bigint AS proofs, sum(worker_ms)::bigint AS worker_ms "
+    "LATERAL (SELECT sum(proofs)::bigint AS proofs, sum(worker_ms)::bigint - coalesce(("
+    "SELECT b.worker_ms FROM background_totals b WHERE b.circuit_id = n.circuit_id), 0) AS "
+    "worker_ms "
     "FROM usage_totals WHERE circuit_id = n.circuit_id) u"};
 
 constexpr Query kClaimAll{"claim_all", "SELECT id::text FROM claim_all($1, $2, $3, $4, $5) id"};

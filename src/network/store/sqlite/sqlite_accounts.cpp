@@ -86,9 +86,13 @@ class SqliteAccounts final : public AccountStore {
 
   base::Status add_worker_time(const ProjectId& project, const CircuitId& circuit,
                                base::Duration time, base::Time now) override {
-    return database_.write([&](Connection& c, Notifications&) {
-      return add_usage(c, project, circuit, now,
-                       {.worker_ms = static_cast<std::uint64_t>(time.count())});
+    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+      const auto ms = static_cast<std::uint64_t>(time.count());
+      ZKP_CHECK(add_usage(c, project, circuit, now, {.worker_ms = ms}));
+      return c.run(
+          "INSERT INTO background_totals VALUES (?1, ?2) "
+          "ON CONFLICT DO UPDATE SET worker_ms = worker_ms + ?2",
+          circuit.to_string(), ms);
     });
   }
   base::Result<UsagePage> usage(const UsageFilter& filter) override {

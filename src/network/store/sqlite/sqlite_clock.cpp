@@ -37,6 +37,12 @@ base::Status update_gaps(Connection& connection, base::Time previous, base::Time
   }
   if (time - previous < kMinClockGap) return {};
   ZKP_CHECK(connection.run("INSERT OR REPLACE INTO clock_gaps VALUES (?, ?)", previous, time));
+  // Nobody pays for a gap.
+  ZKP_CHECK(connection.run(
+      "UPDATE attempts SET assigned_at = min(assigned_at, ?1) + ?2 - ?1, "
+      "started_at = min(started_at, ?1) + ?2 - ?1 WHERE ended_at IS NULL AND task_id IN "
+      "(SELECT id FROM tasks WHERE status IN ('assigned', 'running'))",
+      previous, time));
   return connection.run(
       "UPDATE uploads SET expires_at = expires_at + ?2 - ?1 WHERE expires_at BETWEEN ?1 AND ?2",
       previous, time);

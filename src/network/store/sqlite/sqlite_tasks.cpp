@@ -241,7 +241,9 @@ class SqliteTasks final : public TaskStore {
         "SELECT circuit_id, memory_floor_bytes FROM tasks "
         "WHERE status IN ('assigned', 'running')) GROUP BY 1, 2) n "
         "JOIN circuits c ON c.id = n.circuit_id LEFT JOIN (SELECT circuit_id, "
-        "sum(proofs) AS proofs, sum(worker_ms) AS worker_ms FROM usage_days GROUP BY 1) u "
+        "sum(proofs) AS proofs, sum(worker_ms) AS worker_ms FROM ("
+        "SELECT circuit_id, proofs, worker_ms FROM usage_days UNION ALL "
+        "SELECT circuit_id, 0, -worker_ms FROM background_totals) GROUP BY 1) u "
         "ON u.circuit_id = c.id";
     ZKP_TRY(const auto unfinished, database_.all<UnfinishedTasks>(read_unfinished_tasks, kSql));
     return backlog_of(unfinished);

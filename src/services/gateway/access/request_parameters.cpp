@@ -126,6 +126,11 @@ base::Result<network::store::TaskFilter> filter_of(const http::Request& request)
 base::Result<network::store::ResultFilter> result_filter_of(const http::Request& request) {
   network::store::ResultFilter filter;
   filter.circuit_type = request.query_value("circuit_type").value_or("");
+  // A reader would otherwise wait without end for results that cannot come.
+  if (filter.circuit_type.find_first_of("@/:") != std::string::npos) {
+    return Error{ErrorCode::invalid_argument,
+                 "circuit_type: want the name of a circuit, without a version or a size"};
+  }
   ZKP_TRY(filter.labels, label_parameters(request));
   const std::string_view text = request.query_value("status").value_or("");
   if (text.empty()) return filter;
