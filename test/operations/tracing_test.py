@@ -92,6 +92,8 @@ def check_spans_of_tasks(api: Api, backend: Backend) -> None:
     times = [int(span[edge]) for span in children for edge in ("startTimeUnixNano", "endTimeUnixNano")]
     assert times == sorted(times)
     assert (times[0], times[-1]) == (int(top["startTimeUnixNano"]), int(top["endTimeUnixNano"]))
+    stages = {span["name"] for span in backend.spans if span.get("parentSpanId") == children[-1]["spanId"]}
+    assert stages >= {"zkp.proof", "zkp.verification"}
 
     top, children = backend.tree_of(failed)
     assert not top.get("parentSpanId")

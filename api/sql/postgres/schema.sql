@@ -45,6 +45,8 @@ CREATE TABLE attempts (task_id uuid NOT NULL, attempt bigint NOT NULL, worker_id
 CREATE TABLE audit_log (id bigint NOT NULL GENERATED ALWAYS AS IDENTITY, at timestamptz NOT NULL, author text NOT NULL,
   project text NOT NULL, change text NOT NULL, PRIMARY KEY (id));
 
+CREATE TABLE background_totals (circuit_id text COLLATE "C" NOT NULL, worker_ms bigint NOT NULL, PRIMARY KEY (circuit_id));
+
 CREATE TABLE built_in_charges (circuit_id text NOT NULL, project text NOT NULL, size_bytes bigint NOT NULL,
   PRIMARY KEY (circuit_id));
 CREATE INDEX built_in_charges_project_idx ON built_in_charges (project);
@@ -152,10 +154,8 @@ CREATE TABLE tasks (id uuid NOT NULL, status text NOT NULL, project text NOT NUL
   key_digest text NOT NULL DEFAULT '', failure_code text, failure_message text, traceparent text NOT NULL DEFAULT '',
   losses integer NOT NULL DEFAULT 0, is_of_visitor boolean NOT NULL DEFAULT false, has_upload boolean,
   values_digest text NOT NULL DEFAULT '', labels text, PRIMARY KEY (id), UNIQUE (project, idempotency_key),
-  CHECK ((status = ANY (ARRAY['completed', 'failed', 'cancelled'])) = (finished_at IS NOT NULL)),
-  CHECK ((status = 'completed') = (proof_json IS NOT NULL)), CHECK ((status = 'failed') = (failure_code IS NOT NULL)),
-  CHECK (input_kind = ANY (ARRAY['signals', 'witness', 'share'])), CHECK (status = ANY (ARRAY['pending', 'assigned', 'running',
-  'completed', 'failed', 'cancelled']))) WITH (fillfactor=85);
+  CHECK (is_valid_task(status, input_kind, finished_at IS NOT NULL, proof_json IS NOT NULL,
+  failure_code IS NOT NULL)) NOT VALID) WITH (fillfactor=85);
 CREATE INDEX tasks_by_circuit ON tasks (circuit_id) WHERE status = 'pending';
 CREATE INDEX tasks_by_deadline ON tasks (deadline_at) WHERE finished_at IS NULL AND deadline_at IS NOT NULL;
 CREATE INDEX tasks_by_end ON tasks (finished_at) WHERE finished_at IS NOT NULL;
@@ -247,6 +247,8 @@ CREATE FUNCTION add_worker_time(of_project text, circuit text, more_ms bigint,
   ON CONFLICT (project, day, circuit_id) DO UPDATE SET worker_ms = u.worker_ms + more_ms;
   INSERT INTO usage_totals AS u VALUES (of_project, (now AT TIME ZONE 'UTC')::date, circuit, 0, 0, 0, more_ms, 0)
   ON CONFLICT (circuit_id, project) DO UPDATE SET day = greatest(u.day, excluded.day), worker_ms = u.worker_ms + more_ms;
+  INSERT INTO background_totals AS u VALUES (circuit, more_ms)
+  ON CONFLICT (circuit_id) DO UPDATE SET worker_ms = u.worker_ms + more_ms;
 $$;
 
 CREATE FUNCTION assign_task(acting_term bigint, assigned_id uuid, assigned_attempt bigint, worker text,
@@ -759,6 +761,12 @@ BEGIN
   END LOOP;
 END $$;
 
+CREATE FUNCTION has_room_for_webhook(of_project text, max_webhooks bigint) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM pg_advisory_xact_lock(7222, hashtext(of_project));
+  RETURN (SELECT count(*) FROM webhooks w WHERE w.project = of_project) < max_webhooks;
+END $$;
+
 CREATE FUNCTION heads_of(only_project text, max_tasks bigint, now timestamptz, systems text[],
   memories bigint[]) RETURNS TABLE(task tasks, has_key boolean, key_digest text, memory_bytes bigint, weight bigint,
   most_slots bigint, proof_system text, is_partial boolean) LANGUAGE plpgsql STABLE SET plan_cache_mode=force_generic_plan SET
@@ -829,6 +837,14 @@ CREATE FUNCTION is_same_request(request_digest text, values_digest text,
   digests text) RETURNS boolean LANGUAGE sql IMMUTABLE AS $$
   SELECT request_digest = split_part(digests, ' ', 1) OR (values_digest <> '' AND values_digest = split_part(digests, ' ', 2))
 $$;
+
+CREATE FUNCTION is_valid_task(status text, input_kind text, has_ended boolean, has_proof boolean,
+  has_failure boolean) RETURNS boolean LANGUAGE plpgsql IMMUTABLE AS $$
+BEGIN
+  RETURN status IN ('pending', 'assigned', 'running', 'completed', 'failed', 'cancelled')
+     AND input_kind IN ('signals', 'witness', 'share') AND has_ended = (status IN ('completed', 'failed', 'cancelled'))
+     AND has_proof = (status = 'completed') AND has_failure = (status = 'failed');
+END $$;
 
 CREATE FUNCTION is_withdrawn(circuit text) RETURNS boolean LANGUAGE plpgsql STABLE SET enable_seqscan=off AS $$
 BEGIN
@@ -909,6 +925,12 @@ BEGIN
     -- An interval of days would depend on the session's time zone.
     UPDATE uploads SET expires_at = now + extract(epoch FROM expires_at - previous) * interval '1 s'
     WHERE expires_at BETWEEN previous AND now;
+    -- Nobody pays for a gap. A NULL stays, because least() would ignore it.
+    UPDATE attempts a
+    SET assigned_at = now + extract(epoch FROM least(a.assigned_at, previous) - previous) * interval '1 s',
+        started_at = now + extract(epoch FROM CASE WHEN a.started_at > previous THEN previous ELSE a.started_at END - previous)
+                           * interval '1 s'
+    FROM tasks t WHERE t.status IN ('assigned', 'running') AND a.task_id = t.id AND a.attempt = t.attempt AND a.ended_at IS NULL;
   END IF;
   INSERT INTO clock_mark VALUES (true, now, new_database_time, new_steady_since)
   ON CONFLICT (only_row) DO UPDATE SET marked_at = now, database_time = new_database_time, steady_since = new_steady_since;
@@ -1482,9 +1504,11 @@ BEGIN
                   WHEN pending >= most_pending AND 10 * pending_of(new_project) >= most_pending THEN 'full'
                   WHEN most_of_project > 0 AND pending_of(new_project) >= most_of_project THEN 'project_full' END;
   LOOP
-    SELECT t.id, is_same_request(t.request_digest, t.values_digest, new_digest) INTO earlier_id, is_same FROM tasks t
-    WHERE t.project = new_project AND t.idempotency_key = new_key;
-    IF FOUND THEN
+    IF new_key IS NOT NULL THEN  -- For NULL, the query would be planned anew each time.
+      SELECT t.id, is_same_request(t.request_digest, t.values_digest, new_digest) INTO earlier_id, is_same FROM tasks t
+      WHERE t.project = new_project AND t.idempotency_key = new_key;
+    END IF;
+    IF earlier_id IS NOT NULL THEN
       outcome := CASE WHEN is_same THEN 'earlier' ELSE 'key_taken' END;
       RETURN;
     END IF;

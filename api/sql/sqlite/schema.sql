@@ -17,6 +17,8 @@ CREATE TABLE attempts (task_id TEXT NOT NULL REFERENCES tasks (id) ON DELETE CAS
 CREATE TABLE audit_log (id INTEGER PRIMARY KEY, at INTEGER NOT NULL, author TEXT NOT NULL, project TEXT NOT NULL,
   change TEXT NOT NULL) STRICT;
 
+CREATE TABLE background_totals (circuit_id TEXT PRIMARY KEY, worker_ms INTEGER NOT NULL) STRICT;
+
 CREATE TABLE built_in_charges (circuit_id TEXT PRIMARY KEY NOT NULL, project TEXT NOT NULL,
   size_bytes INTEGER NOT NULL) STRICT;
 
