@@ -2051,9 +2051,9 @@ components:
         ended_at: {type: string, format: date-time}
         outcome:
           description: >-
-            Missing until the attempt ends. released: the worker was lost, stopped or busy, and the task waited for another
-            one. superseded: another attempt completed the task. declined: the worker stalled, or lacked a key, disk space or
-            object storage.
+            Missing until the attempt ends. released: the worker was lost, stopped or busy, and the task waited for
+            another one. superseded: another attempt completed the task. declined: the worker stalled, or lacked a key,
+            disk space or object storage.
             The other values are those of `status` and of `code`
           enum: [completed, cancelled, released, superseded, declined, invalid_input, unsatisfied, witness_error,
                  deadline_exceeded, attempts_exhausted, out_of_memory, internal]
@@ -2435,7 +2435,7 @@ components:
                 description: How well it works. This and the next members are missing without a leader after release 4
                 enum: [healthy, slow, declining, stalled]
               relative_speed:
-                description: At most 1, which is the speed of the other workers. Missing until they have run the same tasks
+                description: At most 1, the speed of the other workers. Missing until they have run the same tasks
                 type: number
               disk_delay_ms: {type: integer, description: The time that its disk takes to store a small file}
               attempts:

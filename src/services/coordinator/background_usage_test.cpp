@@ -22,9 +22,14 @@ TEST_F(CoordinatorTest, BackgroundWorkIsChargedOnlyToTheProjectThatUsesTheCircui
   report("shop", "shop:vote@1", 700);
   send_event(*coordinator, worker, event);
 
-  ASSERT_TRUE(base::eventually([&] { return !store_->accounts().usage_totals(9)->empty(); }));
-  const network::store::UsageTotal expected{{"shop"}, "vote", {.worker_ms = 700}};
-  EXPECT_EQ(store_->accounts().usage_totals(9).value(), std::vector{expected});
+  const auto usage_of = [&](const char* project) {
+    using namespace std::chrono;
+    const sys_days first = 2000y / January / 1, last = 2200y / January / 1;
+    return store_->accounts().usage({{project}, first, last}).value().rows;
+  };
+  ASSERT_TRUE(base::eventually([&] { return !usage_of("shop").empty(); }));
+  EXPECT_EQ(usage_of("shop").at(0).second, network::store::Usage{.worker_ms = 700});
+  EXPECT_TRUE(usage_of("game").empty());
 }
 
 }  // namespace

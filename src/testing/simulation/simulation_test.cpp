@@ -337,6 +337,8 @@ void Simulation::run_without_faults() {
 
 void Simulation::run_behind_a_backlog() {
   constexpr auto kNotificationDelay = 50ms;
+  // The workers first find the new leader. Before the backlog has had a slot, the projects are tied.
+  schedule_.run_for(5s);
   // A slow worker may take an old task of the backlog while the new one waits for a faster worker.
   const auto is_unwell = [](const auto& view) {
     return view.condition != network::scheduler::Condition::healthy;
