@@ -43,7 +43,7 @@ base::Duration NetworkClock::elapsed() const {
 
 base::Status NetworkClock::read() {
   const base::Duration asked = elapsed();
-  const base::Time system_time = machine_.system();
+  const base::Time system_time = machine_.system();  // Flawfinder: ignore (this reads a clock)
   ZKP_TRY(const ClockReading reading, store_.read());
   const base::Duration half_delay = (elapsed() - asked) / 2;
   const base::Duration at = asked + half_delay;
