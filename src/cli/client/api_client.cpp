@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
-#include <condition_variable>
 #include <cstdlib>
-#include <mutex>
 #include <strings.h>
 #include <thread>
 
@@ -13,6 +11,7 @@
 #include "base/hex.h"
 #include "base/os/secret_file.h"
 #include "base/os/system_random.h"
+#include "base/pause.h"
 #include "cli/output/table.h"
 
 namespace zkp::apps {
@@ -201,8 +200,6 @@ base::Result<Json> ApiClient::call(const Request& request) const {
 
 base::Result<Json> ApiClient::call_until_answered(const Request& request) const {
   constexpr std::chrono::milliseconds kFirstPause{100}, kMaxPause{8000};
-  std::mutex mutex;
-  std::unique_lock lock(mutex);
   for (auto pause = kFirstPause;; pause = std::min(2 * pause, kMaxPause)) {
     auto answer = call_once(request);
     if (answer.ok()) return answer;
@@ -215,7 +212,7 @@ base::Result<Json> ApiClient::call_until_answered(const Request& request) const 
     if (pause == kFirstPause) {
       fmt::print(stderr, "Waiting for the network: {}\n", printable(error.message));
     }
-    std::condition_variable_any().wait_for(lock, request.stop, pause, [] { return false; });
+    base::pause(pause, request.stop);
   }
 }
 

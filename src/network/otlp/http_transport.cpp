@@ -15,6 +15,7 @@ namespace {
 
 constexpr std::size_t kMaxResponseBytes = 64 << 10;  // The rest of a response is discarded.
 
+// cppcheck-suppress passedByValue ; zlib wants an input that is not const
 std::string gzip(std::string text) {
   constexpr int kGzipFormat = 16, kMemoryLevel = 8;
   z_stream stream{};

@@ -88,8 +88,9 @@ base::Result<KeyValues> parse_headers(std::string_view text) { return parse_entr
 
 bool is_utf8(std::string_view text) {
   namespace utf = boost::locale::utf;
-  for (auto next = text.begin(); next != text.end();) {
-    if (!utf::is_valid_codepoint(utf::utf_traits<char>::decode(next, text.end()))) return false;
+  const char* const end = text.data() + text.size();
+  for (const char* next = text.data(); next != end;) {
+    if (!utf::is_valid_codepoint(utf::utf_traits<char>::decode(next, end))) return false;
   }
   return true;
 }
