@@ -1,6 +1,7 @@
 """Jumps of one machine's clock, which libfaketime makes for single programs."""
 
 import datetime
+import json
 from pathlib import Path
 
 from harness import COORDINATORS, wait_until
@@ -26,7 +27,7 @@ class Clocks(Operated):
         self.proofs = [self.completes(self.accepted(vote()))["task_id"]]
         self.cancelled = 0
         upload = {"kind": "zkey", "size_bytes": 10, "sha256": "0" * 64}
-        self.upload = self.api.call("POST", "/api/v1/uploads", upload)["upload_id"]
+        self.upload = self.api.call("POST", "/api/v1/uploads", json.dumps(upload).encode())["upload_id"]
 
     def give_own_clock(self, *nodes):
         """Restarts the nodes with one clock, and returns a function that sets how many seconds it is ahead."""
