@@ -68,7 +68,8 @@ void ProgramUnroller::count_proof(const std::string& digest, const User& user) {
                       (mode == ProgramMode::confirmed && !program.is_saved) ||
                       (mode == ProgramMode::refuted && program.is_saved);
   if (!is_due || program.has_job) return;
-  if (program.proofs_left > 0 && --program.proofs_left > 0) return;
+  if (program.proofs_left > 0) --program.proofs_left;
+  if (program.proofs_left > 0) return;
   program.has_job = true;
   program.stop = {};
   jobs_.add({.id = digest,
