@@ -88,8 +88,8 @@ base::Result<KeyValues> parse_headers(std::string_view text) { return parse_entr
 
 bool is_utf8(std::string_view text) {
   namespace utf = boost::locale::utf;
-  const char* const end = text.data() + text.size();
-  for (const char* next = text.data(); next != end;) {
+  // cppcheck-suppress invalidLifetime ; the text outlives this call
+  for (auto next = text.begin(), end = text.end(); next != end;) {
     if (!utf::is_valid_codepoint(utf::utf_traits<char>::decode(next, end))) return false;
   }
   return true;

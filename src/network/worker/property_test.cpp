@@ -154,14 +154,15 @@ class RandomScenario {
 TEST(WorkerProperties, HoldWhateverTheLeaderSaysInWhicheverPhase) {
   std::set<std::string> seen;
   std::uint64_t seed = 0;  // The seeds are fixed, because rare events must occur in every run.
-  EXPECT_TRUE(rc::check([&] {
+  const auto run_scenario = [&] {
     RandomScenario scenario(++seed, seen);
     for (int i = 0; i < 300; ++i) {
       scenario.step();
       scenario.check();
     }
     scenario.finish();
-  }));
+  };
+  while (seed < 100) ASSERT_TRUE(rc::check(run_scenario));  // RC_PARAMS may ask for fewer cases.
   for (const char* event : kFromLeader) {
     for (const char* phase :
          {"unknown", "queued", "running", "stopping", "storing", "unacknowledged"}) {
