@@ -73,3 +73,4 @@ class Switches(Shared):
         (etc / "new").replace(etc / "hosts")
         wait_until("the worker ends", lambda: worker.process.poll() is not None)
         self.assertIn("/etc/hosts was replaced", worker.log.read_text())
+        self.assertEqual(worker.process.returncode, 1)

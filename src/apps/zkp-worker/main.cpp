@@ -1,4 +1,5 @@
 // zkp-worker computes the proofs that the leader of the coordinators assigns to it.
+#include <atomic>
 #include <filesystem>
 
 #include <fmt/ranges.h>
@@ -203,8 +204,12 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
       "Ready: {} slots, {} threads, kernels {}, HTTP {}; decrypts inputs with the keys {}",
       settings.slots, settings.threads, kernels->name, status_server->address(),
       fmt::join(inputs.key_ids(), ", "));
-  const std::jthread watch = watch_sandbox(needs_of(settings), [&](const std::filesystem::path&
-                                                                       file) {
+  // The keys for inputs are read only at the start, so their files may be replaced.
+  Needs lasting{.folder = settings.data_dir};
+  if (!settings.certificates.folder.empty()) lasting.readable = {settings.certificates.folder};
+  std::atomic<bool> has_lost_file = false;
+  const std::jthread watch = watch_sandbox(lasting, [&](const std::filesystem::path& file) {
+    has_lost_file = true;
     base::log_warning(
         "{} was replaced or removed, and the sandbox allows only the old one. This worker ends, "
         "so that it can be started again",
@@ -219,6 +224,9 @@ base::Status run(const Settings& settings, const Storage& storage, ReadyNotifica
   } else {
     base::log_warning("the time is over; unfinished tasks go to other workers");
   }
+  // Some supervisors restart only a process that has failed.
+  if (has_lost_file)
+    return base::Error{base::ErrorCode::unavailable, "this worker needs a restart"};
   return {};
 }
 

@@ -1,5 +1,6 @@
 #include "base/os/new_file.h"
 
+#include <array>
 #include <cerrno>
 #include <fcntl.h>
 #include <poll.h>
@@ -62,9 +63,14 @@ Status remove_file(const std::filesystem::path& path) {
 }
 
 // This opens the file, because the process's sandbox can check open(), but not utimensat(path).
-void touch(const std::filesystem::path& path) {
+void touch(const std::filesystem::path& path, std::chrono::nanoseconds age) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  if (file.get() >= 0) ::futimens(file.get(), nullptr);
+  if (file.get() < 0) return;
+  const std::chrono::nanoseconds time = std::chrono::system_clock::now().time_since_epoch() - age;
+  const timespec both{time.count() / 1'000'000'000, time.count() % 1'000'000'000};
+  // Only a file's owner may choose the time, whereas any writer may set it to the present.
+  if (age.count() == 0 || ::futimens(file.get(), std::array{both, both}.data()) != 0)
+    ::futimens(file.get(), nullptr);
 }
 
 Result<NewFile> NewFile::create(const std::filesystem::path& path, unsigned mode) {

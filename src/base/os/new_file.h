@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <filesystem>
 #include <functional>
 #include <span>
@@ -31,9 +32,9 @@ Status write_all(const Descriptor& file, ByteView bytes, const std::filesystem::
 // Removes a file durably.
 Status remove_file(const std::filesystem::path& path);
 
-// Sets the file's modification time to now, so that caches know which files are in use. Does
+// Sets the file's modification time to `age` ago, so that caches know which files are in use. Does
 // nothing if there is no such file.
-void touch(const std::filesystem::path& path);
+void touch(const std::filesystem::path& path, std::chrono::nanoseconds age = {});
 
 // Writes a file piece by piece, under a temporary name in the same folder. The file gets its final
 // name only when it is complete. This class is not thread-safe. It fails as file.h describes.

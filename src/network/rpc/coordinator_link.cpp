@@ -170,7 +170,7 @@ class GrpcLink final : public CoordinatorLink {
   base::Status fetch(const std::string& digest, std::uint64_t offset, const Sink& sink,
                      std::stop_token stop) override {
     const Sink take = [&](base::ByteView piece) {
-      handler_.on_transfer(digest);
+      handler_.on_transfer(digest, piece.size());
       return sink(piece);
     };
     ZKP_TRY(const Files files, current_files());
@@ -216,7 +216,7 @@ class GrpcLink final : public CoordinatorLink {
       const auto piece = file.subspan(offset, std::min(kChunkBytes, file.size() - offset));
       chunk.set_data(piece.data(), piece.size());
       open = writer->Write(chunk);
-      if (open) handler_.on_transfer("");
+      if (open) handler_.on_transfer("", piece.size());
       chunk.clear_total_bytes();
     }
     writer->WritesDone();

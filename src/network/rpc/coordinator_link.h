@@ -32,7 +32,7 @@ class LinkHandler {
   virtual void on_disconnected(const std::string& reason) = 0;
   // A piece of this file has been downloaded, or a piece of a new file has been uploaded if the
   // name is empty. Unlike the other functions, this one runs on the thread that transfers the file.
-  virtual void on_transfer(const std::string& /*name*/) {}
+  virtual void on_transfer(const std::string& /*name*/, std::size_t /*bytes*/) {}
 };
 
 class CoordinatorLink {

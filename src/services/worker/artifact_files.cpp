@@ -136,7 +136,7 @@ base::Result<PinnedFile> ArtifactFiles::find_derived(const std::string& name,
   DiskSpace::Pin pin = space_.pin(path_of(name), project);
   ZKP_CHECK(read_pieces(file, [](base::ByteView) { return base::Status(); }));
   ZKP_TRY(MappedFile mapping, MappedFile::open(path_of(name)));
-  mark_used(name);
+  base::touch(path_of(name));
   return PinnedFile{std::move(pin), std::move(mapping)};
 }
 
@@ -144,7 +144,7 @@ void ArtifactFiles::remove_derived(const std::string& name) const {
   remove_if_present(path_of(name));
 }
 
-void ArtifactFiles::mark_used(const std::string& name) const { base::touch(path_of(name)); }
+void ArtifactFiles::mark_used(const std::string& name) { space_.mark_used(path_of(name)); }
 
 path ArtifactFiles::path_of(const std::string& name) const {
   const bool is_apart = name.ends_with(kUnrolledSuffix) && !options_.programs_folder.empty();
@@ -160,7 +160,7 @@ base::Result<MappedFile> ArtifactFiles::find_or_fetch(const std::string& digest,
   // The disk may have damaged the file since it was fetched.
   ZKP_TRY(const bool is_intact, has_digest(file, digest, stop));
   if (is_intact) {
-    mark_used(digest);
+    base::touch(file);
     return MappedFile::open(file);
   }
   remove_if_present(file);

@@ -67,8 +67,9 @@ class ArtifactFiles {
   base::Result<PinnedFile> find_derived(const std::string& name, const std::string& project);
   void remove_derived(const std::string& name) const;
 
-  // Marks a file as recently used. REQUIRES: one of the functions above has accepted the name.
-  void mark_used(const std::string& name) const;
+  // Marks a file as recently used, without waiting for the disk.
+  // REQUIRES: one of the functions above has accepted the name.
+  void mark_used(const std::string& name);
 
  private:
   ArtifactFiles(Options options, Fetch fetch);

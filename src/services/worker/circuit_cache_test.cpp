@@ -149,7 +149,7 @@ TEST_F(CircuitCacheTest, KeysInMemoryAndFilesShareTheDiskLimit) {
   }
 }
 
-TEST_F(CircuitCacheTest, AKeyInMemoryCountsAsUsed) {
+TEST_F(CircuitCacheTest, AKeyInMemoryCountsAsUsedWithoutACallToTheDisk) {
   const auto cache = open(1 << 28, 1 << 28);
   ASSERT_TRUE(cache->get(FileKind::key, digests[0], {}).ok());
   const std::filesystem::path file = folder.path() / digests[0].substr(7);
@@ -157,6 +157,8 @@ TEST_F(CircuitCacheTest, AKeyInMemoryCountsAsUsed) {
   std::filesystem::last_write_time(file, long_ago);
   ASSERT_TRUE(cache->get(FileKind::key, digests[0], {}).ok());
   EXPECT_EQ(cache->key_loads(), 1U);
+  EXPECT_EQ(std::filesystem::last_write_time(file), long_ago);
+  ASSERT_TRUE(cache->get(FileKind::key, digests[1], {}).ok());
   EXPECT_GT(std::filesystem::last_write_time(file), long_ago);
 }
 

@@ -4,10 +4,12 @@
 #include <cerrno>
 #include <chrono>
 #include <tuple>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "base/os/file_calls.h"
+#include "base/os/new_file.h"
 
 namespace zkp::services::worker {
 namespace {
@@ -44,6 +46,8 @@ DiskSpace::DiskSpace(Options options) : options_(std::move(options)) {
   evict(victims_for({}), std::max(excess_bytes(), missing_free_bytes(0)), lock);
 }
 
+DiskSpace::~DiskSpace() { save_uses(); }
+
 DiskSpace::Pin DiskSpace::pin(const fs::path& file, const Owner& owner) {
   const std::lock_guard lock(mutex_);
   File& known = files_[file];
@@ -58,7 +62,20 @@ DiskSpace::Pin DiskSpace::pin(const fs::path& file, const Owner& owner) {
   return held;
 }
 
+void DiskSpace::mark_used(const fs::path& file) {
+  const std::lock_guard lock(uses_mutex_);
+  unsaved_uses_[file] = std::chrono::steady_clock::now();
+}
+
+void DiskSpace::save_uses() {
+  std::unique_lock lock(uses_mutex_);
+  const auto uses = std::exchange(unsaved_uses_, {});
+  lock.unlock();
+  for (const auto& [file, time] : uses) base::touch(file, std::chrono::steady_clock::now() - time);
+}
+
 void DiskSpace::scan() {
+  save_uses();
   const std::lock_guard lock(mutex_);
   kept_bytes_ = 0;
   list_files(options_.kept_folders,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -34,6 +35,7 @@ class DiskSpace {
   };
   // Evicts the files that are beyond the limit, or that leave the disk too little free space.
   explicit DiskSpace(Options options);
+  ~DiskSpace();
 
   // The project for which a cache is kept. A task file has none, because projects can share it.
   using Owner = std::optional<std::string>;
@@ -41,14 +43,17 @@ class DiskSpace {
   using Pin = std::shared_ptr<const void>;
   [[nodiscard]] Pin pin(const std::filesystem::path& file, const Owner& owner);
 
+  // Notes that a file was used. The disk learns of it only with the next scan, so that a task whose
+  // files are in memory never waits for the disk.
+  void mark_used(const std::filesystem::path& file);
   // Reads the sizes and times of all files. Call it before and after a file is written.
   void scan();
 
   struct Growth {
     std::uint64_t from_bytes = 0, to_bytes = 0;
   };
-  // Makes room for a pinned file to grow, or fails with resource_exhausted. It evicts nothing if it
-  // can foresee that. A task file may exceed the limit if there is nothing left to evict.
+  // Makes room for a pinned file to grow, or fails with resource_exhausted. It evicts nothing if even
+  // all candidates are too few. A task file may exceed the limit if there is nothing left to evict.
   base::Status reserve(const std::filesystem::path& file, const Growth& growth, const Owner& owner);
   // Evicts about this many bytes, for a disk that is full although it has reported free space.
   // Returns false if there is nothing left to evict.
@@ -67,6 +72,7 @@ class DiskSpace {
     std::uint64_t bytes;
   };
 
+  void save_uses();
   [[nodiscard]] std::uint64_t missing_free_bytes(std::uint64_t wanted_bytes) const;
   [[nodiscard]] std::uint64_t excess_bytes() const;
   [[nodiscard]] std::vector<Victim> victims_for(const Owner& owner) const;
@@ -77,6 +83,9 @@ class DiskSpace {
   std::mutex mutex_;  // It is not held while options_.unload runs.
   std::map<std::filesystem::path, File> files_;
   std::uint64_t kept_bytes_ = 0;  // The size of the files in options_.kept_folders.
+
+  std::mutex uses_mutex_;  // Unlike mutex_, it is never held during a call to the disk.
+  std::map<std::filesystem::path, std::chrono::steady_clock::time_point> unsaved_uses_;
 };
 
 }  // namespace zkp::services::worker

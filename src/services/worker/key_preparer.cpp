@@ -32,11 +32,11 @@ struct KeyPreparer::Key {
   const prover::LoadedFileRef file;
   const std::uint64_t plain_bytes;  // The memory of the key without any cache.
   Basis best;                       // The best basis that has not failed.
-  unsigned proofs_left;             // The key is prepared after this many further proofs.
+  std::uint64_t proofs_left;        // The key is prepared after this many further proofs.
   // A basis that has failed for a temporary reason becomes `best` again after some proofs.
   Basis postponed = Basis::none;
   std::uint64_t proofs_until_retry = 0;
-  unsigned postponements = 0;
+  unsigned postponements = 0, stops = 0;
   Basis in_use = Basis::none;
   bool is_preparing = false, was_refuted = false;  // A refuted cache gave an invalid proof.
 };
@@ -227,7 +227,9 @@ void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
   } else if (status.ok()) {
     key.in_use = basis;
   } else if (was_stopped) {
-    key.proofs_left = options_.after_proofs;
+    // Proofs have needed its memory. Each further try would cost its project as much again.
+    key.proofs_left = std::uint64_t{options_.after_proofs} << key.stops;
+    key.stops = std::min(key.stops + 1, kMaxDoublings);
   } else {
     give_up(key, basis, status.error());
   }

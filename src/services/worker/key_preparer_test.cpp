@@ -482,6 +482,21 @@ TEST_F(KeyPreparerTest, GivesItsMemoryToAProofThatNeedsItAndBeginsAgainLater) {
   EXPECT_EQ(counts().prepared, 1U);
 }
 
+TEST_F(KeyPreparerTest, BeginsEverMoreRarelyIfProofsKeepStoppingIt) {
+  prover.keeps_running = true;
+  std::uint64_t tries = 0;
+  for (const unsigned proofs : {kProofs, kProofs, 2 * kProofs, 4 * kProofs}) {
+    prove("a", proofs - 1);
+    ASSERT_EQ(counts().preparing, 0U) << proofs;
+    prove("a", 1);
+    ++tries;
+    ASSERT_TRUE(base::eventually([&] { return prover.begun == tries; }));
+    const std::uint64_t left = options.preparing.memory_bytes - prover.memory_bytes;
+    const KeyPreparer::Computation large(cache->preparer(), left + 1);
+    finish();
+  }
+}
+
 TEST_F(KeyPreparerTest, LeavesAKeyThatFillsTheMemory) {
   options.max_key_memory_bytes = kKeyBytes;
   restart();

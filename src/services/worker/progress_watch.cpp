@@ -32,12 +32,20 @@ ProgressWatch::Work::~Work() {
 
 void ProgressWatch::Work::set_file(std::optional<std::string> name) {
   const std::lock_guard lock(watch_.mutex_);
+  has_advanced_ = has_advanced_ || !name;
   file_ = std::move(name);
+  transferred_bytes_ = watch_.transferred_bytes_;
 }
 
-void ProgressWatch::note_transfer(const std::string& name) {
+void ProgressWatch::note_transfer(const std::string& name, std::uint64_t bytes) {
   const std::lock_guard lock(mutex_);
-  advance_all_waiting_for(name);
+  transferred_bytes_ += bytes;
+  for (Work* work : works_) {
+    if (work->file_ != name || transferred_bytes_ - work->transferred_bytes_ < kProgressBytes)
+      continue;
+    work->transferred_bytes_ = transferred_bytes_;
+    work->has_advanced_ = true;
+  }
 }
 
 void ProgressWatch::advance_all_waiting_for(const std::string& name) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <ctime>
 #include <mutex>
 #include <optional>
@@ -12,10 +13,12 @@
 namespace zkp::services::worker {
 
 // Notices the progress that the prover does not report, as in a download, the loading of a key, a
-// witness or a setup. Work makes progress if its thread uses CPU time, or if bytes of its file are
-// transferred. If several threads wait for one file, the progress of one counts for all. Thread-safe.
+// witness or a setup. Work makes progress if its thread uses CPU time, if its file arrives, or if
+// that file moves while the worker transfers kProgressBytes. So a very slow link counts as a stall.
+// If several threads wait for one file, the progress of one counts for all. Thread-safe.
 class ProgressWatch {
  public:
+  static constexpr std::uint64_t kProgressBytes = 8 << 20;
   // Names the work of a thread: an attempt, or the setup if it is empty.
   using Owner = std::optional<network::scheduler::AttemptRef>;
 
@@ -46,10 +49,11 @@ class ProgressWatch {
     // The mutex of watch_ guards these members.
     std::chrono::nanoseconds cpu_time_{};  // The thread's CPU time at its last progress.
     std::optional<std::string> file_;
+    std::uint64_t transferred_bytes_ = 0;  // The watch had counted so many at the last progress.
     bool has_advanced_ = false;
   };
 
-  void note_transfer(const std::string& name);
+  void note_transfer(const std::string& name, std::uint64_t bytes);
   // Returns the work that has made progress since the last call.
   std::vector<Owner> take_advanced();
 
@@ -59,6 +63,7 @@ class ProgressWatch {
 
   std::mutex mutex_;
   std::vector<Work*> works_;
+  std::uint64_t transferred_bytes_ = 0;
 };
 
 }  // namespace zkp::services::worker

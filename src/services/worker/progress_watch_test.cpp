@@ -41,11 +41,18 @@ class ProgressWatchTest : public testing::Test {
 };
 
 TEST_F(ProgressWatchTest, OnlyTheBytesOfItsFileAreProgressOfAWaitingThread) {
-  watch.note_transfer("program");
+  watch.note_transfer("program", ProgressWatch::kProgressBytes);
   EXPECT_THAT(watch.take_advanced(), IsEmpty());
-  watch.note_transfer("key");
+  watch.note_transfer("key", 1);
   EXPECT_THAT(watch.take_advanced(), ElementsAre(kWaiter));
   EXPECT_THAT(watch.take_advanced(), IsEmpty());
+}
+
+TEST_F(ProgressWatchTest, ATrickleIsNoProgress) {
+  watch.note_transfer("key", ProgressWatch::kProgressBytes - 1);
+  EXPECT_THAT(watch.take_advanced(), IsEmpty());
+  watch.note_transfer("key", 1);
+  EXPECT_THAT(watch.take_advanced(), ElementsAre(kWaiter));
 }
 
 TEST_F(ProgressWatchTest, ABusyThreadHidesNoStallOfAnother) {

@@ -260,7 +260,9 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     }
   }
 
-  void on_transfer(const std::string& name) override { watch_.note_transfer(name); }
+  void on_transfer(const std::string& name, std::size_t bytes) override {
+    watch_.note_transfer(name, bytes);
+  }
 
   // --- One thread for each slot -----------------------------------------------------------------
 
