@@ -62,8 +62,9 @@ void Scheduler::read_queues() {
                 .only = std::exchange(changed_, {})};
   if (std::exchange(queues_outdated_, false)) {
     last_read_.only.reset();
-    read_at_ = now_;
+    all_read_at_ = now_;
   }
+  read_at_ = now_;
   reading_ = true;
   emit(last_read_);
 }
@@ -83,8 +84,11 @@ void Scheduler::handle(QueuesRead& event) {
   fill_slots();
 }
 
+// Tasks ahead are chosen as late as possible, unless they can share the transaction of another claim.
 void Scheduler::fill_slots() {
-  while (const Queues::Queue* queue = fill_one_slot()) {
+  bool may_assign_ahead = workers_.ahead_due_at(lease_now_) == lease_now_;
+  while (const Queues::Queue* queue = fill_one_slot(may_assign_ahead)) {
+    may_assign_ahead = true;
     const bool lacks_tasks = queue->head.empty() && queue->has_more;
     if (lacks_tasks || queue->is_partial) note_change({.names = {queue->project}});
     if (lacks_tasks) return;  // The next slot may belong to a task that was not read.
@@ -92,9 +96,9 @@ void Scheduler::fill_slots() {
 }
 
 // Returns the queue of the task that got a slot, or null.
-const Queues::Queue* Scheduler::fill_one_slot() {
+const Queues::Queue* Scheduler::fill_one_slot(bool may_assign_ahead) {
   if (open_proofs_ >= kMaxOpenProofs) return nullptr;
-  if (!workers_.has_free_slot(lease_now_)) return assign_one_ahead();
+  if (!workers_.has_free_slot(lease_now_)) return may_assign_ahead ? assign_one_ahead() : nullptr;
   Workers::Reserved reserved;
   const std::vector<ProjectId> order = fair_queuing_.order();
   for (std::size_t place = 0; place < order.size(); ++place) {
@@ -112,7 +116,7 @@ const Queues::Queue* Scheduler::fill_one_slot() {
     }
   }
   fair_queuing_.serve_nobody(order);
-  return assign_one_ahead();
+  return may_assign_ahead ? assign_one_ahead() : nullptr;
 }
 
 Need Scheduler::need_of(const task::QueuedTask& queued) const {
@@ -204,8 +208,11 @@ void Scheduler::survey() {
   survey_due_ = false;
   surveying_ = true;
   survey_not_before_ = now_ + kSurveyInterval;
-  // Outdated queues are about to be read, and that read finds everything that is due by now.
-  emit(Survey{.due_after = queues_outdated_ ? now_ : read_at_,
+  survey_began_at_ = now_;
+  has_unsurveyed_tasks_ = false;
+  // A read of all queues finds everything that is due by then, and outdated queues are about to be
+  // read. What was due before the previous survey has had its timer.
+  emit(Survey{.due_after = queues_outdated_ ? now_ : std::max(all_read_at_, surveyed_at_),
               .count_pending = std::exchange(count_due_, false)});
 }
 

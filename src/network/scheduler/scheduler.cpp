@@ -13,6 +13,8 @@ constexpr base::Duration kRemoveInterval = std::chrono::minutes(10);
 constexpr base::Duration kRemoveBatchPause = std::chrono::milliseconds(100);
 // A poll of all queues only makes up for lost notifications, so it is rarer the more it costs.
 constexpr base::Duration kPollPerQueue = std::chrono::milliseconds(20);
+// A flow of new tasks causes a survey this often. No deadline is shorter than that.
+constexpr base::Duration kSurveyOfNewTasks = std::chrono::seconds(1);
 // Checking the invariants visits every attempt and worker. While there are few, it is done after
 // each event, and otherwise less often, so that the cost per event does not grow with the cluster.
 constexpr std::size_t kAlwaysChecked = 32, kCheckedPerEvent = 2;
@@ -49,6 +51,8 @@ base::Time Scheduler::next_tick() const {
   if (due_at_) next = std::min(next, *due_at_);
   if (survey_due_ && !surveying_) next = std::min(next, survey_not_before_);
   if (needs_read() && read_not_before_ > now_) next = std::min(next, read_not_before_);
+  if (const auto due = workers_.ahead_due_at(lease_now_); due && *due > lease_now_)
+    next = std::min(next, now_ + (*due - lease_now_));
   return next;
 }
 
@@ -90,7 +94,8 @@ void Scheduler::pass_time(base::Time now) {
   fair_queuing_.charge(passed);
   if (now < now_) {
     poll_at_ = lease_check_at_ = remove_at_ = survey_not_before_ = read_not_before_ = now;
-    read_at_ = std::min(read_at_, now);
+    for (base::Time* past : {&read_at_, &all_read_at_, &survey_began_at_, &surveyed_at_})
+      *past = std::min(*past, now);
     compare_at_ = std::min(compare_at_, now + options_.compare);
     due_at_.reset();
   }
@@ -102,6 +107,7 @@ void Scheduler::run_timers() {
     expire_leases();
     review_workers();
     recall_late_attempts();
+    if (has_unsurveyed_tasks_) survey_due_ = true;
     lease_check_at_ = now_ + options_.between_lease_checks();
   }
   if (due_at_ && now_ >= *due_at_) {
@@ -113,7 +119,7 @@ void Scheduler::run_timers() {
     poll_at_ = now_ + options_.poll;
     counters_.poll_cycles += 1;
     survey_due_ = count_due_ = true;
-    if (now_ - read_at_ >= kPollPerQueue * queues_.count() ||
+    if (now_ - all_read_at_ >= kPollPerQueue * queues_.count() ||
         queues_.count() <= options_.few_queues)
       queues_outdated_ = true;
     fail_overdue();
@@ -259,6 +265,7 @@ void Scheduler::handle(Surveyed& event) {
     return;  // The next poll asks again.
   }
   due_at_ = event.next_due;
+  surveyed_at_ = survey_began_at_;
   if (event.pending_count) {
     counters_.queue_depth = *event.pending_count;
     counters_.oldest_pending_age =
@@ -299,7 +306,8 @@ void Scheduler::handle(FinishedRemoved& event) {
 
 void Scheduler::handle(TaskSubmitted& event) {
   note_change({.of_tasks = {event.task}});
-  survey_due_ = true;
+  has_unsurveyed_tasks_ = true;
+  if (now_ - survey_began_at_ >= kSurveyOfNewTasks) survey_due_ = true;
 }
 
 void Scheduler::handle(TaskEnded& event) {

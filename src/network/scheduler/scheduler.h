@@ -21,8 +21,9 @@ namespace zkp::network::scheduler {
 
 struct Options {
   base::Duration heartbeat = std::chrono::seconds(2);
-  int heartbeats_missed = 3;                      // A lease ends after this many missed heartbeats.
-  base::Duration poll = std::chrono::seconds(2);  // The store is read at least this often.
+  int heartbeats_missed = 3;  // A lease ends after this many missed heartbeats.
+  // The store is read this often, to make up for lost notifications. Many queues make it rarer.
+  base::Duration poll = std::chrono::seconds(2);
   // The interval at which the leader compares its attempts with those in the store.
   base::Duration compare = std::chrono::seconds(10);
   base::Duration retention = std::chrono::days(30);  // Finished tasks are kept this long.
@@ -213,7 +214,7 @@ class Scheduler {
   [[nodiscard]] bool needs_read() const { return queues_outdated_ || changed_.size() > 0; }
   void note_change(const task::SomeProjects& projects);
   void fill_slots();
-  const Queues::Queue* fill_one_slot();
+  const Queues::Queue* fill_one_slot(bool may_assign_ahead);
   [[nodiscard]] Need need_of(const task::QueuedTask& queued) const;
   // Returns what the attempt's task would need from another worker.
   static Need need_of(const Flight& flight);
@@ -286,7 +287,8 @@ class Scheduler {
   bool queues_outdated_ = false, reading_ = false;  // A ReadQueues is needed, or is outstanding.
   task::SomeProjects changed_;  // Unless queues_outdated_ is set, only these projects must be read.
   ReadQueues last_read_;
-  base::Time read_at_{}, read_not_before_{};  // read_at_ is when all projects were last read.
+  base::Time read_at_{}, read_not_before_{};
+  base::Time all_read_at_{};  // All projects were last read at this time.
 
   base::Time compare_at_{};
   // The attempts that the answer to ListInFlight must contain. It is set while that is outstanding.
@@ -295,6 +297,9 @@ class Scheduler {
 
   bool survey_due_ = false, surveying_ = false, count_due_ = false;
   bool survey_outdated_ = false;  // A circuit got its key or failed after the survey began.
+  bool has_unsurveyed_tasks_ = false;
+  // These are the beginnings of the latest survey, and of the latest one that has succeeded.
+  base::Time survey_began_at_{}, surveyed_at_{};
   bool failing_overdue_ = false, removing_ = false;
   base::Time survey_not_before_{}, poll_at_{}, lease_check_at_{}, remove_at_{};
   std::optional<base::Time> due_at_;  // The next deadline or not_before, from the last Survey.

@@ -811,6 +811,7 @@ TEST_F(SetupTest, ProjectsTakeTurns) {
     world.wanted[row.task.statement.circuit] = "";
     world.submit(row);
   }
+  world.tell(CircuitChanged{});
   pass(100ms);
   world.tell(SetupSucceeded{{"w1"}, {"a/1"}, "r1cs", "zkey"});
   EXPECT_EQ(world.sent(), "setup a/1 w1; setup c/1 w1; assign t1#1 w1");

@@ -77,6 +77,7 @@ class SickWorkerTest : public testing::Test {
     run(1, submitted);
     const int first = start(submitted);
     for (int i = 0; i < 3; ++i) world.submit(submitted);
+    pass(80ms);
     return first;
   }
 
@@ -118,6 +119,20 @@ TEST_F(SickWorkerTest, AnAttemptThatOnlySeemedToStallStillCompletesItsTask) {
   pass(2s);
   EXPECT_EQ(view("w1").condition, Condition::healthy);
   EXPECT_EQ(view("w1").used, 0U);
+}
+
+TEST_F(SickWorkerTest, AWorkerThatHasRecoveredTakesOverAnothersStalledTask) {
+  join("w1");
+  join("w2");
+  hang(start());
+  pass(7s);
+  succeed("w2", ref(1, 2));
+  world.heartbeating[{"w1"}].clear();
+  pass(2s);
+  hang(start());
+  ASSERT_EQ(row(2).task.worker.value, "w2");
+  pass(7s);
+  EXPECT_EQ(row(2).task.worker.value, "w1");
 }
 
 TEST_F(SickWorkerTest, ALongAttemptWithProgressStays) {
@@ -307,12 +322,34 @@ TEST_F(SickWorkerTest, WithABacklogOfShortTasksOneWaitsAtTheWorker) {
   EXPECT_EQ(row(first + 1).task.status, Status::assigned);
   EXPECT_EQ(row(first + 2).task.status, Status::pending);
   EXPECT_EQ(view("w1").used, 1U);
+  pass(20ms);
+  succeed("w1", ref(first, 1), stages["w1"]);
+  pass(70ms);
+  EXPECT_EQ(row(first + 2).task.status, Status::pending) << "it is chosen as late as possible";
+  pass(10ms);
+  EXPECT_EQ(row(first + 2).task.status, Status::assigned);
+  pass(20ms);
+  succeed("w1", ref(first + 1, 1), stages["w1"]);
+  pass(80ms);
+  EXPECT_EQ(row(first + 3).task.status, Status::pending) << "the last one takes any free slot";
+}
+
+TEST_F(SickWorkerTest, TheTasksAheadOfAllWorkersAreClaimedTogether) {
+  join("w1");
+  join("w2");
+  const int first = start(), second = start();
   pass(100ms);
   succeed("w1", ref(first, 1), stages["w1"]);
-  EXPECT_EQ(row(first + 2).task.status, Status::assigned);
-  pass(100ms);
-  succeed("w1", ref(first + 1, 1), stages["w1"]);
-  EXPECT_EQ(row(first + 3).task.status, Status::pending) << "the last one takes any free slot";
+  succeed("w2", ref(second, 1), stages["w2"]);
+  start();
+  pass(50ms);
+  const int last = start();
+  for (int i = 0; i < 4; ++i) world.submit();
+  EXPECT_EQ(row(last + 1).task.status, Status::pending);
+  EXPECT_EQ(world.scheduler().next_tick(), world.now + 25ms);
+  pass(25ms);
+  EXPECT_EQ(row(last + 1).task.status, Status::assigned);
+  EXPECT_EQ(row(last + 2).task.status, Status::assigned);
 }
 
 TEST_F(SickWorkerTest, NoTaskWaitsBehindLongOnes) {

@@ -18,7 +18,7 @@ constexpr base::Duration kSlowDisk = 2s, kHangingDisk = 10s;
 // A task that goes to a stalled worker is expected to lose this time.
 constexpr base::Duration kStallDelay = 30s;
 constexpr base::Duration kSlowProbeInterval = 10s, kStalledProbeInterval = 30s;
-constexpr base::Duration kEvidenceRetention = 10min;
+constexpr base::Duration kEvidenceRetention = 10min, kStallRetention = 2min;
 // A worker is declining if it has declined so many attempts, over so long a time.
 constexpr int kMinDeclines = 3;
 constexpr base::Duration kMinDecliningTime = 10s, kDeclineRetention = 1min;
@@ -78,7 +78,7 @@ void Vitals::note_comparison(const Comparison& comparison, LeaseTime lease_now) 
 }
 
 void Vitals::expire(LeaseTime lease_now) {
-  if (stalled_at_ && lease_now - *stalled_at_ > kEvidenceRetention) stalled_at_.reset();
+  if (stalled_at_ && lease_now - *stalled_at_ > kStallRetention) stalled_at_.reset();
   if (lease_now > forget_declines_at_) declines_.clear();
   if (lease_now - compared_at_ <= kEvidenceRetention) return;
   ratios_.clear();
@@ -96,11 +96,13 @@ Condition Vitals::condition() const {
   return handicap() == 1 ? Condition::slow : Condition::healthy;
 }
 
+bool Vitals::hangs() const {
+  return report_.has_stalled_attempt || report_.has_stalled_setup ||
+         report_.disk_delay >= kHangingDisk;
+}
+
 int Vitals::handicap() const {
-  if (stalled_at_ || report_.has_stalled_attempt || report_.has_stalled_setup ||
-      report_.disk_delay >= kHangingDisk) {
-    return 2;
-  }
+  if (stalled_at_ || hangs()) return 2;
   return is_slow_ || report_.disk_delay >= kSlowDisk ? 1 : 0;
 }
 

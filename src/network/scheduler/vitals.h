@@ -51,6 +51,8 @@ class Vitals {
   void expire(LeaseTime lease_now);
 
   [[nodiscard]] Condition condition() const;
+  // Returns whether its latest heartbeat has shown a stall, and not only an earlier one.
+  [[nodiscard]] bool hangs() const;
   // Returns 0 for a worker that is neither slow nor stalled, 1 for a slow and 2 for a stalled one.
   [[nodiscard]] int handicap() const;
   // Returns whether it is measurably slower than others, even if that is too little to be `slow`.

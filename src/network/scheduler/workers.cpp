@@ -13,6 +13,8 @@ constexpr base::Duration kAvoidDuration = std::chrono::seconds(10);
 constexpr std::size_t kMaxKeys = 64;  // The number of keys that are remembered for each worker.
 // Workers get tasks ahead while their tasks take at most this long. Longer ones hide a claim's time.
 constexpr base::Duration kMaxShortTask = std::chrono::milliseconds(1500);
+// A task ahead is claimed a quarter of a task's time before a slot should need it, or this long.
+constexpr base::Duration kMinLeadOfClaim = std::chrono::milliseconds(25);
 // The time that is assumed for a task of a kind that no worker has run recently.
 constexpr base::Duration kUnknownDuration = std::chrono::seconds(1);
 // At least this many other tasks come between two probes, so that probes do not move the median.
@@ -43,6 +45,11 @@ std::size_t room_ahead_of(const Worker& worker) {
   if (!worker.alive || !worker.short_tasks_until || worker.used < worker.slots) return 0;
   const std::size_t max = worker.slots + (worker.slots + 1) / 2;
   return max - std::min(worker.used, max);
+}
+
+void note_start(Worker& worker, LeaseTime lease_now) {
+  worker.starts.push_back(lease_now);
+  if (worker.starts.size() > worker.slots) worker.starts.pop_front();
 }
 
 bool has_memory_for(const Worker& worker, const Need& need) {
@@ -198,12 +205,14 @@ void Workers::note_claim(const WorkerId& id, std::optional<base::Duration> durat
   worker.claim_number = ++claims_;
   if (is_probe) last_probe_ = claims_;
   worker.claimed_at = lease_now;
+  if (worker.used < worker.slots) note_start(worker, lease_now);
   if (!duration || *duration > kMaxShortTask) end_short_tasks(id);
 }
 
 void Workers::note_duration(const WorkerId& id, base::Duration duration, LeaseTime lease_now) {
   if (duration > kMaxShortTask) return;
   change(id, [&](Worker& worker) {
+    if (worker.used > worker.slots) note_start(worker, lease_now);
     worker.last_short_task = duration;
     worker.short_tasks_until = lease_now + duration + std::chrono::milliseconds(100);
   });
@@ -294,8 +303,7 @@ bool Workers::helps(const Entry& entry, const Need& need, LeaseTime lease_now) c
 
 bool Workers::has_substitute(const Need& need, LeaseTime lease_now) const {
   return std::ranges::any_of(workers_, [&](const Entry& other) {
-    return other.first != need.previous_worker &&
-           other.second.vitals.condition() != Condition::stalled &&
+    return other.first != need.previous_worker && !other.second.vitals.hangs() &&
            can_run(other.second, need, lease_now);
   });
 }
@@ -352,6 +360,23 @@ const WorkerId* Workers::choose(const Need& need, const Reserved& reserved,
 bool Workers::takes_tasks_ahead(const Worker& worker, LeaseTime lease_now) const {
   return worker.accepts_recall && lease_now <= *worker.short_tasks_until &&
          worker.vitals.handicap() == 0 && health(worker, lease_now) == Health::active;
+}
+
+// Slots are expected to become free in the order of their starts. Tasks that already wait at the
+// worker take the first ones.
+std::optional<LeaseTime> Workers::ahead_due_at(LeaseTime lease_now) const {
+  std::optional<LeaseTime> first;
+  for (const Entry* entry : with_room_ahead_) {
+    const Worker& worker = entry->second;
+    if (!takes_tasks_ahead(worker, lease_now)) continue;
+    const std::size_t waiting = worker.used - worker.slots;
+    if (worker.starts.size() < worker.slots) return lease_now;
+    const LeaseTime due = worker.starts[waiting] + worker.last_short_task -
+                          std::max(worker.last_short_task / 4, kMinLeadOfClaim);
+    if (due <= lease_now) return lease_now;
+    first = std::min(due, first.value_or(due));
+  }
+  return first;
 }
 
 std::vector<const WorkerId*> Workers::with_room_ahead(LeaseTime lease_now) const {
@@ -446,6 +471,7 @@ std::size_t Workers::free_slots(std::size_t max, LeaseTime lease_now) const {
     if (health(entry->second, lease_now) == Health::active) free += free_slots_of(entry->second);
     if (free >= max) return max;
   }
+  if (free == 0 && ahead_due_at(lease_now) != lease_now) return 0;
   for (const Entry* entry : with_room_ahead_) {
     if (takes_tasks_ahead(entry->second, lease_now)) free += room_ahead_of(entry->second);
     if (free >= max) return max;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -52,6 +53,7 @@ struct Worker {
   // Until this time its slots are expected to become free soon, as after its last short task.
   std::optional<LeaseTime> short_tasks_until;
   base::Duration last_short_task{0};
+  std::deque<LeaseTime> starts;  // For each slot, this says when it last began a task.
 };
 
 // The requirements and preferences of a task for its worker.
@@ -121,6 +123,8 @@ class Workers {
   // or stalled worker is chosen only if that helps the task, or as a probe.
   [[nodiscard]] const WorkerId* choose(const Need& need, const Reserved& reserved,
                                        LeaseTime lease_now) const;
+  // Returns when the first worker with room for a task ahead needs its claim, at least `lease_now`.
+  [[nodiscard]] std::optional<LeaseTime> ahead_due_at(LeaseTime lease_now) const;
   // Returns the healthy workers whose slots are all used, and that can take a task ahead.
   [[nodiscard]] std::vector<const WorkerId*> with_room_ahead(LeaseTime lease_now) const;
   // Returns a candidate at which the task can wait for a slot. If there is none, returns null, and
@@ -128,7 +132,7 @@ class Workers {
   [[nodiscard]] const WorkerId* choose_ahead(const Need& need, bool may_wait,
                                              std::vector<const WorkerId*>& candidates,
                                              LeaseTime lease_now) const;
-  // Returns whether a worker other than `need.previous_worker` can run the task, and is not stalled.
+  // Returns whether a worker other than `need.previous_worker` can run the task, and does not hang.
   [[nodiscard]] bool has_substitute(const Need& need, LeaseTime lease_now) const;
   // Reserves a worker for a task that waits for memory: of those that could run it and are not in
   // `spared`, the one with the most free memory. Otherwise smaller tasks would take all memory as
@@ -144,7 +148,7 @@ class Workers {
   // Returns what the active and suspect workers can run. The result may be a heartbeat old.
   [[nodiscard]] task::Abilities abilities(LeaseTime lease_now) const;
   [[nodiscard]] bool has_free_slot(LeaseTime lease_now) const;
-  // Counts the free slots of the active workers and their room for tasks ahead, up to `max`.
+  // Counts the free slots of the active workers and, if any is needed, their room ahead, up to `max`.
   [[nodiscard]] std::size_t free_slots(std::size_t max, LeaseTime lease_now) const;
 
   // Returns whether the worker is connected and sends heartbeats.

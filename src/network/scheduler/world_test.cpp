@@ -105,7 +105,7 @@ struct StoreModel {
     for (const auto& [task, row] : world.rows) {
       if (task::is_terminal(row.task.status)) continue;
       for (const auto due : {std::optional(row.task.not_before), row.task.deadline_at}) {
-        if (!due || *due <= e.due_after) continue;
+        if (!due || *due <= e.due_after || *due == row.task.created_at) continue;
         surveyed.next_due = std::min(*due, surveyed.next_due.value_or(*due));
       }
     }

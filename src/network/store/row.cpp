@@ -108,11 +108,18 @@ base::Result<task::QueuedTask> read_queued_task(const Row& row) {
                           .is_partial = row.flag(kAt + 6)};
 }
 
+base::Result<TaskStore::Unfinished> read_unfinished(const Row& row) {
+  ZKP_TRY(task::Task task, read_task(row));
+  return TaskStore::Unfinished{
+      std::move(task), {row.text(kTaskColumns)}, row.text(kTaskColumns + 1)};
+}
+
 base::Result<TaskOutline> read_outline(const Row& row) {
   ZKP_TRY(const TaskId id, read_id(row));
   ZKP_TRY(const task::Status status, task::parse_status(row.text(1)));
-  return TaskOutline{id, status, row.text(2), task::labels_from_text(row.text(3)),
-                     row.unsigned_number(4) + row.unsigned_number(5)};
+  const std::string labels = row.text(3);
+  return TaskOutline{id, status, row.text(2), task::labels_from_text(labels),
+                     row.unsigned_number(4) + row.unsigned_number(5) + labels.size()};
 }
 
 base::Result<StreamEntry> read_stream_entry(const Row& row) {
@@ -161,15 +168,17 @@ base::Result<Retry> read_retry(const Row& row) {
   return Retry{id, row.unsigned_number(1), row.time(2)};
 }
 
-task::AttemptRecord read_attempt(const Row& row) {
-  return {.attempt = {row.unsigned_number(0)},
-          .worker = {row.text(1)},
-          .term = {row.unsigned_number(2)},
-          .assigned_at = row.time(3),
-          .started_at = row.optional_time(4),
-          .ended_at = row.optional_time(5),
-          .outcome = row.text(6),
-          .stages = parse_stages(row.text(7))};
+task::AttemptRecord read_attempt(const Row& row) { return read_attempt_at(row, 0); }
+
+task::AttemptRecord read_attempt_at(const Row& row, int first_column) {
+  return {.attempt = {row.unsigned_number(first_column)},
+          .worker = {row.text(first_column + 1)},
+          .term = {row.unsigned_number(first_column + 2)},
+          .assigned_at = row.time(first_column + 3),
+          .started_at = row.optional_time(first_column + 4),
+          .ended_at = row.optional_time(first_column + 5),
+          .outcome = row.text(first_column + 6),
+          .stages = parse_stages(row.text(first_column + 7))};
 }
 
 Counts read_counts(const Row& row) {

@@ -49,6 +49,11 @@ base::Result<task::Task> read_task(const Row& row);
 // Reads a task's columns, and then one column for each other field of QueuedTask, in their order.
 base::Result<task::QueuedTask> read_queued_task(const Row& row);
 
+// Reads a task's columns, its expected signals, and ZKP_READY_KEY_COLUMN.
+#define ZKP_READY_KEY_COLUMN \
+  "(SELECT c.key_digest FROM circuits c WHERE c.id = t.circuit_id AND c.ready)"
+base::Result<TaskStore::Unfinished> read_unfinished(const Row& row);
+
 // `length` names the driver's SQL function for the size of a text.
 #define ZKP_OUTLINE_COLUMNS(length)                                                           \
   "CAST(t.id AS text), t.status, t.circuit_type, t.labels, " length "(t.proof_json), " length \
@@ -78,6 +83,7 @@ base::Result<Retry> read_retry(const Row& row);
 #define ZKP_ATTEMPT_COLUMNS \
   "attempt, worker_id, term, assigned_at, started_at, ended_at, outcome, stages"
 task::AttemptRecord read_attempt(const Row& row);
+task::AttemptRecord read_attempt_at(const Row& row, int first_column);
 
 // The circuits' table must have the alias `c`. Lists leave out the two columns that can be large.
 #define ZKP_IS_REVOKED                                                                          \

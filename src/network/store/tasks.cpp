@@ -38,6 +38,15 @@ std::uint64_t Batch::large_input_bytes() const {
   return sum;
 }
 
+base::Result<TaskHistory> TaskStore::history_of(const TaskId& id) {
+  TaskHistory history;
+  ZKP_TRY(history.task, find(id));
+  if (history.task.attempt.value > 0) {
+    ZKP_TRY(history.attempts, attempts_of(id));
+  }
+  return history;
+}
+
 base::Result<std::vector<task::Task>> TaskStore::list(const TaskFilter& filter) {
   ZKP_TRY(TaskPage page, search(filter));
   return std::move(page.tasks);

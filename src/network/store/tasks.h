@@ -115,13 +115,18 @@ struct TaskPage {
   std::optional<TaskId> next;  // It is missing on the last page.
 };
 
+struct TaskHistory {
+  task::Task task;
+  std::vector<task::AttemptRecord> attempts = {};
+};
+
 // What filters and limits need to know about a task. Unlike a task with its proof, it is small.
 struct TaskOutline {
   TaskId id;
   task::Status status = task::Status::pending;
   std::string circuit_type;
   task::Labels labels;
-  std::uint64_t result_bytes = 0;  // The size of the proof and its public signals.
+  std::uint64_t result_bytes = 0;  // The size of the proof, its public signals and the labels.
 };
 
 // The number of tasks in each state.
@@ -151,11 +156,14 @@ class TaskStore {
   virtual base::Result<task::Task> find(const TaskId& id) = 0;
   // Returns a task's attempts, oldest first. The list is empty if the task does not exist.
   virtual base::Result<std::vector<task::AttemptRecord>> attempts_of(const TaskId& id) = 0;
+  // Returns the results of both calls above. A driver may save a round trip.
+  virtual base::Result<TaskHistory> history_of(const TaskId& id);
   // Returns a task's encrypted inputs. They are deleted when it ends, which gives not_found.
   virtual base::Result<base::Bytes> sealed_inputs(const TaskId& id) = 0;
   struct Unfinished {
     task::Task task;
     statement::ExpectedSignals expected;
+    std::string key_digest = {};  // It is empty if the circuit has no key.
   };
   // Returns the tasks with their expected signals, except those that have ended or do not exist.
   virtual base::Result<std::map<TaskId, Unfinished>> find_unfinished(
@@ -181,7 +189,7 @@ class TaskStore {
       std::size_t limit, base::Time now, const std::optional<task::Abilities>& abilities = {},
       const std::optional<task::SomeProjects>& only = {}) = 0;
   // Returns the time of the leader's next timer, if any: the earliest deadline of an unfinished
-  // task, or the earliest not_before of a pending task that is later than `now`.
+  // task, or the earliest not_before of a released task that is later than `now`.
   virtual base::Result<std::optional<base::Time>> next_due(base::Time now) = 0;
 
   virtual base::Result<Counts> counts() = 0;

@@ -8,16 +8,14 @@
 namespace zkp::services::coordinator {
 namespace {
 
-constexpr base::Duration kMaxBackgroundTime = std::chrono::days(1);
+// Work is reported when it ends, so this much may have been done before the worker connected.
+constexpr base::Duration kMaxEarlierWork = std::chrono::minutes(10);
 
 base::Status count_entry(const v1::Heartbeat::BackgroundWork& work,
                          network::store::AccountStore& accounts, base::Time now) {
   ZKP_TRY(const auto project, statement::ProjectId::parse(work.project()));
   ZKP_TRY(const auto circuit, statement::CircuitId::parse(work.circuit_id()));
   const base::Duration time(work.cpu_ms());
-  if (time > kMaxBackgroundTime) {
-    return base::Error{base::ErrorCode::invalid_argument, "it is longer than a day"};
-  }
   if (circuit.registered() != nullptr && circuit.name().project != project) {
     return base::Error{base::ErrorCode::invalid_argument, "the circuit is another project's"};
   }
@@ -25,6 +23,19 @@ base::Status count_entry(const v1::Heartbeat::BackgroundWork& work,
 }
 
 }  // namespace
+
+void BackgroundAllowance::limit(v1::Heartbeat& heartbeat, Clock::time_point now) {
+  auto entries = std::move(*heartbeat.mutable_background());
+  heartbeat.clear_background();
+  for (v1::Heartbeat::BackgroundWork& work : entries) {
+    const base::Duration sum = reported_ + base::Duration(work.cpu_ms());
+    if (sum > kMaxEarlierWork + 2 * (now - connected_at_)) continue;
+    reported_ = sum;
+    *heartbeat.add_background() = std::move(work);
+  }
+  if (heartbeat.background_size() < entries.size())
+    base::log_warning("A worker reports more background work than it can have done");
+}
 
 void count_background_work(const v1::Heartbeat& heartbeat, network::store::AccountStore& accounts,
                            base::Time now) {

@@ -1,3 +1,5 @@
+#include "services/coordinator/background_usage.h"
+
 #include <gtest/gtest.h>
 
 #include "services/coordinator/test_cluster.h"
@@ -30,6 +32,21 @@ TEST_F(CoordinatorTest, BackgroundWorkIsChargedOnlyToTheProjectThatUsesTheCircui
   ASSERT_TRUE(base::eventually([&] { return !usage_of("shop").empty(); }));
   EXPECT_EQ(usage_of("shop").at(0).second, network::store::Usage{.worker_ms = 700});
   EXPECT_TRUE(usage_of("game").empty());
+}
+
+TEST(BackgroundAllowanceTest, GrowsWithTheTimeOfTheConnection) {
+  using namespace std::chrono_literals;
+  const BackgroundAllowance::Clock::time_point start;
+  BackgroundAllowance allowance(start);
+  const auto accepted = [&](base::Duration passed) {
+    v1::Heartbeat heartbeat;
+    for (int i = 0; i < 64; ++i) heartbeat.add_background()->set_cpu_ms(60'000);
+    allowance.limit(heartbeat, start + passed);
+    return heartbeat.background_size();
+  };
+  EXPECT_EQ(accepted(0s), 10);
+  EXPECT_EQ(accepted(2s), 0);
+  EXPECT_EQ(accepted(3min), 6);
 }
 
 }  // namespace

@@ -23,17 +23,21 @@ base::Result<CircuitLookup::Found> CircuitLookup::find_all(
   return found;
 }
 
+std::shared_ptr<const prover::Verifier> CircuitLookup::cached_verifier(
+    const std::string& key_digest) {
+  const std::lock_guard lock(mutex_);
+  const auto cached = verifiers_.find(key_digest);
+  return cached == verifiers_.end() ? nullptr : cached->second;
+}
+
 base::Result<ReadyCircuit> CircuitLookup::find(const statement::CircuitId& id) {
   ZKP_TRY(network::store::Circuit circuit, store_.find_circuit(id));
   if (!circuit.ready) {
     return base::Error{base::ErrorCode::not_found,
                        fmt::format("circuit {} has no key", id.to_string())};
   }
-  {
-    const std::lock_guard lock(mutex_);
-    const auto cached = verifiers_.find(circuit.key_digest);
-    if (cached != verifiers_.end()) return ReadyCircuit{std::move(circuit), cached->second};
-  }
+  if (auto known = cached_verifier(circuit.key_digest))
+    return ReadyCircuit{std::move(circuit), std::move(known)};
   auto verifier = checker_.verifier(circuit.verification_key_json);
   if (!verifier.ok()) {
     return base::Error{base::ErrorCode::data_loss,

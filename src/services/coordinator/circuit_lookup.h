@@ -29,6 +29,8 @@ class CircuitLookup {
   using Found = std::map<statement::CircuitId, base::Result<ReadyCircuit>>;
   // Looks up the circuits. Fails if the store does not answer.
   base::Result<Found> find_all(const std::set<statement::CircuitId>& ids);
+  // Returns the cached verifier for a key, or null.
+  std::shared_ptr<const prover::Verifier> cached_verifier(const std::string& key_digest);
 
  private:
   base::Result<ReadyCircuit> find(const statement::CircuitId& id);

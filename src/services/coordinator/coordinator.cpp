@@ -270,6 +270,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
       on_hello(session, event.hello());
     } else if (known != nullptr) {
       if (event.heartbeat().background_size() > 0) {
+        sessions_.find(*known)->background.limit(*event.mutable_heartbeat());
         loop_->run_blocking(EventLoop::Lane::work, [this, heartbeat = event.heartbeat()] {
           count_background_work(heartbeat, deps_.store.accounts(), clock_.now());
         });

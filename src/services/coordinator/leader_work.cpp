@@ -122,11 +122,12 @@ Result<Answers> LeaderWork::claim(Term term, const std::vector<scheduler::Claim>
   return answers;
 }
 
-Result<Answers> LeaderWork::record_starts(Term term, const std::vector<AttemptStart>& starts) {
+Result<std::vector<AttemptStart>> LeaderWork::record_starts(
+    Term term, const std::vector<AttemptStart>& starts) {
   std::vector<store::TaskStore::Start> starting;
   for (const auto& [ref, at] : starts) starting.push_back({ref.task, ref.attempt, at});
   ZKP_CHECK(store_.tasks().start_all(term, starting));
-  return Answers{};
+  return starts;
 }
 
 Result<Answers> LeaderWork::report_progress(Term term,

@@ -57,8 +57,8 @@ class LeaderWork {
   // These carry out the frequent effects, in batches. REQUIRES: no task occurs twice.
   base::Result<Answers> claim(network::task::Term term,
                               const std::vector<network::scheduler::Claim>& claims);
-  base::Result<Answers> record_starts(network::task::Term term,
-                                      const std::vector<AttemptStart>& starts);
+  base::Result<std::vector<AttemptStart>> record_starts(network::task::Term term,
+                                                        const std::vector<AttemptStart>& starts);
   base::Result<Answers> report_progress(network::task::Term term,
                                         const std::vector<network::scheduler::Progress>& reports);
   // The three steps of the effect Verify: read the tasks and keys from the store, verify one proof

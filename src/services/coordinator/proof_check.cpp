@@ -45,9 +45,6 @@ base::Result<std::vector<ProofCheck>> load_checks(
   std::vector<network::task::TaskId> ids;
   for (const auto& sent : proofs) ids.push_back(sent.ref.task);
   ZKP_TRY(auto unfinished, store.find_unfinished(ids));
-  std::set<statement::CircuitId> needed;
-  for (const auto& [id, requested] : unfinished) needed.insert(requested.task.statement.circuit);
-  ZKP_TRY(const CircuitLookup::Found circuits, lookup.find_all(needed));
 
   std::vector<ProofCheck> checks;
   for (const auto& sent : proofs) {
@@ -58,11 +55,17 @@ base::Result<std::vector<ProofCheck>> load_checks(
     // A held task waits for the conversion from release 1, and its expected signals are not known
     // yet. It is proved again after it has been resumed.
     if (found->second.task.not_before == network::store::kHeldUntil) continue;
-    const auto& circuit = circuits.at(found->second.task.statement.circuit);
-    if (circuit.ok()) {
-      checks.back().verifier = circuit->verifier;
+    if (auto cached = lookup.cached_verifier(found->second.key_digest)) {
+      checks.back().verifier = std::move(cached);
     } else {
-      checks.back().verifier = circuit.error();
+      const statement::CircuitId& id = found->second.task.statement.circuit;
+      ZKP_TRY(const CircuitLookup::Found circuits, lookup.find_all({id}));
+      const auto& circuit = circuits.at(id);
+      if (circuit.ok()) {
+        checks.back().verifier = circuit->verifier;
+      } else {
+        checks.back().verifier = circuit.error();
+      }
     }
     checks.back().requested = std::move(found->second);
   }

@@ -190,6 +190,7 @@ class BatchedWork final : public TermWork {
   }
 
   void pass_on(scheduler::Event answer) const { deps_.on_answer(std::move(answer)); }
+  void pass_on(const AttemptStart& stored) { held_starts_.erase(stored.ref); }
   void pass_on(ProofCheck proof) {
     run<CheckedProof>(
         EventLoop::Lane::proofs,
@@ -204,10 +205,12 @@ class BatchedWork final : public TermWork {
 
   // --- Starts, which wait for the end of their attempt -------------------------------------------
 
+  // A start is held until it is stored, because the end of its attempt can overtake that call.
   void hold_start(const scheduler::AttemptRef& ref) {
     held_starts_.try_emplace(ref, deps_.work.now());
     deps_.loop.after(kStartDelay, in_term([this, ref] {
-                       if (const auto start = take_start(&ref)) add(starts_, *start);
+                       const auto held = held_starts_.find(ref);
+                       if (held != held_starts_.end()) add(starts_, {ref, held->second});
                      }));
   }
 
@@ -257,7 +260,8 @@ class BatchedWork final : public TermWork {
 
   Step<scheduler::Claim> claims_{std::bind_front(&LeaderWork::claim, &deps_.work, term_)};
   std::map<scheduler::AttemptRef, base::Time> held_starts_;
-  Step<AttemptStart> starts_{std::bind_front(&LeaderWork::record_starts, &deps_.work, term_)};
+  Step<AttemptStart, AttemptStart> starts_{
+      std::bind_front(&LeaderWork::record_starts, &deps_.work, term_)};
   Step<scheduler::Progress> progress_{
       std::bind_front(&LeaderWork::report_progress, &deps_.work, term_), kProgressDelay};
   Step<scheduler::Verify, ProofCheck> proofs_{

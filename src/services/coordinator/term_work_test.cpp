@@ -77,6 +77,30 @@ TEST_F(CoordinatorTest, AmongManyProofsAtOnceOnlyTheWrongOneIsRejected) {
   EXPECT_EQ(coordinator->cluster().worker_counts.quarantined, 1U);
 }
 
+TEST_F(CoordinatorTest, AProofThatOvertakesTheWriteOfItsStartKeepsThatStart) {
+  std::promise<void> is_writing, may_go_on;
+  connection_.set([&, go_on = may_go_on.get_future().share()](std::string_view call) {
+    if (call == "start") {
+      is_writing.set_value();
+      go_on.wait_for(base::kTestTimeout);
+    }
+    return Fault::none;
+  });
+  publish_key();
+  const auto coordinator = lead();
+  const WorkerPtr worker = join(*coordinator, hello("worker-1"));
+  const TaskId id = submit();
+  const v1::AttemptRef ref = next_assignment(worker);
+  v1::WorkerEvent started;
+  *started.mutable_started()->mutable_ref() = ref;
+  send_event(*coordinator, worker, started);
+  ASSERT_EQ(is_writing.get_future().wait_for(base::kTestTimeout), std::future_status::ready);
+  succeed(*coordinator, worker, ref, prove(inputs_of("7")));
+  wait_for(id, Status::completed);
+  EXPECT_TRUE(find(id).started_at.has_value());
+  may_go_on.set_value();
+}
+
 TEST_F(CoordinatorTest, ARemovalOfFilesThatHangsDelaysNeitherTasksNorTheirRemoval) {
   std::promise<void> hangs, may_go_on;
   connection_.set([&, go_on = may_go_on.get_future().share()](std::string_view call) {

@@ -14,7 +14,7 @@ void WorkerSessions::add(const WorkerId& worker, const Connection& connection) {
   by_session_[connection.session] = worker;
 }
 
-const WorkerSessions::Connection* WorkerSessions::find(const WorkerId& worker) const {
+WorkerSessions::Connection* WorkerSessions::find(const WorkerId& worker) {
   const auto found = by_worker_.find(worker);
   return found == by_worker_.end() ? nullptr : &found->second;
 }

@@ -7,6 +7,7 @@
 
 #include "network/rpc/coordinator_server.h"
 #include "network/task/ids.h"
+#include "services/coordinator/background_usage.h"
 
 namespace zkp::services::coordinator {
 
@@ -17,12 +18,13 @@ class WorkerSessions {
   struct Connection {
     SessionPtr session;
     std::string process_id;  // A random id from the Hello; it differs after a restart.
+    BackgroundAllowance background = BackgroundAllowance();
   };
 
   // Adds the connection, and closes any older connection of the same worker.
   void add(const network::task::WorkerId& worker, const Connection& connection);
   // Returns null if the worker has no connection.
-  const Connection* find(const network::task::WorkerId& worker) const;
+  Connection* find(const network::task::WorkerId& worker);
   // Removes a closed connection. Returns its worker, if it still had one.
   std::optional<network::task::WorkerId> remove(const SessionPtr& session);
   // Returns null if the connection belongs to no worker.

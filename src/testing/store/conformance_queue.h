@@ -346,10 +346,23 @@ TEST_P(StoreConformance, OverdueTasksFailInAllStates) {
   EXPECT_EQ(attempts(ids[1]).at(0).outcome, "deadline_exceeded");
 }
 
+TEST_P(StoreConformance, AHistoryHasTheTaskAndItsAttemptsInOrder) {
+  const TaskId id = released_task();
+  const TaskId waiting = submit();
+  ok(store_->tasks().claim_all(kTerm, {{id, {2}, {"other"}}}, now_));
+  const TaskHistory history = ok(store_->tasks().history_of(id));
+  EXPECT_EQ(history.task, find(id));
+  EXPECT_EQ(history.attempts, attempts(id));
+  EXPECT_EQ(history.attempts.size(), 2U);
+  EXPECT_TRUE(ok(store_->tasks().history_of(waiting)).attempts.empty());
+  EXPECT_EQ(store_->tasks().history_of(submission().id).error().code, base::ErrorCode::not_found);
+}
+
 TEST_P(StoreConformance, NextDueReturnsTheEarliestTime) {
   EXPECT_EQ(ok(store_->tasks().next_due(now_)), std::nullopt);
   const TaskId id = running_task();
-  EXPECT_EQ(ok(store_->tasks().next_due(now_)), std::nullopt);
+  submit();
+  EXPECT_EQ(ok(store_->tasks().next_due(now_ - 1h)), std::nullopt) << "a new task needs no timer";
   release(id, 1, {.not_before = now_ + 30s});
   EXPECT_EQ(ok(store_->tasks().next_due(now_)), now_ + 30s);
   const base::Time not_before = now_ + 30s;

@@ -1,5 +1,6 @@
 #include "network/store/postgres/postgres_tasks.h"
 
+#include <algorithm>
 #include <array>
 
 #include "network/store/postgres/activity.h"
@@ -19,11 +20,13 @@ constexpr Query kCancel{"cancel",
                         ", c.applied FROM cancel_task($1, $2) c, LATERAL (SELECT (c.task).*) t"};
 constexpr Query kAttempts{
     "attempts", "SELECT " ZKP_ATTEMPT_COLUMNS " FROM attempts WHERE task_id = $1 ORDER BY attempt"};
+constexpr Query kHistory{"history", "SELECT " ZKP_TASK_COLUMNS
+                                    ", a.* FROM tasks t LEFT JOIN (SELECT " ZKP_ATTEMPT_COLUMNS
+                                    " FROM attempts WHERE task_id = $1) a ON true WHERE t.id = $1"};
 constexpr Query kInputsOf{"inputs_of", "SELECT task_id::text, sealed FROM inputs_of($1)"};
 constexpr Query kUnfinishedOf{
-    "unfinished_of",
-    "SELECT " ZKP_TASK_COLUMNS
-    ", u.expected_signals FROM unfinished_of($1) u, LATERAL (SELECT (u.task).*) t"};
+    "unfinished_of", "SELECT " ZKP_TASK_COLUMNS ", u.expected_signals, " ZKP_READY_KEY_COLUMN
+                     " FROM unfinished_of($1) u, LATERAL (SELECT (u.task).*) t"};
 
 constexpr Query kFindAll{"find_all", "SELECT " ZKP_TASK_COLUMNS " FROM tasks_with_ids($1, $2) t"};
 // This query does not call tasks_with_ids(), because a function would read the proofs.
@@ -55,7 +58,8 @@ constexpr Query kHeadsOfProjects{
 constexpr Query kNextDue{
     "next_due",
     "SELECT least((SELECT min(deadline_at) FROM tasks WHERE finished_at IS NULL AND deadline_at IS "
-    "NOT NULL), (SELECT min(not_before) FROM tasks WHERE status = 'pending' AND not_before > $1))"};
+    "NOT NULL), (SELECT min(not_before) FROM tasks WHERE status = 'pending' AND not_before > $1 "
+    "AND not_before <> created_at))"};
 constexpr Query kCount{
     "count",
     "SELECT total_count('pending'), total_count('assigned'), total_count('running'), "
@@ -149,6 +153,16 @@ class PostgresTasks final : public TaskStore {
   base::Result<std::vector<task::AttemptRecord>> attempts_of(const TaskId& id) override {
     return database_.all<task::AttemptRecord>(read_attempt, kAttempts, Params().id(id));
   }
+  base::Result<TaskHistory> history_of(const TaskId& id) override {
+    ZKP_TRY(const Rows rows, database_.pool.read(kHistory, Params().id(id)));
+    if (rows.empty()) return no_task(id);
+    TaskHistory history;
+    ZKP_TRY(history.task, read_task(rows[0]));
+    for (int row = 0; row < rows.count() && !rows.is_null(row, kTaskColumns); ++row)
+      history.attempts.push_back(read_attempt_at(rows[row], kTaskColumns));
+    std::ranges::sort(history.attempts, {}, &task::AttemptRecord::attempt);
+    return history;
+  }
   base::Result<base::Bytes> sealed_inputs(const TaskId& id) override {
     ZKP_TRY(auto inputs, inputs_of({id}));
     if (inputs.empty()) return no_inputs(id);
@@ -159,9 +173,9 @@ class PostgresTasks final : public TaskStore {
     ZKP_TRY(const Rows rows, database_.pool.read(kUnfinishedOf, Params().ids(ids)));
     std::map<TaskId, Unfinished> found;
     for (int row = 0; row < rows.count(); ++row) {
-      ZKP_TRY(Task task, read_task(rows[row]));
-      const TaskId id = task.id;
-      found[id] = {std::move(task), {rows.text(row, kTaskColumns)}};
+      ZKP_TRY(Unfinished one, read_unfinished(rows[row]));
+      const TaskId id = one.task.id;
+      found[id] = std::move(one);
     }
     return found;
   }

@@ -18,7 +18,8 @@ constexpr int kPollsPerConnection = 60;
 constexpr Query kRole{"role",
                       "SELECT pg_is_in_recovery(), "
                       "current_setting('transaction_read_only')::boolean OR " ZKP_MADE_READ_ONLY
-                      ", EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
+                      ", current_setting('synchronous_standby_names') <> '' "
+                      "AND EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
                       "AND query_start < now() - interval '3 s')"};
 // Reads the timeline. Some managed services lack these functions, but have only one address, which
 // always leads to the primary.

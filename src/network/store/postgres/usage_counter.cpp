@@ -27,9 +27,16 @@ base::Result<bool> UsageCounter::count_some() {
   return rows.flag(0, 0);
 }
 
+// A count that began after this call has seen all that the caller knows of, so callers share it.
 bool UsageCounter::catch_up() {
-  const auto done = count_some();
-  return done.ok() && *done;
+  const std::uint64_t begun_before = counts_begun_;
+  const std::lock_guard lock(mutex_);
+  if (counts_begun_ == begun_before) {
+    ++counts_begun_;
+    const auto done = count_some();
+    has_caught_up_ = done.ok() && *done;
+  }
+  return has_caught_up_;
 }
 
 void UsageCounter::count_until(const std::stop_token& stop) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <atomic>
+#include <cstdint>
 #include <mutex>
 #include <thread>
 
@@ -26,6 +28,10 @@ class UsageCounter {
   void count_until(const std::stop_token& stop);
 
   Pool& pool_;
+  // Counts wait for each other in the database anyway. Here they hold no connection meanwhile.
+  std::mutex mutex_;
+  std::atomic<std::uint64_t> counts_begun_ = 0;
+  bool has_caught_up_ = false;  // This is the result of the latest catch_up().
   std::once_flag started_;
   std::jthread thread_;  // The thread uses the other members, so it comes last.
 };

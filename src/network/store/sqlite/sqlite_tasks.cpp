@@ -117,11 +117,6 @@ base::Result<std::optional<base::Bytes>> find_inputs(Connection& connection, con
                                        id.to_string());
 }
 
-base::Result<TaskStore::Unfinished> read_unfinished(const Row& row) {
-  ZKP_TRY(Task task, read_task(row));
-  return TaskStore::Unfinished{std::move(task), {row.text(kTaskColumns)}};
-}
-
 // A circuit keeps its row after its deletion, so every task has one.
 base::Result<task::CircuitFiles> files_for(Connection& connection, const Task& task) {
   const std::string circuit = task.statement.circuit.to_string();
@@ -174,9 +169,10 @@ class SqliteTasks final : public TaskStore {
       const std::vector<TaskId>& ids) override {
     std::map<TaskId, Unfinished> unfinished;
     for (const TaskId& id : ids) {
-      constexpr const char* kSql = "SELECT " ZKP_TASK_COLUMNS
-                                   ", i.expected_signals FROM tasks t "
-                                   "JOIN task_inputs i ON i.task_id = t.id WHERE t.id = ?";
+      constexpr const char* kSql =
+          "SELECT " ZKP_TASK_COLUMNS ", i.expected_signals, " ZKP_READY_KEY_COLUMN
+          " FROM tasks t "
+          "JOIN task_inputs i ON i.task_id = t.id WHERE t.id = ?";
       ZKP_TRY(auto found, database_.all<Unfinished>(read_unfinished, kSql, id.to_string()));
       if (!found.empty()) unfinished[id] = std::move(found.front());
     }
@@ -212,7 +208,8 @@ class SqliteTasks final : public TaskStore {
     return query_time(
         "SELECT min(at) FROM (SELECT min(deadline_at) AS at FROM tasks "
         "WHERE finished_at IS NULL AND deadline_at IS NOT NULL UNION ALL "
-        "SELECT min(not_before) FROM tasks WHERE status = 'pending' AND not_before > ?)",
+        "SELECT min(not_before) FROM tasks WHERE status = 'pending' AND not_before > ? "
+        "AND not_before <> created_at)",
         now);
   }
 
