@@ -55,6 +55,8 @@ x-coordinator: &coordinator
       sslmode=verify-full&sslrootcert=/run/zkp/postgres.crt"
     PGPASSFILE: /run/zkp/pgpass
     ZKP_CERTIFICATES: /run/keys
+    OTEL_EXPORTER_OTLP_ENDPOINT: ${OTEL_EXPORTER_OTLP_ENDPOINT:-}
+    OTEL_EXPORTER_OTLP_PROTOCOL: ${OTEL_EXPORTER_OTLP_PROTOCOL:-}
   mem_limit: 512m
   stop_grace_period: 30s
 
@@ -243,6 +245,7 @@ services:
       # For volumes of release 1: /run/zkp/inputs.key. See docs/guides/upgrade.md.
       ZKP_INPUTS_KEY: ${ZKP_INPUTS_KEY:-}
       ZKP_UPLOAD_DIR: /var/lib/zkp
+      ZKP_WEBHOOK_DESTINATIONS: ${ZKP_WEBHOOK_DESTINATIONS:-}
       # The name that other containers use. Other clients use localhost.
       ZKP_PUBLIC_URL: http://zkp-api-gateway:8080
       # Release 3 knows only this spelling. Use it to change the value too, and raise mem_limit with it.

@@ -30,12 +30,10 @@ std::string filter(const char* name, const std::string& value) {
   return value.empty() ? "" : fmt::format("&{}={}", name, encode_path(value));
 }
 
-// A gateway of release 4 would ignore the newer filters without a warning, and list all tasks. It
-// is recognized by its lack of the stream of results.
+// A gateway of release 4 would ignore the newer filters without a warning, and list all tasks.
 base::Status check_has_filters(const ApiClient& api, const std::stop_token& stop) {
-  const auto page = api.call({.target = "/api/v1/results?from=now", .stop = stop});
-  if (page.ok()) return {};
-  if (page.error().reason != base::Reason::unknown_route) return page.error();
+  ZKP_TRY(const Json page, api.call({.target = "/api/v1/proof?limit=1&probe=1", .stop = stop}));
+  if (page.contains("warnings")) return {};
   return needs_newer_gateway("filters by label, worker or time");
 }
 

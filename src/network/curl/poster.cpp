@@ -1,6 +1,7 @@
 #include "network/curl/poster.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <fstream>
 #include <map>
 #include <mutex>
@@ -35,7 +36,7 @@ class Transfer {
     set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
     set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
     set(CURLOPT_CAINFO, cas.file.empty() ? nullptr : cas.file.c_str());
-    set(CURLOPT_CAPATH, cas.folder.c_str());
+    set(CURLOPT_CAPATH, cas.folder.empty() ? nullptr : cas.folder.c_str());
     set(CURLOPT_HTTPHEADER, headers_);
     set(CURLOPT_POSTFIELDSIZE_LARGE, curl_off_t{std::ssize(post_.body)});
     set(CURLOPT_POSTFIELDS, post_.body.c_str());
@@ -90,6 +91,8 @@ class MultiPoster final : public Poster {
   explicit MultiPoster(const Libcurl& curl) : curl_(curl) {
     ZKP_ASSERT(multi_ != nullptr);
     if (!std::ifstream(cas_.file).is_open()) cas_.file.clear();
+    // With a folder, libcurl parses the file again for each connection, which delays all others.
+    if (!cas_.file.empty() && std::getenv("SSL_CERT_DIR") == nullptr) cas_.folder.clear();
     thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });
   }
   ~MultiPoster() override {

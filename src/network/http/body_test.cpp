@@ -11,6 +11,7 @@
 #include "base/crypto/sha256.h"
 #include "base/hex.h"
 #include "base/os/system_random.h"
+#include "base/test_timeout.h"
 #include "network/http/budget.h"
 #include "network/http/multipart_reader.h"
 #include "network/http/server.h"
@@ -291,6 +292,23 @@ TEST_F(BodyTest, DisconnectsAClientBelowTheMinimumRate) {
   }
   EXPECT_LT(pieces, 100);
   EXPECT_EQ(failed.get(), base::ErrorCode::deadline_exceeded);
+}
+
+TEST_F(BodyTest, AResponseThatIsNotReadCountsTowardsTheMemoryLimit) {
+  constexpr std::size_t kLarge = 32 << 20;  // This is more than the buffers of the sockets take.
+  options_.max_memory_bytes = kLarge / 2 * 3;
+  router_.add("GET", "/large", [](const Request&) -> Awaitable<base::Result<Response>> {
+    co_return Response{.body = std::string(kLarge, 'x'), .is_repeatable = true};
+  });
+  start();
+  {
+    auto slow = client();
+    slow.send("GET /large HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    EXPECT_THAT(slow.read_until("\r\n\r\n"), HasSubstr("200 OK"));
+    EXPECT_EQ(client().get("/large").status, 503U);
+    EXPECT_EQ(client().get("/hello").body, "hello");
+  }
+  EXPECT_TRUE(base::eventually([&] { return client().get("/large").status == 200U; }));
 }
 
 TEST_F(BodyTest, RespectsTheMemoryLimit) {

@@ -24,6 +24,7 @@ namespace wire = boost::beast::http;
 using boost::system::error_code;
 
 // The time limits for shutting down a connection, and for discarding a request's rest in drain().
+constexpr std::size_t kMaxFreeResponseBytes = 16 << 10;
 constexpr std::chrono::milliseconds kEndTimeout{1'000}, kDrainTimeout{5'000};
 constexpr std::size_t kMaxDrainedBytes = 64 << 20;
 constexpr std::size_t kFirstRead = 4096;  // The size in bytes of the first read of a request.
@@ -264,6 +265,14 @@ Awaitable<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
     response.headers.emplace_back("Idempotency-Key", *key);
   }
   body.release();
+  // A slow client keeps the response in memory, so that counts like a request's body.
+  if (response.body.size() > kMaxFreeResponseBytes) {
+    const base::Status kept = body.keep(response.body.size());
+    if (!kept.ok() && response.is_repeatable) {
+      response = problem_of(kept.error(), request.request_id);
+      options.sites.add_headers(request, response);
+    }
+  }
   Exchange exchange{.method = request.method, .route = info.route};
   const auto time_passed = [began] {
     return std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() -
@@ -282,6 +291,7 @@ Awaitable<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
   info.keep_alive =
       message.keep_alive() && is_reusable && !only_probes_ && !closing_ && !context_.stopping;
   const bool sent = co_await send(std::move(response), info);
+  body.release();
   exchange.duration = time_passed();
   serving_ = false;
 

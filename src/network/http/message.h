@@ -89,6 +89,8 @@ struct Response {
   std::string body;
   std::string log_error;   // A description of what went wrong, for the log only.
   bool is_logged = false;  // The handler has logged it, so the server uses the debug level.
+  // The client can safely ask again. It then gets 503 if a large body does not fit into the memory.
+  bool is_repeatable = false;
   // If set, this writes the body and ends the response by returning. It must not use the request.
   std::function<Awaitable<void>(StreamWriter&)> stream;
 };

@@ -1,6 +1,13 @@
 #include <future>
 
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/use_future.hpp>
+
+#include "services/gateway/access/access.h"
+#include "services/gateway/access/request_parameters.h"
 #include "services/gateway/requests/rfc3339.h"
+#include "services/gateway/results/stream_watch.h"
 #include "services/gateway/tasks/proof_request.h"
 #include "services/gateway/test_gateway.h"
 #include "testing/store/faulty_store.h"
@@ -155,6 +162,17 @@ TEST_F(ResultsTest, ListsFilterByLabelsWorkerAndTime) {
   }
 }
 
+TEST_F(ResultsTest, AListWithTheFiltersOfRelease4NeverEndsAPageEarly) {
+  const auto max_skipped = [](const char* name, const char* value) {
+    network::http::Request request;
+    request.query = {{"status", "failed"}, {name, value}};
+    request.sender = Caller();
+    return filter_of(request).value().max_skipped;
+  };
+  EXPECT_GT(max_skipped("circuit_type", "addition"), std::size_t{1} << 40);
+  EXPECT_EQ(max_skipped("worker_id", "worker-1"), 10'000U);
+}
+
 TEST_F(ResultsTest, EachListWarnsOfIgnoredParameters) {
   for (const std::string list :
        {"proof", "results", "circuits", "usage", "uploads", "api-keys", "audit-log", "webhooks"}) {
@@ -219,6 +237,22 @@ TEST_F(ResultsTest, ALongPollSleepsThroughOtherTasks) {
   ASSERT_TRUE(base::eventually([&] { return read_calls_ == 2; }));
   cancelled(wanted);
   EXPECT_EQ(ids_of(page.get()["results"]), Ids{wanted});
+}
+
+TEST_F(ResultsTest, AProjectWhoseReadersWereWokenRestsAlone) {
+  StreamWatch watch(*store_, 1ms, 1h);
+  const auto is_woken = [&](const char* project, std::chrono::milliseconds max_wait) {
+    boost::asio::io_context loop;
+    const statement::ProjectId id{project};
+    // No stream has this position, so each wait could end at once.
+    auto result =
+        boost::asio::co_spawn(loop, watch.wait(id, 99, max_wait), boost::asio::use_future);
+    loop.run();
+    return result.get();
+  };
+  EXPECT_TRUE(is_woken("busy", base::kTestTimeout));
+  EXPECT_FALSE(is_woken("busy", 200ms));
+  EXPECT_TRUE(is_woken("other", base::kTestTimeout));
 }
 
 TEST_F(ResultsTest, ALongPollIsAnsweredWhenTheGatewayStops) {

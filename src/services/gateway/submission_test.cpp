@@ -210,6 +210,16 @@ TEST_F(SubmissionTest, ReportsAFullQueue) {
   EXPECT_EQ(reply.header("Retry-After"), "1");
 }
 
+TEST_F(SubmissionTest, ReadsAtMostOneBodyInVainAfterTheQueueHasFilled) {
+  options_.max_pending = 1;
+  start();
+  submit(kAddition);
+  const std::string malformed(1000, '?');
+  EXPECT_EQ(client().post(kPath, malformed + std::string(16 << 10, '?')).status, 429U);
+  EXPECT_EQ(client().post(kPath, malformed).status, 400U);
+  EXPECT_EQ(client().post(kPath, malformed).status, 429U);
+}
+
 TEST_F(SubmissionTest, ReturnsTheSameTaskForTheSameKeyAndBody) {
   auto client = this->client();
   const std::string longest(255, 'k');

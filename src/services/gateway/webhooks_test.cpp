@@ -306,6 +306,27 @@ TEST_F(WebhooksTest, AHangingDeliveryHoldsUpNoOther) {
   EXPECT_LE(std::ranges::count(receiver_.deliveries(), "hanging", &Delivery::name), 8);
 }
 
+TEST_F(WebhooksTest, HangingReceiversLeavePlacesForOneThatAnswers) {
+  options_.webhooks.shared_places = 4;
+  start();
+  const auto deliveries_to = [&](const char* name) {
+    return std::ranges::count(receiver_.deliveries(), name, &Delivery::name);
+  };
+  receiver_.answer_with(0);
+  create("hanging");
+  for (int i = 0; i < 8; ++i) end_task();
+  receiver_.await(3);
+  create("quick");
+  const std::string answered = submit(kAddition).to_string();
+  receiver_.answer([answered](const Delivery& delivery) {
+    return http::Response{.status = delivery.id == answered ? 200 : 0};
+  });
+  client().request("DELETE", "/api/v1/proof/" + answered, "");
+  for (int i = 0; i < 8; ++i) end_task();
+  EXPECT_TRUE(base::eventually([&] { return deliveries_to("quick") == 4; }));
+  EXPECT_EQ(deliveries_to("hanging"), 3);
+}
+
 TEST_F(WebhooksTest, ReportsTimeoutsAndDoesNotFollowRedirects) {
   create();
   receiver_.answer([this](const Delivery&) {

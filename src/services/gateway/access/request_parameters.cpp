@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <limits>
 
 #include <fmt/format.h>
 
@@ -113,6 +114,11 @@ base::Result<network::store::TaskFilter> filter_of(const http::Request& request)
   ZKP_TRY(filter.created_from, time_parameter(request, "created_after"));
   ZKP_TRY(filter.created_until, time_parameter(request, "created_before"));
   ZKP_TRY(filter.limit, limit_of(request));
+  // Programs for release 4 know only the other filters, and may take a short page for the last.
+  if (filter.labels.empty() && filter.worker.value.empty() && !filter.created_from &&
+      !filter.created_until) {
+    filter.max_skipped = std::numeric_limits<std::int64_t>::max();
+  }
   if (const std::string text = cursor_of(request); !text.empty()) {
     auto before = TaskId::parse(text);
     if (!before.ok()) {

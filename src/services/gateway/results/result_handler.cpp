@@ -136,7 +136,8 @@ http::Awaitable<ResultHandler::Reply> ResultHandler::page(const Request& request
   }
   co_return with_query_warnings(
       http::Response{.body = fmt::format(R"({{"results":[{}],"next_cursor":"{}","has_more":{}}})",
-                                         results, reader->cursor(), reader->has_more)},
+                                         results, reader->cursor(), reader->has_more),
+                     .is_repeatable = true},
       request, {"cursor", "from", "label", "circuit_type", "status", "limit", "wait"});
 }
 
@@ -154,10 +155,10 @@ http::Awaitable<ResultHandler::Reply> ResultHandler::events(const Request& reque
   const auto warnings =
       query_warnings(request, {"cursor", "from", "label", "circuit_type", "status"});
   if (!warnings.empty()) text.insert(0, EventStreams::event("warnings", {{"warnings", warnings}}));
-  co_return deps_.streams.open(caller_of(request),
-                               [this, first = *std::move(reader), text](http::StreamWriter& out) {
-                                 return follow(first, text, out);
-                               });
+  co_return deps_.streams.open(
+      caller_of(request),
+      [this, first = *std::move(reader), text = std::make_shared<std::string>(std::move(text))](
+          http::StreamWriter& out) { return follow(first, std::move(*text), out); });
 }
 
 http::Awaitable<void> ResultHandler::follow(Reader reader, std::string text,

@@ -10,15 +10,17 @@
 namespace zkp::services::gateway {
 namespace {
 
-// The pause between two reads bounds the database's work, however many tasks end and readers wait.
+// The pause between two reads bounds the database's work, however many tasks end.
 constexpr std::chrono::milliseconds kMinPauseOfWatch{50};
 constexpr std::size_t kProjectsPerMillisecond = 5;
 
 }  // namespace
 
-StreamWatch::StreamWatch(network::store::Store& store, std::chrono::milliseconds poll_interval)
+StreamWatch::StreamWatch(network::store::Store& store, std::chrono::milliseconds poll_interval,
+                         std::chrono::milliseconds rest_per_reader)
     : store_(store.results()),
       poll_interval_(poll_interval),
+      rest_per_reader_(rest_per_reader),
       subscription_(store.subscribe([this](const network::store::Notification& notification) {
         if (!is_terminal(notification.status)) return;
         const std::lock_guard lock(mutex_);
@@ -69,11 +71,19 @@ void StreamWatch::run(const std::stop_token& stop) {
 }
 
 std::size_t StreamWatch::wake_waiters() {
+  const auto now = std::chrono::steady_clock::now();
+  std::erase_if(resting_until_, [&](const auto& entry) { return entry.second <= now; });
   std::vector<Waiter> asking;
   {
     const std::lock_guard lock(mutex_);
     waiters_.remove_if([](const Waiter& waiter) { return waiter.wakeup.expired(); });
-    if (!closed_) asking.assign(waiters_.begin(), waiters_.end());
+    for (const Waiter& waiter : waiters_) {
+      if (resting_until_.contains(waiter.project)) {
+        should_read_ = true;
+      } else if (!closed_) {
+        asking.push_back(waiter);
+      }
+    }
   }
   if (asking.empty()) return 0;
   std::set<statement::ProjectId> projects;
@@ -81,6 +91,7 @@ std::size_t StreamWatch::wake_waiters() {
   const auto heads = store_.heads({projects.begin(), projects.end()});
   for (const Waiter& waiter : asking) {
     if (!heads.ok() || heads->at(waiter.project) == waiter.position) continue;
+    resting_until_.try_emplace(waiter.project, now).first->second += rest_per_reader_;
     if (const auto wakeup = waiter.wakeup.lock()) wakeup->raise();
   }
   return projects.size();

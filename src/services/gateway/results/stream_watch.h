@@ -4,6 +4,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <list>
+#include <map>
 #include <mutex>
 #include <thread>
 
@@ -18,8 +19,10 @@ namespace zkp::services::gateway {
 class StreamWatch {
  public:
   // Without notifications, the heads are read every `poll_interval`.
+  // Each request that is woken reads the store, so its project then rests for `rest_per_reader`.
   // REQUIRES: the store lives until close() has returned.
-  StreamWatch(network::store::Store& store, std::chrono::milliseconds poll_interval);
+  StreamWatch(network::store::Store& store, std::chrono::milliseconds poll_interval,
+              std::chrono::milliseconds rest_per_reader = std::chrono::milliseconds(5));
 
   // Returns true once the stream's head is not `position`, or false after `max_wait` or close().
   boost::asio::awaitable<bool> wait(const statement::ProjectId& project, std::uint64_t position,
@@ -40,7 +43,9 @@ class StreamWatch {
   std::size_t wake_waiters();
 
   network::store::ResultStore& store_;
-  const std::chrono::milliseconds poll_interval_;
+  const std::chrono::milliseconds poll_interval_, rest_per_reader_;
+  // Only the thread uses this map.
+  std::map<statement::ProjectId, std::chrono::steady_clock::time_point> resting_until_;
   std::mutex mutex_;
   std::condition_variable_any changed_;
   std::list<Waiter> waiters_;

@@ -123,7 +123,9 @@ network::http::Awaitable<BatchWait::Reply> BatchWait::serve(const Caller& caller
     for (const TaskId& id : ids) {
       if (outcome.ended.contains(id)) body["tasks"].push_back(std::move(outcome.ended.at(id)));
     }
-    return json_reply(200, body);
+    network::http::Response reply = json_reply(200, body);
+    reply.is_repeatable = true;
+    return reply;
   });
 }
 

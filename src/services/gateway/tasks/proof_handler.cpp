@@ -27,6 +27,8 @@ using std::chrono::steady_clock;
 
 // Parsing a body of this size is cheaper than asking the database first whether the queue has room.
 constexpr std::size_t kMaxCheapBodyBytes = 256;
+// Up to this size, that question is also left out if the project's previous task was accepted.
+constexpr std::size_t kMaxBodyBytesOnCredit = 16 << 10;
 
 }  // namespace
 
@@ -49,18 +51,20 @@ http::Awaitable<ProofHandler::Reply> ProofHandler::accept(const Request& request
     accepted = Accepted{*std::move(task), {}};
   }
   if (!accepted.ok()) co_return accepted.error();
-  Submitted task = std::move(accepted->task);
-  if (wait->count() > 0) task = co_await wait_for_end(caller_of(request), task->id, *wait);
-  if (!task.ok()) co_return task.error();
-  base::Result<nlohmann::ordered_json> json = task_json(*task, {});
-  if (wait->count() > 0 || task->attempt.value > 0 || is_terminal(task->status))
-    json = co_await describe(*task);
+  network::task::Task task = std::move(accepted->task);
+  base::Result<nlohmann::ordered_json> json = task_json(task, {});
+  if (wait->count() > 0 || task.attempt.value > 0 || is_terminal(task.status)) {
+    auto history = co_await wait_for_end(caller_of(request), task.id, *wait);
+    if (!history.ok()) co_return history.error();
+    json = co_await describe(*history);
+    task = std::move(history->task);
+  }
   if (!json.ok()) co_return json.error();
   for (const auto& [pointer, detail] : accepted->warnings) {
     (*json)["warnings"].push_back({{"pointer", pointer}, {"detail", detail}});
   }
-  auto reply = json_reply(wait->count() > 0 && is_terminal(task->status) ? 200 : 202, *json);
-  reply.headers.emplace_back("Location", "/api/v1/proof/" + task->id.to_string());
+  auto reply = json_reply(wait->count() > 0 && is_terminal(task.status) ? 200 : 202, *json);
+  reply.headers.emplace_back("Location", "/api/v1/proof/" + task.id.to_string());
   co_return reply;
 }
 
@@ -80,7 +84,10 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
   ZKP_CHECK(
       unpack_in_memory(text, {files::Kind::json, caller.max_bytes(options_.max_body_bytes)}, body));
   std::optional<Submissions::Earlier> earlier;
-  if (text.size() > kMaxCheapBodyBytes) {
+  const bool is_small = text.size() <= kMaxCheapBodyBytes;
+  const bool is_cheap = is_small || (text.size() <= kMaxBodyBytesOnCredit &&
+                                     deps_.submissions.take_credit(caller.project));
+  if (!is_cheap) {
     ZKP_TRY(earlier, deps_.submissions.admit(request));
   }
   ZKP_TRY(nlohmann::json parsed, base::parse_json(base::as_text(text.reveal())));
@@ -90,7 +97,7 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
     return Accepted{std::move(task), {}};
   }
   const KnownCircuits circuits = known_circuits(deps_.checker, deps_.directory, caller);
-  Fingerprint fingerprint{deps_.fingerprints.compute_for_parts({text.reveal()})};
+  const Fingerprint fingerprint{deps_.fingerprints.compute_for_parts({text.reveal()})};
   const auto repeat = [&](const Submissions::Earlier& first) -> Submitted {
     return Submissions::repeat(first, fingerprint, *json, circuits, deps_.fingerprints);
   };
@@ -99,17 +106,22 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
     return Accepted{std::move(task), repeat_warnings(*json, circuits)};
   }
   auto proof = read_proof_request(*json, circuits);
-  if (proof.ok()) {
-    fingerprint.of_values = proof->values.fingerprint(deps_.fingerprints);
-    ZKP_TRY(auto task, deps_.submissions.submit_once(request, *proof, fingerprint));
-    return Accepted{std::move(task), std::move(proof->warnings)};
-  }
+  const auto submit = [&]() -> Submitted {
+    if (!proof.ok()) return proof.error();
+    return deps_.submissions.submit_once(
+        request, *proof, {fingerprint.of_text, proof->values.fingerprint(deps_.fingerprints)});
+  };
+  Submitted task = submit();
+  if (task.ok()) return Accepted{*std::move(task), std::move(proof->warnings)};
   // A retry still gets its task if the circuit was deleted or replaced after the first request.
-  if (proof.error().code == ErrorCode::unavailable) return proof.error();
+  const ErrorCode code = task.error().code;
+  if (proof.ok() ? code != ErrorCode::conflict : code == ErrorCode::unavailable)
+    return task.error();
   ZKP_TRY(earlier, deps_.submissions.find_earlier(request));
-  auto task = earlier ? repeat(*earlier) : proof.error();
-  if (!task.ok()) return proof.error();
-  return Accepted{*std::move(task), {}};
+  if (!earlier) return task.error();
+  Submitted repeated = repeat(*earlier);
+  if (!repeated.ok()) return is_small ? task.error() : repeated.error();
+  return Accepted{*std::move(repeated), repeat_warnings(*json, circuits)};
 }
 
 ProofHandler::Reply ProofHandler::cancel(const Request& request) {
@@ -132,17 +144,16 @@ ProofHandler::Reply ProofHandler::list(const Request& request) {
 }
 
 // The tasks of other projects are reported as not found.
-base::Result<network::task::Task> ProofHandler::find_task(const Caller& caller,
-                                                          const TaskId& id) const {
-  ZKP_TRY(auto task, deps_.store.find(id));
+ProofHandler::Found ProofHandler::find_task(const Caller& caller, const TaskId& id) const {
+  ZKP_TRY(auto history, deps_.store.history_of(id));
+  const network::task::Task& task = history.task;
   if (task.project == caller.project && caller.may_use(task.statement.circuit.name().name)) {
-    return task;
+    return history;
   }
   return Error{ErrorCode::not_found, fmt::format("there is no task {}", id.to_string())};
 }
 
-http::Awaitable<base::Result<network::task::Task>> ProofHandler::find(const Caller& caller,
-                                                                      const TaskId& id) {
+http::Awaitable<ProofHandler::Found> ProofHandler::find(const Caller& caller, const TaskId& id) {
   auto task = co_await deps_.lanes.run(Lane::quick, caller.project.value,
                                        [&] { return find_task(caller, id); });
   // The API key may have been revoked while the request waited, which can take minutes.
@@ -152,15 +163,12 @@ http::Awaitable<base::Result<network::task::Task>> ProofHandler::find(const Call
 }
 
 http::Awaitable<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
-    const network::task::Task& task) {
+    const network::store::TaskHistory& found) {
+  const network::task::Task& task = found.task;
   co_return co_await deps_.lanes.run(
       Lane::quick, task.project.value, [&]() -> base::Result<nlohmann::ordered_json> {
-        std::vector<network::task::AttemptRecord> history;
-        if (task.attempt.value > 0) {
-          ZKP_TRY(history, deps_.store.attempts_of(task.id));
-        }
-        auto json = task_json(task, history);
-        if (const auto why = deps_.wait_reasons.find(task, history)) {
+        auto json = task_json(task, found.attempts);
+        if (const auto why = deps_.wait_reasons.find(task, found.attempts)) {
           json["waiting"] = {{"code", why->code}, {"message", why->message}};
         }
         ZKP_CHECK(ResultWriter(deps_.directory).note_revocation(task, json));
@@ -180,9 +188,9 @@ http::Awaitable<ProofHandler::Reply> ProofHandler::get(const Request& request) {
   co_return json_reply(200, *json);
 }
 
-http::Awaitable<ProofHandler::Submitted> ProofHandler::wait_for_end(const Caller& caller,
-                                                                    const TaskId& id,
-                                                                    milliseconds wait) {
+http::Awaitable<ProofHandler::Found> ProofHandler::wait_for_end(const Caller& caller,
+                                                                const TaskId& id,
+                                                                milliseconds wait) {
   const auto until = steady_clock::now() + wait;
   // The watcher is created before the first read, so that no notification is missed.
   std::unique_ptr<TaskWatch::Watcher> watcher;
@@ -191,10 +199,11 @@ http::Awaitable<ProofHandler::Submitted> ProofHandler::wait_for_end(const Caller
         deps_.watch.watch(id, TaskWatch::WakeOn::end, co_await boost::asio::this_coro::executor);
   }
   while (true) {
-    auto task = co_await find(caller, id);
+    auto found = co_await find(caller, id);
     const auto left = std::chrono::ceil<milliseconds>(until - steady_clock::now());
-    if (!task.ok() || is_terminal(task->status) || left.count() <= 0 || deps_.watch.closed()) {
-      co_return task;
+    if (!found.ok() || is_terminal(found->task.status) || left.count() <= 0 ||
+        deps_.watch.closed()) {
+      co_return found;
     }
     co_await watcher->wait(std::min(left, options_.poll_interval));
   }
@@ -202,7 +211,8 @@ http::Awaitable<ProofHandler::Submitted> ProofHandler::wait_for_end(const Caller
 
 ProofHandler::Reply ProofHandler::calldata(const Request& request) {
   ZKP_TRY(const auto id, task_id(request));
-  ZKP_TRY(const auto task, find_task(caller_of(request), id));
+  ZKP_TRY(const auto found, find_task(caller_of(request), id));
+  const network::task::Task& task = found.task;
   if (task.statement.inputs == statement::InputKind::share) {
     return Error{ErrorCode::conflict,
                  "this task is for a share, so only its client can put the proof together"};
@@ -234,13 +244,14 @@ http::Awaitable<void> ProofHandler::follow(Caller caller, TaskId id, http::Strea
   auto last_sent_at = steady_clock::now();
   const auto end = last_sent_at + options_.max_stream_time;
   while (!deps_.watch.closed() && steady_clock::now() < end) {
-    const auto task = co_await find(caller, id);
-    if (!task.ok()) co_return;  // The task or the key is gone, or the store is unreachable.
+    const auto found = co_await find(caller, id);
+    if (!found.ok()) co_return;  // The task or the key is gone, or the store is unreachable.
+    const network::task::Task* const task = &found->task;
     const bool new_state =
         !last_sent || last_sent->status != task->status || last_sent->attempt != task->attempt;
     std::string text;
     if (new_state) {
-      const auto json = co_await describe(*task);
+      const auto json = co_await describe(*found);
       if (!json.ok()) co_return;
       text = EventStreams::event("status", *json);
     } else if (last_sent->progress != task->progress) {

@@ -71,18 +71,17 @@ class ProofHandler {
                                                                network::http::BodySource& body);
   base::Result<Accepted> submit_text(const Request& request, network::http::BufferedBody& text,
                                      network::http::BodySource& body);
+  using Found = base::Result<network::store::TaskHistory>;
   // Returns the task when it has ended, or when the time `wait` has passed.
-  network::http::Awaitable<Submitted> wait_for_end(const Caller& caller,
-                                                   const network::task::TaskId& id,
-                                                   std::chrono::milliseconds wait);
-  [[nodiscard]] base::Result<network::task::Task> find_task(const Caller& caller,
-                                                            const network::task::TaskId& id) const;
+  network::http::Awaitable<Found> wait_for_end(const Caller& caller,
+                                               const network::task::TaskId& id,
+                                               std::chrono::milliseconds wait);
+  [[nodiscard]] Found find_task(const Caller& caller, const network::task::TaskId& id) const;
   // Runs find_task() off the I/O thread, and then checks that the caller still has access.
-  network::http::Awaitable<base::Result<network::task::Task>> find(const Caller& caller,
-                                                                   const network::task::TaskId& id);
+  network::http::Awaitable<Found> find(const Caller& caller, const network::task::TaskId& id);
   // Returns the task's JSON, with its history and why it waits.
   network::http::Awaitable<base::Result<nlohmann::ordered_json>> describe(
-      const network::task::Task& task);
+      const network::store::TaskHistory& found);
   network::http::Awaitable<void> follow(Caller caller, network::task::TaskId id,
                                         network::http::StreamWriter& out);
 

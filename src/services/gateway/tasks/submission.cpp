@@ -42,6 +42,11 @@ base::Result<std::optional<Submissions::Earlier>> Submissions::admit(const Reque
   return std::optional<Earlier>();
 }
 
+bool Submissions::take_credit(const statement::ProjectId& project) {
+  const std::lock_guard lock(mutex_);
+  return with_credit_.erase(project) > 0;
+}
+
 base::Result<network::task::Task> Submissions::repeat(const Earlier& earlier,
                                                       const Fingerprint& fingerprint) {
   if (std::ranges::count(fingerprint.of_text, earlier.request_digest) == 0 &&
@@ -79,6 +84,10 @@ base::Result<network::task::Task> Submissions::submit(const Caller& caller,
   ZKP_TRY(auto submitted, record_result(store_one(caller, std::move(submission))));
   log_submitted(submitted);
   store_input_names(request);
+  if (submitted.created) {
+    const std::lock_guard lock(mutex_);
+    with_credit_.insert(caller.project);
+  }
   return std::move(submitted.task);
 }
 

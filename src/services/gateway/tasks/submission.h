@@ -3,6 +3,7 @@
 #include <chrono>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -43,6 +44,9 @@ class Submissions {
   // Works like find_earlier(), but fails with resource_exhausted if there is neither an earlier
   // task nor room for a new one. A handler calls this before it spends time on the request.
   base::Result<std::optional<Earlier>> admit(const Request& request);
+  // Returns true once after each task that the project has created. Its next request will hardly be
+  // refused, so admit() can be left out if little work would be lost.
+  bool take_credit(const statement::ProjectId& project);
   // Answers a request whose Idempotency-Key has a task. Fails with conflict if the requests differ.
   static base::Result<network::task::Task> repeat(const Earlier& earlier,
                                                   const Fingerprint& fingerprint);
@@ -100,6 +104,7 @@ class Submissions {
   const Dependencies deps_;
   BuiltInQuota built_in_quota_;
   mutable std::mutex mutex_;
+  std::set<statement::ProjectId> with_credit_;
   std::string store_problem_;
   std::chrono::steady_clock::time_point recorded_at_;
 };

@@ -12,8 +12,6 @@
 namespace zkp::services::gateway {
 namespace {
 
-// Beyond this many deliveries, each webhook gets only one, which slow receivers cannot take away.
-constexpr std::size_t kMaxSharedUnderWay = 256;
 // While tasks end, the webhooks are read this often, and a millisecond later for each one.
 constexpr std::chrono::milliseconds kMinReadInterval{100};
 
@@ -78,10 +76,13 @@ void WebhookDispatcher::take_answers() {
     const std::lock_guard lock(mutex_);
     answers.swap(answers_);
   }
-  under_way_ -= answers.size();
   for (const Answered& answered : answers) {
-    if (const auto backlog = answered.backlog.lock())
-      backlog->finish(answered.task, answered.answer);
+    if (answered.had_shared_place) --shared_under_way_;
+    const auto backlog = answered.backlog.lock();
+    if (!backlog) continue;
+    backlog->finish(answered.task, answered.answer);
+    if (answered.is_quick)
+      held_.at(backlog->webhook().id).quick_until = Clock::now() + quick_time();
   }
 }
 
@@ -140,7 +141,8 @@ base::Result<bool> WebhookDispatcher::serve(Held& held) {
     held.saved_at = Clock::now();
   }
   if (should_load) ZKP_CHECK(backlog.load());
-  while (under_way_ < kMaxSharedUnderWay || backlog.under_way() == 0) {
+  const std::size_t places = options_.shared_places / (Clock::now() < held.quick_until ? 1 : 2);
+  while (backlog.under_way() == 0 || shared_under_way_ < places) {
     auto message = backlog.begin();
     if (!message) break;
     send(held.backlog, *std::move(message));
@@ -158,18 +160,22 @@ void WebhookDispatcher::send(const std::shared_ptr<WebhookBacklog>& backlog,
   const std::int64_t timestamp = base::to_unix_ms(base::SystemClock().now()) / 1000;
   const std::string signature = signer_.sign(
       webhook, fmt::format("{}.{}.{}", id, timestamp, message.body), deps_.clock.now());
-  ++under_way_;
-  poster_->send({.url = webhook.url,
-                 .headers = {"Content-Type: application/json", "User-Agent: zkp-network",
-                             "webhook-id: " + id, fmt::format("webhook-timestamp: {}", timestamp),
-                             "webhook-signature: " + signature},
-                 .body = std::move(message.body),
-                 .timeout = options_.timeout},
-                [this, owner = std::weak_ptr(backlog), task = message.task](auto answer) {
-                  const std::lock_guard lock(mutex_);
-                  answers_.push_back({owner, task, std::move(answer)});
-                  changed_.notify_one();
-                });
+  const bool is_shared = backlog->under_way() > 1;
+  if (is_shared) ++shared_under_way_;
+  const Clock::time_point slow_from = Clock::now() + quick_time();
+  poster_->send(
+      {.url = webhook.url,
+       .headers = {"Content-Type: application/json", "User-Agent: zkp-network", "webhook-id: " + id,
+                   fmt::format("webhook-timestamp: {}", timestamp),
+                   "webhook-signature: " + signature},
+       .body = std::move(message.body),
+       .timeout = options_.timeout},
+      [this, owner = std::weak_ptr(backlog), task = message.task, is_shared,
+       slow_from](auto answer) {
+        const std::lock_guard lock(mutex_);
+        answers_.push_back({owner, task, std::move(answer), Clock::now() < slow_from, is_shared});
+        changed_.notify_one();
+      });
 }
 
 }  // namespace zkp::services::gateway

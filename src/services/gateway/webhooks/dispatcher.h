@@ -30,6 +30,7 @@ class WebhookDispatcher {
   struct Held {
     std::shared_ptr<WebhookBacklog> backlog;
     Clock::time_point saved_at, busy_at;
+    Clock::time_point quick_until = {};
   };
   struct Seen {
     std::uint64_t revision;
@@ -39,6 +40,7 @@ class WebhookDispatcher {
     std::weak_ptr<WebhookBacklog> backlog;  // It has expired if the lease was lost meanwhile.
     network::task::TaskId task;
     network::curl::Poster::Answer answer;
+    bool is_quick, had_shared_place;
   };
 
   void run(const std::stop_token& stop);
@@ -51,6 +53,7 @@ class WebhookDispatcher {
   base::Result<bool> serve(Held& held);
   void send(const std::shared_ptr<WebhookBacklog>& backlog, WebhookBacklog::Message message);
   [[nodiscard]] bool can_deliver(const network::store::Webhook& webhook) const;
+  [[nodiscard]] Clock::duration quick_time() const { return options_.timeout / 8; }
 
   const WebhookOptions options_;
   const WebhookBacklog::Dependencies deps_;
@@ -61,7 +64,7 @@ class WebhookDispatcher {
   std::map<std::string, Held> held_;
   std::map<std::string, Seen> seen_;
   Clock::time_point read_at_{};
-  std::size_t under_way_ = 0;
+  std::size_t shared_under_way_ = 0;
   bool wants_another_round_ = false;
 
   std::mutex mutex_;

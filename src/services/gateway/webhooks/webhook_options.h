@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 
 #include "services/gateway/webhooks/destinations.h"
 
@@ -14,6 +15,9 @@ struct WebhookOptions {
   std::chrono::milliseconds poll_interval{1'000};
   // A gateway takes over a webhook whose holder has not renewed its lease for this long.
   std::chrono::milliseconds lease{10'000};
+  // Each webhook can have one delivery under way. Further ones share this many places, half of
+  // which are kept for receivers that have just answered within an eighth of the timeout.
+  std::size_t shared_places = 256;
 };
 
 }  // namespace zkp::services::gateway
