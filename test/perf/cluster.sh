@@ -4,12 +4,13 @@
 #   test/perf/cluster.sh [ROUNDS [SECONDS [DEPTH]]]     default 5 rounds, with 15 s for each side
 #
 # In each round, one prover for each core runs alone, and then the cluster. No key is prepared. The circuit is merkle_proof,
-# by default of the depth whose proof takes about 100 ms on one thread. Prints the medians of the rounds, and their ranges.
+# by default of the depth whose proof takes about 100 ms on one thread. Above 64, it is merkle_tree with DEPTH leaves.
+# Prints the medians of the rounds, and their ranges. With RELEASE=4, each round also runs a cluster of that release.
 # The provers alone calculate no witnesses and verify nothing. Run nothing else meanwhile.
 set -euo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)
 cd "$top"
-case ${1:-} in --help | -h) sed -n '2,8s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
+case ${1:-} in --help | -h) sed -n '2,9s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
 rounds=${1:-5} seconds=${2:-15} depth=${3:-}
 cores=$(nproc)
 ((cores <= 4)) || { echo "the cluster has 4 slots, for $cores cores: use taskset -c 0,1 $0" >&2; exit 2; }
@@ -18,13 +19,23 @@ reserve_free_ports
 temporary_cluster
 work=$cluster_scratch
 export ZKP_BIN_DIR=${ZKP_BIN_DIR:-$top/build/release/bin} ZKP_PREPARE_AFTER=0
+today=$ZKP_BIN_DIR
+versions=(today)
+if [[ -n ${RELEASE:-} ]]; then test/releases/build "$RELEASE" && versions+=("release $RELEASE"); fi
 api=http://$(scripts/cluster address api-gateway)
 
-load() { "$ZKP_BIN_DIR/zkp-load" --url "$api" --circuit merkle_proof --depth "$depth" "$@"; }
-prove() { # RUNS: prints the median time of a proof
-  "$ZKP_BIN_DIR/zkp" bench groth16 --request "$work/request" --threads 1 --runs "$1" --json | jq .seconds
+load() {
+  local task=(--circuit merkle_proof --depth "$depth")
+  if ((depth > 64)); then
+    jq -nc "{circuit_type: \"merkle_tree\", public_inputs: [1], private_inputs: [range(1; $depth)]}" >"$work/tree"
+    task=(--body "$work/tree")
+  fi
+  "$today/zkp-load" --url "$api" "${task[@]}" "$@"
 }
-record() { jq -nc --arg figure "$1" "{\$figure, value: ($2)}" >>"$work/figures"; }
+prove() { # RUNS: prints the median time of a proof
+  "$today/zkp" bench groth16 --request "$work/request" --threads 1 --runs "$1" --json | jq .seconds
+}
+record() { jq -nc --arg figure "$version: $1" "{\$figure, value: ($2)}" >>"$work/figures"; }
 
 # The processor time of each kind of node so far, in clock ticks: {"workers": 1234, ...}. PostgreSQL has many processes.
 ticks() {
@@ -77,17 +88,26 @@ done | jq -rs 'min_by(.seconds / 0.1 | log | fabs) | "\(.depth) \(.seconds * 100
 read -r depth proof_ms <"$work/chosen"
 runs=$((1000 * seconds / proof_ms + 1))
 load --print-body >"$work/request"
-echo "merkle_proof of depth $depth: $proof_ms ms for a proof; $cores cores"
+echo "depth $depth: $proof_ms ms for a proof; $cores cores"
 
-scripts/cluster up >"$work/up" 2>&1 || { cat "$work/up"; exit 1; }
-ZKP_API_KEY=$(scripts/cluster key)
-export ZKP_API_KEY
-load --concurrency 8 --count 40 >/dev/null # makes the key, and opens the connections to the database
+start_cluster() {
+  ZKP_BIN_DIR=$today
+  if [[ $version != today ]]; then ZKP_BIN_DIR=$top/build/releases/$RELEASE/build/release/bin; fi
+  scripts/cluster up >"$work/up" 2>&1 || { cat "$work/up"; exit 1; }
+  ZKP_API_KEY=$(scripts/cluster key)
+  export ZKP_API_KEY
+  load --concurrency 8 --count $((8 + 4000 / proof_ms)) >/dev/null # makes the key, and opens the connections to the database
+}
 
 for round in $(seq "$rounds"); do
   echo "round $round of $rounds"
-  measure_provers
-  measure_cluster
+  for version in "${versions[@]}"; do
+    start_cluster
+    measure_provers
+    measure_cluster
+    scripts/cluster down --now >/dev/null
+    find "$ZKP_CLUSTER_DIR" -mindepth 1 -delete
+  done
 done
 jq -rs '
   def short: . * 10 | round / 10;
