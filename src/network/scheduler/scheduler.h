@@ -145,6 +145,7 @@ class Scheduler {
   struct Stray {
     bool is_wanted =
         false;  // It has stalled, but may still complete its task. Others are cancelled.
+    bool is_overtaken = false;  // Another attempt has made the proof.
     bool holds_slot = false;
     std::uint64_t memory_bytes = 0;
     LeaseTime cancelled_at{};
@@ -236,6 +237,7 @@ class Scheduler {
   void keep_strays(const WorkerId& worker, const std::set<AttemptRef>& kept);
   void forget_stray(const AttemptRef& ref, const WorkerId& worker);
   void cancel_strays(const TaskId& task);
+  void cancel_stray(const AttemptRef& ref, const WorkerId& worker, Stray& stray);
   [[nodiscard]] bool has_stray_in_slot(const WorkerId& worker) const;
 
   // These find and end attempts (endings.cpp).

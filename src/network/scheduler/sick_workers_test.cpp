@@ -101,8 +101,24 @@ TEST_F(SickWorkerTest, AStalledAttemptMovesAndCountsAgainstNothing) {
   EXPECT_EQ(view("w1").counts.stalled, 1U);
   EXPECT_EQ(view("w1").used, 1U);
   succeed("w2", ref(1, 2));
-  EXPECT_EQ(world.sent(), "ack t1#2 w2; cancel t1#1 w1");
+  EXPECT_EQ(world.sent(), "ack t1#2 w2");
   EXPECT_EQ(run(20)["w1"], 0);
+  pass(2min);
+  EXPECT_THAT(world.sent(), HasSubstr("cancel t1#1 w1"));
+}
+
+TEST_F(SickWorkerTest, AnOvertakenAttemptIsCancelledOnlyOnceItsDownloadHasAdvanced) {
+  join("w1");
+  join("w2");
+  hang(start());
+  pass(7s);
+  succeed("w2", ref(1, 2));
+  world.sent();
+  pass(40s);
+  EXPECT_EQ(world.sent(), "");
+  world.hanging.clear();
+  world.send_heartbeats();
+  EXPECT_EQ(world.sent(), "cancel t1#1 w1");
 }
 
 TEST_F(SickWorkerTest, AnAttemptThatOnlySeemedToStallStillCompletesItsTask) {

@@ -15,6 +15,9 @@ namespace {
 constexpr std::uint64_t kKeyBytesPerStallMs = 50'000;
 // A stalled attempt is cancelled after this time without progress, in case its task has ended.
 constexpr base::Duration kMaxStrayIdle = std::chrono::minutes(30);
+// An overtaken attempt goes on until it makes progress, but at most for this time. Otherwise a slow
+// download would never end, and each further task for that worker would stall in the same way.
+constexpr base::Duration kMaxOvertakenIdle = std::chrono::minutes(2);
 // An attempt that has not stopped this many leases after its cancellation is stalled too.
 constexpr int kLeasesToStop = 5;
 
@@ -89,7 +92,10 @@ bool Scheduler::check_strays(const Heartbeat& event) {
     const Stray cancelled{.cancelled_at = lease_now_, .stall_time = options_.lease()};
     Stray& stray = strays_.try_emplace({ref, event.worker}, cancelled).first->second;
     const base::Duration idle = idle_time_of(event, ref);
-    if (stray.is_wanted && idle > kMaxStrayIdle) cancel_strays(ref.task);
+    if (stray.is_overtaken ? idle < stray.stall_time || idle > kMaxOvertakenIdle
+                           : idle > kMaxStrayIdle) {
+      cancel_stray(ref, event.worker, stray);
+    }
     const base::Duration stopping =
         stray.is_wanted ? base::Duration(0) : lease_now_ - stray.cancelled_at;
     if (!stray.holds_slot && std::max(idle, stopping) > options_.heartbeat / 2) {
@@ -116,13 +122,20 @@ void Scheduler::forget_stray(const AttemptRef& ref, const WorkerId& worker) {
 }
 
 void Scheduler::cancel_strays(const TaskId& task) {
+  const auto flight = flights_.find(task);
+  const bool has_proof = flight != flights_.end() && flight->second.phase == Phase::verifying;
   for (auto stray = strays_.lower_bound({{task, {}}, {}});
        stray != strays_.end() && stray->first.first.task == task; ++stray) {
-    if (!std::exchange(stray->second.is_wanted, false)) continue;
-    const auto& [ref, worker] = stray->first;
-    stray->second.cancelled_at = lease_now_;
-    send_if_connected(worker, SendCancel{worker, ref});
+    if (has_proof) stray->second.is_overtaken = true;
+    if (!stray->second.is_overtaken)
+      cancel_stray(stray->first.first, stray->first.second, stray->second);
   }
+}
+
+void Scheduler::cancel_stray(const AttemptRef& ref, const WorkerId& worker, Stray& stray) {
+  if (!std::exchange(stray.is_wanted, false)) return;
+  stray.cancelled_at = lease_now_;
+  send_if_connected(worker, SendCancel{worker, ref});
 }
 
 bool Scheduler::has_stray_in_slot(const WorkerId& worker) const {
