@@ -1,6 +1,7 @@
 """The stream of results with asyncio, and with Python's time-outs."""
 
 import asyncio
+import contextvars
 import http.server
 import json
 import threading
@@ -34,6 +35,20 @@ def client():
         yield zkp_network.Client(f"http://127.0.0.1:{server.server_port}", "")
         has_ended.set()
         server.shutdown()
+
+
+def test_a_request_runs_in_the_context_of_its_caller(client, monkeypatch):
+    requests, span, seen = pytest.importorskip("requests"), contextvars.ContextVar("span", default=None), []
+    send = requests.Session.send
+
+    def send_in_span(*arguments, **options):
+        seen.append(span.get())
+        return send(*arguments, **options)
+
+    monkeypatch.setattr(requests.Session, "send", send_in_span)
+    span.set("checkout")
+    client.submit("a", {}, labels={"id": "1"})
+    assert seen == ["checkout"]
 
 
 def test_a_cursor_is_stored_after_its_task_and_a_coroutine_can_be_cancelled(client):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import contextvars
 import ipaddress
 import itertools
 import threading
@@ -140,7 +141,8 @@ class Gateway:
         stop.check()
         try:
             try:
-                threading.Thread(target=send, name="zkp-network", daemon=True).start()
+                # OpenTelemetry finds the caller's span in the context.
+                threading.Thread(target=contextvars.copy_context().run, args=[send], name="zkp-network", daemon=True).start()
             except RuntimeError:
                 if not _exit.is_under_way():
                     raise
