@@ -84,11 +84,13 @@ info:
 
     - Value of a label: 256 bytes. Beyond it: 422.
 
-    - Tasks that do not match, in a page by label, worker or time: 10,000. Beyond it: the page ends early, with a cursor.
+    - Misses in a page by label, worker or time: 10,000. Beyond it: the page ends early, with a cursor.
 
     - Results in one answer: 4 MiB. Beyond it: the others follow after the cursor, or are in `remaining`.
 
     - Webhooks of a project: 10. Beyond it: 409.
+
+    - Deliveries of a webhook at a time: 8. Beyond it: the others wait.
 
     - Time for a webhook to answer: 15 s. Beyond it: the delivery is repeated.
 
@@ -308,8 +310,8 @@ paths:
       security: [{apiKey: [read]}]
       summary: List tasks, newest first, without their results
       description: >-
-        A task must match all filters. With label, worker_id or a time, a page ends after 10,000 tasks that do not match,
-        so it can be short or empty although it has a next_cursor. Repeat the filters with each cursor.
+        A task must match all filters. With label, worker_id or a time, a page ends after 10,000 tasks that do not
+        match, so it can be short or empty although it has a next_cursor. Repeat the filters with each cursor.
       parameters:
         - name: status
           in: query

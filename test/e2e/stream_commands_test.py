@@ -69,6 +69,14 @@ def test_wrong_labels_are_named(zkp):
     assert "/labels" in refusal and "zkp circuit show" not in refusal
 
 
+def test_a_batch_can_be_waited_for(zkp):
+    tasks = [{"circuit_type": "test", "public_inputs": [str(number)]} for number in range(3)]
+    results = json.loads(zkp("batch", "-", "--wait", "--json", input=json.dumps({"tasks": tasks})))["results"]
+    assert [(result["task"]["status"], result["task"]["result"]["verified"]) for result in results] == [("completed", True)] * 3
+    false = {"circuit_type": "addition", "inputs": {"a": "2", "b": "1", "sum": "1"}}
+    assert " failed: " in zkp("batch", "-", "--wait", input=json.dumps({"tasks": [tasks[0], false]}), status=1)
+
+
 def test_a_batch_gets_labels_beside_its_own(zkp):
     task = {"circuit_type": "test", "public_inputs": ["1"]}
     batch = json.dumps({"tasks": [task, {**task, "labels": {"run": "own", "order": "2"}}]})

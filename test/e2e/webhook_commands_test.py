@@ -6,10 +6,11 @@ import http.server
 import json
 import queue
 import re
+import ssl
 import threading
 
 import pytest
-from harness import TIMEOUT_S, attempt, dev, program, wait_until
+from harness import TIMEOUT_S, attempt, dev, program, run, wait_until
 
 
 class Receiver(http.server.BaseHTTPRequestHandler):
@@ -39,6 +40,7 @@ def zkp(tmp_path, receiver):
         return result.stdout if status == 0 else result.stderr
 
     with dev(tmp_path / "data", "--webhook-destinations", receiver.url) as service:
+        run_zkp.log = service.log
         yield run_zkp
 
 
@@ -58,6 +60,7 @@ def test_a_webhook_is_added_rotated_resumed_and_removed(zkp, receiver):
 
     zkp("proof", "submit", "test", "--public", "1", "--label", "shop=7")
     wait_until("the answer 410 has disabled the webhook", lambda: "disabled" in zkp("webhooks", "list"))
+    wait_until("the log says so", lambda: f"{webhook} of project default was disabled" in zkp.log.read_text())
     row = zkp("webhooks", "list").splitlines()[1]
     assert row.split()[:8] == [webhook, receiver.url, "task.completed", "test", "shop=7", "disabled", "0", "1"]
     assert "410" in row.split(" UTC: ")[1]
@@ -71,3 +74,30 @@ def test_a_webhook_is_added_rotated_resumed_and_removed(zkp, receiver):
     assert zkp("webhooks", "remove", webhook).split()[:2] == ["Removed", webhook]
     assert zkp("webhooks", "list") == "There are no webhooks.\n"
     zkp("webhooks", "resume", webhook, status=1)
+
+
+def test_a_receiver_with_https_needs_a_trusted_certificate(tmp_path):
+    certificate, key = tmp_path / "receiver.crt", tmp_path / "receiver.key"
+    names = ["-subj", "/CN=receiver", "-addext", "subjectAltName=IP:127.0.0.1"]
+    run("openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", *names, "-keyout", key, "-out", certificate)
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(certificate, key)
+    with http.server.HTTPServer(("127.0.0.1", 0), Receiver) as server:
+        server.socket = context.wrap_socket(server.socket, server_side=True)
+        url, server.status, server.deliveries = f"https://127.0.0.1:{server.server_port}/hooks", 200, queue.Queue()
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+
+        def zkp(*arguments):
+            return run(program("zkp"), *arguments, "--url", service.api().url)
+
+        with dev(tmp_path / "data", "--webhook-destinations", url) as service:
+            added = json.loads(zkp("webhooks", "add", url, "--json"))
+            zkp("proof", "submit", "test", "--public", "1")
+            wait_until("the certificate is refused", lambda: "SSL_CERT_FILE" in zkp("webhooks", "list", "--json"))
+        with dev(tmp_path / "data") as service:
+            wait_until("the log warns", lambda: "delivers no webhooks" in service.log.read_text())
+        assert server.deliveries.empty()
+        with dev(tmp_path / "data", "--webhook-destinations", url, settings={"SSL_CERT_FILE": str(certificate)}) as service:
+            zkp("webhooks", "resume", added["webhook_id"])
+            assert is_signed(server.deliveries.get(timeout=TIMEOUT_S), added["secret"])
+        server.shutdown()

@@ -1,4 +1,6 @@
 // The commands of `zkp proof`, which call the HTTP API. The larger ones have their own files.
+#include <map>
+
 #include <fmt/format.h>
 
 #include "apps/zkp/calldata.h"
@@ -69,6 +71,7 @@ struct BatchOptions {
   ApiOptions api;
   std::string file, idempotency_key;
   std::vector<std::string> labels;
+  bool wait = false;
   AnswerFormat format;
 };
 
@@ -82,8 +85,48 @@ void declare_batch(CLI::App& command, BatchOptions& options) {
       "--idempotency-key", options.idempotency_key,
       "With the same key and file, only the tasks that were refused are submitted again");
   declare_labels(command, options.labels, "A label for each task that has none with this key");
+  command.add_flag("--wait", options.wait,
+                   "Wait until all tasks have ended, and fail unless all are completed");
   add_answer_format(command, options.format);
   declare_api(command, options.api);
+}
+
+// Replaces each task of the batch's answer with its state after it has ended.
+base::Status wait_for_batch(const ApiClient& api, Json& batch, const std::stop_token& stop) {
+  std::map<std::string, Json*> remaining;
+  for (Json& result : batch["results"]) {
+    if (result.contains("task")) remaining[text_at(result["task"], "task_id")] = &result["task"];
+  }
+  while (!remaining.empty()) {
+    Json ids = Json::array();
+    for (const auto& [id, task] : remaining) ids.push_back(id);
+    const auto answer = api.call({.method = "POST",
+                                  .target = "/api/v1/proofs/wait?wait=10s",
+                                  .body = Json{{"task_ids", ids}}.dump(),
+                                  .can_repeat = true,
+                                  .stop = stop});
+    if (!answer.ok()) {
+      const bool is_older = answer.error().reason == base::Reason::unknown_route;
+      return is_older ? needs_newer_gateway("wait for a batch") : answer.error();
+    }
+    if (!list_at(*answer, "not_found").empty())
+      return base::Error{base::ErrorCode::not_found, "a task of the batch no longer exists"};
+    for (const Json& task : list_at(*answer, "tasks")) {
+      const auto ended = remaining.extract(text_at(task, "task_id"));
+      if (ended) ended.mapped()->update(task);
+      warn_if_revoked(task);
+    }
+  }
+  return {};
+}
+
+// Fails with the cause of the first task that has ended without a proof.
+base::Status check_all_completed(const Json& batch) {
+  for (const Json& result : list_at(batch, "results")) {
+    const Json& task = member_at(result, "task");
+    if (text_at(task, "status") != "completed") return why_failed(task);
+  }
+  return {};
 }
 
 base::Status submit_batch(const BatchOptions& options, const Environment& environment) {
@@ -112,9 +155,12 @@ base::Status submit_batch(const BatchOptions& options, const Environment& enviro
     return error.code == base::ErrorCode::invalid_argument ? about_file(options.file, error)
                                                            : error;
   }
+  base::Status waited;
+  if (options.wait) waited = wait_for_batch(api, *answer, environment.stop);
   print_answer(options.format, *answer, describe_batch);
+  if (!waited.ok()) return base::Error{waited.error().code, waited.error().message + ". " + again};
   const double refused = number_at(*answer, "refused").value_or(0);
-  if (refused == 0) return {};
+  if (refused == 0) return options.wait ? check_all_completed(*answer) : base::Status();
   for (const Json& result : list_at(*answer, "results")) {
     if (!lacks_labels(member_at(result, "problem"))) continue;
     base::Error error = needs_newer_gateway("labels");

@@ -76,6 +76,7 @@ std::string describe_batch(const Json& batch, std::size_t width) {
   for (const Json& result : list_at(batch, "results")) {
     const Json& task = member_at(result, "task");
     std::string problem = text_at(member_at(result, "problem"), "detail");
+    if (problem.empty()) problem = text_at(member_at(task, "error"), "message");
     for (const Json& warning : list_at(task, "warnings")) {
       problem += fmt::format("{}{}: {}", problem.empty() ? "warning: " : "; ",
                              text_at(warning, "pointer"), text_at(warning, "detail"));

@@ -59,7 +59,10 @@ class Transfer {
     curl_.easy_getinfo(easy_, CURLINFO_RESPONSE_CODE, &status);
     curl_.easy_getinfo(easy_, CURLINFO_RETRY_AFTER, &retry_after_s);
     if (status < 200) {
-      on_answer_({.failure = curl_.easy_strerror(code)});
+      on_answer_({.failure = code == CURLE_PEER_FAILED_VERIFICATION
+                                 ? "its certificate has expired, is for another name, or is from a "
+                                   "CA that is not in the gateway's SSL_CERT_FILE"
+                                 : curl_.easy_strerror(code)});
       return;
     }
     on_answer_({.status = static_cast<int>(status),

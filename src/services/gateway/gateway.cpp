@@ -172,7 +172,11 @@ class HttpGateway final : public Gateway {
     };
     ZKP_TRY(server_, http::Server::start(std::move(options), std::move(router), deps_.random));
     sweeper_.emplace(deps_.store, deps_.artifacts, deps_.clock, options_.sweep);
-    if (options_.webhooks.destinations.empty()) return {};
+    if (options_.webhooks.destinations.empty()) {
+      if (const auto all = deps_.store.webhooks().list({}); all.ok() && !all->empty())
+        base::log_warning("This gateway delivers no webhooks: ZKP_WEBHOOK_DESTINATIONS is empty");
+      return {};
+    }
     ZKP_TRY(auto poster, network::curl::Poster::start());
     dispatcher_.emplace(
         options_.webhooks,

@@ -42,6 +42,9 @@ nlohmann::ordered_json query_warnings(const network::http::Request& request,
                            advice_for_parameter(name, known));
     } else if (is_known && count == 2 && name != "label") {
       detail = fmt::format("only the first value of {} was used", shown);
+    } else if (name == "circuit_type" && count == 1 &&
+               value.find_first_of("@/") != std::string::npos) {
+      detail = "nothing can match: want the name of a circuit, without a version or a size";
     }
     if (!detail.empty()) warnings.push_back({{"parameter", shown}, {"detail", detail}});
     if (warnings.size() == base::InputErrors::kMaxDetails) break;

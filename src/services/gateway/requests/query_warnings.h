@@ -11,7 +11,7 @@
 // misspelt filter would then silently select everything, so the response warns of them.
 namespace zkp::services::gateway {
 
-// Returns an array with a warning for each parameter that is not `known`, or is repeated in vain.
+// Returns an array with a warning for each parameter that is unknown, repeated, or cannot match.
 nlohmann::ordered_json query_warnings(const network::http::Request& request,
                                       const std::vector<std::string>& known);
 // Adds the query_warnings(), if there are any, to a successful response with a JSON object.

@@ -97,6 +97,11 @@ void WebhookDispatcher::read_webhooks() {
     const bool is_unchanged =
         seen != seen_before.end() && seen->second.revision == webhook.revision;
     seen_[webhook.id] = is_unchanged ? seen->second : Seen{webhook.revision, read_at_};
+    std::string problem = problem_of(webhook);
+    if (!problem.empty() && (seen == seen_before.end() || seen->second.problem != problem)) {
+      base::log_warning("Webhook {} of project {} {}", webhook.id, webhook.project.value, problem);
+    }
+    seen_[webhook.id].problem = std::move(problem);
     auto held = held_before.extract(webhook.id);
     if (held && webhook.holder == name_ &&
         held.mapped().backlog->webhook().revision == webhook.revision) {
@@ -110,6 +115,15 @@ void WebhookDispatcher::read_webhooks() {
 
 bool WebhookDispatcher::can_deliver(const network::store::Webhook& webhook) const {
   return signer_.has_key_of(webhook.secret) && options_.destinations.allows(webhook.url);
+}
+
+// A receiver that only refuses some tasks is left out, because it would fill the log.
+std::string WebhookDispatcher::problem_of(const network::store::Webhook& webhook) const {
+  if (!options_.destinations.allows(webhook.url))
+    return "waits, because ZKP_WEBHOOK_DESTINATIONS does not allow its URL";
+  if (!signer_.has_key_of(webhook.secret)) return "waits for a rotation of its secret";
+  if (webhook.progress.is_disabled) return "was disabled by its receiver";
+  return is_receiver_down(webhook.progress) ? "fails: " + webhook.progress.last_error : "";
 }
 
 void WebhookDispatcher::take_if_free(const network::store::Webhook& webhook) {

@@ -35,6 +35,7 @@ class WebhookDispatcher {
   struct Seen {
     std::uint64_t revision;
     Clock::time_point since;
+    std::string problem = {};  // The log has reported this one.
   };
   struct Answered {
     std::weak_ptr<WebhookBacklog> backlog;  // It has expired if the lease was lost meanwhile.
@@ -48,6 +49,7 @@ class WebhookDispatcher {
   bool wait(const std::stop_token& stop);
   void take_answers();
   void read_webhooks();
+  [[nodiscard]] std::string problem_of(const network::store::Webhook& webhook) const;
   void take_if_free(const network::store::Webhook& webhook);
   // Saves, loads and sends as far as is due. Returns false if the webhook is no longer held.
   base::Result<bool> serve(Held& held);
