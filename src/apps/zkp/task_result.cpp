@@ -72,7 +72,9 @@ bool has_proof(const Json& task) { return member_at(task, "result").contains("pr
 base::Status save_task(const Json& task, const base::Result<Json>& key, const std::string& folder) {
   if (!key.ok()) {
     const bool is_revoked = key.error().reason == base::Reason::unsafe_key;
-    if (!is_revoked && key.error().code != base::ErrorCode::not_found) return key.error();
+    const bool is_deleted = key.error().code == base::ErrorCode::not_found &&
+                            key.error().reason != base::Reason::unknown_route;
+    if (!is_revoked && !is_deleted) return key.error();
     warn({"verification_key.json",
           fmt::format(
               "a {} key is not written, so a file with this name may be that of another proof",

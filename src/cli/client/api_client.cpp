@@ -68,14 +68,14 @@ base::Reason reason_of(const Json& problem) {
 Error error_of(long status, const Json& problem) {
   std::string message = text_at(problem, "detail");
   if (message.empty()) message = text_at(problem, "title");
-  ErrorCode code = code_of(status);
+  base::Reason reason = reason_of(problem);
   if (message.empty()) {
     // A proxy's 404 does not say that a task or a key is gone.
-    if (code == ErrorCode::not_found) code = ErrorCode::failed_precondition;
+    if (status == 404) reason = base::Reason::unknown_route;
     message = fmt::format("the server answered with status {}, but not as zkp-network does. {}",
                           status, advice_for_status(status));
   }
-  Error error{code, message, reason_of(problem), base::subject_named(text_at(problem, "subject"))};
+  Error error{code_of(status), message, reason, base::subject_named(text_at(problem, "subject"))};
   if (problem.is_object() && problem.contains("errors") && problem["errors"].is_array()) {
     for (const Json& place : problem["errors"]) {
       error.details.push_back({text_at(place, "pointer"), text_at(place, "detail")});
@@ -274,7 +274,9 @@ base::Result<Json> ApiClient::wait_for_task(const std::string& task_id, int time
 
 Error needs_newer_gateway(std::string_view feature) {
   return {ErrorCode::not_found,
-          fmt::format("gateways up to release 4 have no {}: upgrade the network", feature),
+          fmt::format("gateways up to release 4 have no {}: upgrade the network, or check that the "
+                      "URL leads to it",
+                      feature),
           base::Reason::unknown_route};
 }
 

@@ -18,13 +18,14 @@
 namespace zkp::network::http {
 namespace {
 
+// A larger response counts towards its owner's memory.
+constexpr std::size_t kMaxFreeResponseBytes = 16 << 10;
 namespace asio = boost::asio;
 namespace beast = boost::beast;
 namespace wire = boost::beast::http;
 using boost::system::error_code;
 
 // The time limits for shutting down a connection, and for discarding a request's rest in drain().
-constexpr std::size_t kMaxFreeResponseBytes = 16 << 10;
 constexpr std::chrono::milliseconds kEndTimeout{1'000}, kDrainTimeout{5'000};
 constexpr std::size_t kMaxDrainedBytes = 64 << 20;
 constexpr std::size_t kFirstRead = 4096;  // The size in bytes of the first read of a request.
@@ -266,7 +267,8 @@ Awaitable<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
   }
   body.release();
   // A slow client keeps the response in memory, so that counts like a request's body.
-  if (response.body.size() > kMaxFreeResponseBytes) {
+  if (response.body.size() > kMaxFreeResponseBytes &&
+      (response.is_repeatable || !request.owner.empty())) {
     const base::Status kept = body.keep(response.body.size());
     if (!kept.ok() && response.is_repeatable) {
       response = problem_of(kept.error(), request.request_id);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <vector>
 
@@ -12,6 +13,9 @@ namespace zkp::network::store {
 // The table task_labels lists each task with an upload under this text, which no label can equal.
 // Such a task has its upload's id, so it can be much younger than its id says.
 inline constexpr const char* kUploadLabel = "upload";
+
+// The TaskFilter::max_skipped without a limit. REQUIRES: the filter has no label, worker or time.
+inline constexpr std::size_t kSkipAll = INT64_MAX;
 
 // The ids from `first` up to, but not including, `end` are those that the filter's cursor and times
 // allow. A task with an upload can also match if its id is less than `first`.

@@ -25,16 +25,17 @@ base::Status count_entry(const v1::Heartbeat::BackgroundWork& work,
 }  // namespace
 
 void BackgroundAllowance::limit(v1::Heartbeat& heartbeat, Clock::time_point now) {
+  const auto allowed =
+      kMaxEarlierWork + 2 * std::chrono::floor<base::Duration>(now - connected_at_);
   auto entries = std::move(*heartbeat.mutable_background());
   heartbeat.clear_background();
   for (v1::Heartbeat::BackgroundWork& work : entries) {
-    const base::Duration sum = reported_ + base::Duration(work.cpu_ms());
-    if (sum > kMaxEarlierWork + 2 * (now - connected_at_)) continue;
-    reported_ = sum;
+    const base::Duration time = std::min(base::Duration(work.cpu_ms()), allowed - reported_);
+    if (time.count() <= 0) continue;
+    reported_ += time;
+    work.set_cpu_ms(static_cast<std::uint32_t>(time.count()));
     *heartbeat.add_background() = std::move(work);
   }
-  if (heartbeat.background_size() < entries.size())
-    base::log_warning("A worker reports more background work than it can have done");
 }
 
 void count_background_work(const v1::Heartbeat& heartbeat, network::store::AccountStore& accounts,

@@ -14,7 +14,7 @@ class BackgroundAllowance {
   using Clock = std::chrono::steady_clock;
   explicit BackgroundAllowance(Clock::time_point connected_at = Clock::now())
       : connected_at_(connected_at) {}
-  // Removes the entries that exceed the allowance.
+  // Shortens or removes the entries that exceed the allowance.
   void limit(v1::Heartbeat& heartbeat, Clock::time_point now = Clock::now());
 
  private:

@@ -20,7 +20,6 @@ TEST_F(CoordinatorTest, BackgroundWorkIsChargedOnlyToTheProjectThatUsesTheCircui
   };
   report("game", "shop:vote@1", 5);
   report("", "test/1", 6);
-  report("game", "test/1", 4'000'000'000);
   report("shop", "shop:vote@1", 700);
   send_event(*coordinator, worker, event);
 
@@ -42,11 +41,13 @@ TEST(BackgroundAllowanceTest, GrowsWithTheTimeOfTheConnection) {
     v1::Heartbeat heartbeat;
     for (int i = 0; i < 64; ++i) heartbeat.add_background()->set_cpu_ms(60'000);
     allowance.limit(heartbeat, start + passed);
-    return heartbeat.background_size();
+    base::Duration sum{0};
+    for (const auto& work : heartbeat.background()) sum += base::Duration(work.cpu_ms());
+    return sum;
   };
-  EXPECT_EQ(accepted(0s), 10);
-  EXPECT_EQ(accepted(2s), 0);
-  EXPECT_EQ(accepted(3min), 6);
+  EXPECT_EQ(accepted(0s), 10min);
+  EXPECT_EQ(accepted(2s), 4s);
+  EXPECT_EQ(accepted(3min), 6min - 4s);
 }
 
 }  // namespace

@@ -241,9 +241,10 @@ TEST_F(ResultsTest, ALongPollSleepsThroughOtherTasks) {
 }
 
 TEST_F(ResultsTest, AProjectWhoseReadersWereWokenRestsAlone) {
+  boost::asio::io_context loop;  // It must outlive the watch's thread.
   StreamWatch watch(*store_, 1ms, 1h);
   const auto is_woken = [&](const char* project, std::chrono::milliseconds max_wait) {
-    boost::asio::io_context loop;
+    loop.restart();
     const statement::ProjectId id{project};
     // No stream has this position, so each wait could end at once.
     auto result =

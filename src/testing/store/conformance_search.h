@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "network/store/search.h"
 #include "testing/store/conformance_uploads.h"
 
 // Tests for labels, and for the filters of lists.
@@ -72,6 +73,12 @@ TEST_P(StoreConformance, RandomSearchesFindExactlyTheMatchingTasks) {
     if (draw(3) == 0) filter.created_until = now_ - base::Duration(draw(30));
     for (const char* key : {"a", "b"}) {
       if (draw(3) == 0) filter.labels.push_back(task::labels_to_text({label(key)}));
+    }
+    if (round % 10 == 0) {
+      filter = {.status = task::Status::completed,
+                .circuit_type = "test",
+                .limit = filter.limit,
+                .max_skipped = kSkipAll};
     }
     std::vector<TaskId> expected;
     for (const task::Task& task : tasks) {

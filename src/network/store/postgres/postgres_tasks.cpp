@@ -38,6 +38,12 @@ constexpr Query kSearch{
     "SELECT " ZKP_TASK_COLUMNS
     ", s.is_match FROM search_tasks($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) s, "
     "LATERAL (SELECT (s.task).*) t ORDER BY t.id DESC"};
+// This scan is much quicker for each task that does not match, but has no limit on their number.
+constexpr Query kSearchStatusAndType{
+    "search_status_and_type",
+    "SELECT " ZKP_TASK_COLUMNS
+    " FROM tasks t WHERE (t.status, t.id) < ($4, $2) AND t.status >= $4 "
+    "AND t.project = $1 AND t.circuit_type = $5 ORDER BY t.status DESC, t.id DESC LIMIT $3"};
 // The names are in the order of SearchIndex.
 constexpr std::array kIndexNames = {"labels", "status", "circuit_type", "project"};
 
@@ -191,6 +197,12 @@ class PostgresTasks final : public TaskStore {
   base::Result<TaskPage> search(const TaskFilter& filter) override {
     const IdRange range = id_range_of(filter);
     Params params;
+    if (filter.max_skipped == kSkipAll && filter.status && !filter.circuit_type.empty()) {
+      params.text(filter.project.value).id(range.end).count(filter.limit + 1);
+      params.text(name_of(*filter.status)).text(filter.circuit_type);
+      ZKP_TRY(auto tasks, database_.all<Task>(read_task, kSearchStatusAndType, params));
+      return page_of(filter, std::move(tasks), std::nullopt);
+    }
     params.text(filter.project.value)
         .text(kIndexNames.at(static_cast<std::size_t>(index_for(filter))));
     params.id(range.first).id(range.end).count(filter.limit + 1).count(filter.max_skipped);

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <charconv>
-#include <limits>
 
 #include <fmt/format.h>
 
+#include "network/store/search.h"
 #include "services/gateway/access/access.h"
 #include "services/gateway/requests/replies.h"
 #include "services/gateway/requests/rfc3339.h"
@@ -117,7 +117,7 @@ base::Result<network::store::TaskFilter> filter_of(const http::Request& request)
   // Programs for release 4 know only the other filters, and may take a short page for the last.
   if (filter.labels.empty() && filter.worker.value.empty() && !filter.created_from &&
       !filter.created_until) {
-    filter.max_skipped = std::numeric_limits<std::int64_t>::max();
+    filter.max_skipped = network::store::kSkipAll;
   }
   if (const std::string text = cursor_of(request); !text.empty()) {
     auto before = TaskId::parse(text);

@@ -2,14 +2,15 @@
 
 namespace zkp::services::gateway {
 
+bool BuiltInQuota::is_free(const statement::CircuitId& circuit) {
+  const std::lock_guard lock(mutex_);
+  return circuit.shape() == nullptr || paid_.contains(circuit);
+}
+
 base::Status BuiltInQuota::charge(const statement::ProjectId& project,
                                   const statement::CircuitId& circuit, std::uint64_t max_bytes) {
   const statement::Shape* const shape = circuit.shape();
-  if (shape == nullptr) return {};
-  {
-    const std::lock_guard lock(mutex_);
-    if (paid_.contains(circuit)) return {};
-  }
+  if (is_free(circuit)) return {};
   const auto found = store_.find_circuit(circuit);
   if (!found.ok()) {
     if (found.error().code != base::ErrorCode::not_found) return found.error();

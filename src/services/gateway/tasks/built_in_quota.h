@@ -21,6 +21,8 @@ class BuiltInQuota {
   // built-in circuit that this gateway has not seen yet.
   base::Status charge(const statement::ProjectId& project, const statement::CircuitId& circuit,
                       std::uint64_t max_bytes);
+  // Returns true if charge() is known to do nothing for this circuit.
+  bool is_free(const statement::CircuitId& circuit);
 
  private:
   network::store::CircuitStore& store_;

@@ -85,9 +85,9 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
       unpack_in_memory(text, {files::Kind::json, caller.max_bytes(options_.max_body_bytes)}, body));
   std::optional<Submissions::Earlier> earlier;
   const bool is_small = text.size() <= kMaxCheapBodyBytes;
-  const bool is_cheap = is_small || (text.size() <= kMaxBodyBytesOnCredit &&
-                                     deps_.submissions.take_credit(caller.project));
-  if (!is_cheap) {
+  const bool is_on_credit = !is_small && text.size() <= kMaxBodyBytesOnCredit &&
+                            deps_.submissions.take_credit(caller.project);
+  if (!is_small && !is_on_credit) {
     ZKP_TRY(earlier, deps_.submissions.admit(request));
   }
   ZKP_TRY(nlohmann::json parsed, base::parse_json(base::as_text(text.reveal())));
@@ -101,11 +101,17 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
   const auto repeat = [&](const Submissions::Earlier& first) -> Submitted {
     return Submissions::repeat(first, fingerprint, *json, circuits, deps_.fingerprints);
   };
-  if (earlier) {
+  const auto accept_again = [&]() -> base::Result<Accepted> {
     ZKP_TRY(auto task, repeat(*earlier));
     return Accepted{std::move(task), repeat_warnings(*json, circuits)};
-  }
+  };
+  if (earlier) return accept_again();
   auto proof = read_proof_request(*json, circuits);
+  // A request that is refused must not use up the quota for new keys.
+  if (is_on_credit && proof.ok() && !deps_.submissions.is_free(*proof)) {
+    ZKP_TRY(earlier, deps_.submissions.admit(request));
+    if (earlier) return accept_again();
+  }
   const auto submit = [&]() -> Submitted {
     if (!proof.ok()) return proof.error();
     return deps_.submissions.submit_once(
@@ -119,9 +125,9 @@ base::Result<ProofHandler::Accepted> ProofHandler::submit_text(const Request& re
     return task.error();
   ZKP_TRY(earlier, deps_.submissions.find_earlier(request));
   if (!earlier) return task.error();
-  Submitted repeated = repeat(*earlier);
-  if (!repeated.ok()) return is_small ? task.error() : repeated.error();
-  return Accepted{*std::move(repeated), repeat_warnings(*json, circuits)};
+  auto again = accept_again();
+  if (!again.ok() && is_small) return task.error();
+  return again;
 }
 
 ProofHandler::Reply ProofHandler::cancel(const Request& request) {

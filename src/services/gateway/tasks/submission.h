@@ -80,6 +80,9 @@ class Submissions {
     return built_in_quota_.charge(caller.project, request.statement.circuit,
                                   caller.usable_quota(options_.max_project_bytes));
   }
+  bool is_free(const ProofRequest& request) {
+    return built_in_quota_.is_free(request.statement.circuit);
+  }
   [[nodiscard]] network::store::PendingLimits limits_of(const Caller& caller) const {
     return {options_.max_pending, caller.max_pending_tasks};
   }
