@@ -317,12 +317,13 @@ TEST_F(WebhooksTest, HangingReceiversLeavePlacesForOneThatAnswers) {
   for (int i = 0; i < 8; ++i) end_task();
   receiver_.await(3);
   create("quick");
-  const std::string answered = submit(kAddition).to_string();
+  const std::string answered = end_task();
+  for (int i = 0; i < 8; ++i) end_task();
+  // The answer comes last, because a webhook that falls idle must show its speed again.
+  ASSERT_TRUE(base::eventually([&] { return deliveries_to("quick") == 1; }));
   receiver_.answer([answered](const Delivery& delivery) {
     return http::Response{.status = delivery.id == answered ? 200 : 0};
   });
-  client().request("DELETE", "/api/v1/proof/" + answered, "");
-  for (int i = 0; i < 8; ++i) end_task();
   EXPECT_TRUE(base::eventually([&] { return deliveries_to("quick") == 4; }));
   EXPECT_EQ(deliveries_to("hanging"), 3);
 }
