@@ -67,7 +67,8 @@ void touch(const std::filesystem::path& path, std::chrono::nanoseconds age) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (file.get() < 0) return;
   const std::chrono::nanoseconds time = std::chrono::system_clock::now().time_since_epoch() - age;
-  const timespec both{time.count() / 1'000'000'000, time.count() % 1'000'000'000};
+  const timespec both{time.count() / 1'000'000'000,
+                      static_cast<long>(time.count() % 1'000'000'000)};
   // Only a file's owner may choose the time, whereas any writer may set it to the present.
   if (age.count() == 0 || ::futimens(file.get(), std::array{both, both}.data()) != 0)
     ::futimens(file.get(), nullptr);
