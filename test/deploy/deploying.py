@@ -5,35 +5,14 @@ import json
 import re
 import signal
 import subprocess
-import threading
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from harness import COORDINATORS, ENVIRONMENT, TIMEOUT_S, TOP, Service, program, run, wait_until
+from harness import COORDINATORS, ENVIRONMENT, TIMEOUT_S, TOP, Service, program, repeatedly, run, wait_until
 from versions import make_next_version, version_of
 
 NOT_COMPLETED_ONCE = """
     SELECT t.id, t.status, t.failure_message, array_agg(a.outcome) FROM tasks t LEFT JOIN attempts a ON a.task_id = t.id
     GROUP BY t.id HAVING t.status <> 'completed' OR count(*) FILTER (WHERE a.outcome = 'completed') <> 1 LIMIT 3"""
-
-
-@contextlib.contextmanager
-def repeated(action, pause_s):
-    """Calls `action` again and again in a thread, and yields the list of its results. Its exception ends the `with`."""
-    results, is_over = [], threading.Event()
-
-    def repeat():
-        results.append(action())
-        while not is_over.wait(pause_s):
-            results.append(action())
-
-    with ThreadPoolExecutor(1) as pool:
-        thread = pool.submit(repeat)
-        try:
-            yield results
-        finally:
-            is_over.set()
-        thread.result()
 
 
 def version_at(api):
@@ -125,9 +104,9 @@ class Deployments:
         self.expect_only(self.present)
         with (
             self.under_load(),
-            repeated(work, 1),
-            repeated(self.look, 0.25) as seen,
-            repeated(lambda: self.api.get("/health")["version"], 0.1) as answers,
+            repeatedly(lambda _: work(), 1),
+            repeatedly(lambda _: self.look(), 0.25) as seen,
+            repeatedly(lambda _: self.api.get("/health")["version"], 0.1) as answers,
         ):
             status, output = self.deploy(mode, folder)
             assert status == 0, output

@@ -2,10 +2,10 @@
 
 from .api import Api
 from .cluster import COORDINATORS, Cluster, ClusterScript, PortTaken
-from .commands import ENVIRONMENT, TIMEOUT_S, TOP, attempt, program, repeatedly, run, snarkjs, wait_until
+from .commands import ENVIRONMENT, TIMEOUT_S, TOP, attempt, memory_mib, program, repeatedly, run, snarkjs, wait_until
 from .service import Service, dev
 
 __all__ = [
     "COORDINATORS", "ENVIRONMENT", "TIMEOUT_S", "TOP", "Api", "Cluster", "ClusterScript", "PortTaken", "Service",
-    "attempt", "dev", "program", "repeatedly", "run", "snarkjs", "wait_until",
+    "attempt", "dev", "memory_mib", "program", "repeatedly", "run", "snarkjs", "wait_until",
 ]  # fmt: skip

@@ -8,6 +8,14 @@ from .commands import TIMEOUT_S, wait_until
 
 # It ignores the proxies of the environment.
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+FORM = {"Content-Type": "multipart/form-data; boundary=the-limit-of-a-part"}
+
+
+def form(**parts):
+    """A body with the type FORM. A list stands for several parts with the same name."""
+    part = b'--the-limit-of-a-part\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n'
+    pairs = [(name.encode(), each) for name, content in parts.items() for each in (content if isinstance(content, list) else [content])]
+    return b"".join(part % pair for pair in pairs) + b"--the-limit-of-a-part--\r\n"
 
 
 class Api:
@@ -45,9 +53,7 @@ class Api:
         """The id of the task. `witness` is hexadecimal."""
         body, headers = json.dumps(task).encode(), {"Idempotency-Key": idempotency_key} if idempotency_key else {}
         if witness:
-            part = b'--limit\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n'
-            body = part % (b"task", body) + part % (b"witness", bytes.fromhex(witness)) + b"--limit--\r\n"
-            headers["Content-Type"] = "multipart/form-data; boundary=limit"
+            body, headers = form(task=body, witness=bytes.fromhex(witness)), headers | FORM
         return self.call("POST", "/api/v1/proof", body, headers)["task_id"]
 
     def status_of(self, task):

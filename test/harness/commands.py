@@ -5,6 +5,7 @@ import os
 import subprocess
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 TOP = Path(__file__).resolve().parents[2]
@@ -51,18 +52,25 @@ def wait_until(what, find, timeout_s=TIMEOUT_S, pause_s=None):
 
 
 @contextlib.contextmanager
-def repeatedly(action):
-    """Repeats an action in the background. The action gets an event that is set at the end of the `with`."""
-    ended = threading.Event()
+def repeatedly(action, pause_s=0):
+    """Repeats an action in the background, at least once, and yields the list of its results. The action gets an event that is set
+    at the end of the `with`. If the action fails, the `with` raises that exception at its end."""
+    results, ended = [], threading.Event()
 
     def repeat():
-        while not ended.is_set():
-            action(ended)
+        results.append(action(ended))
+        while not ended.wait(pause_s):
+            results.append(action(ended))
 
-    thread = threading.Thread(target=repeat)
-    thread.start()
-    try:
-        yield
-    finally:
-        ended.set()
-        thread.join()
+    with ThreadPoolExecutor(1) as pool:
+        thread = pool.submit(repeat)
+        try:
+            yield results
+        finally:
+            ended.set()
+        thread.result()
+
+
+def memory_mib(pid, field="VmRSS"):
+    """The resident memory of a process. The field VmHWM is its peak."""
+    return int(Path(f"/proc/{pid}/status").read_text().split(f"{field}:")[1].split()[0]) / 1024

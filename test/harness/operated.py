@@ -126,9 +126,12 @@ class Operated(unittest.TestCase):
     def zkp(self, api, *command, **settings):
         return attempt(ZKP, *command, settings={"ZKP_URL": api.url, "ZKP_API_KEY": api.key, **settings})
 
+    def zkp_ok(self, api, *command, **settings):
+        """The output of a command that must succeed."""
+        return run(ZKP, *command, settings={"ZKP_URL": api.url, "ZKP_API_KEY": api.key, **settings})
+
     def register(self, api, name="vote", key="first"):
-        added = self.zkp(api, "circuit", "add", name, *circuit_files(key))
-        self.assertEqual(added.returncode, 0, added.stderr)
+        self.zkp_ok(api, "circuit", "add", name, *circuit_files(key))
 
     def allow_padded_witnesses(self):
         """The circuits become large ones from release 3, whose number of wires is not known."""

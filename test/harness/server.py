@@ -1,5 +1,7 @@
 """HTTP servers that run in a thread of the test."""
 
+import contextlib
+import http.client
 import ssl
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -15,6 +17,13 @@ class Handler(BaseHTTPRequestHandler):
             self.send_header(name, value)
         self.end_headers()
         self.wfile.write(body)
+
+    def forward(self, address, target, body, headers):
+        """Sends a request with this one's method to HOST:PORT, and returns the arguments of answer()."""
+        with contextlib.closing(http.client.HTTPConnection(address)) as connection:
+            connection.request(self.command, target, body, dict(headers))
+            response = connection.getresponse()
+            return response.status, {name: value for name, value in response.getheaders() if name != "Transfer-Encoding"}, response.read()
 
     def log_message(self, *_):
         """The clients report what fails."""

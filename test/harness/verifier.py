@@ -20,8 +20,13 @@ def snarkjs_process():
     return subprocess.Popen(command, cwd=TOP / "test/interop", stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
 
-def snarkjs_accepts(key, results):
+def verdicts_of_snarkjs(claims):
+    """For each pair of a verification key and the result of a task."""
     process = snarkjs_process()
-    for result in results:
-        print(json.dumps([key, result]), file=process.stdin, flush=True)
-    return {process.stdout.readline() for _ in results} == {"true\n"}
+    for claim in claims:
+        print(json.dumps(claim), file=process.stdin, flush=True)
+    return [process.stdout.readline() == "true\n" for _ in claims]
+
+
+def snarkjs_accepts(key, results):
+    return set(verdicts_of_snarkjs([(key, result) for result in results])) == {True}

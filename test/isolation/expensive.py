@@ -4,8 +4,9 @@ import gzip
 import json
 from typing import Any, NamedTuple
 
+from harness.api import FORM, form
 from harness.operated import padded, vote
-from tenant import BINARY, FORM, files_of, form, tree, witness_of
+from tenant import BINARY, files_of, tree, witness_of
 
 MIB = 1 << 20
 CIRCUITS = 10_000

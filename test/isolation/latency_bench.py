@@ -16,9 +16,9 @@ import time
 
 import yaml
 from expensive import CIRCUITS, MIB, all_requests
-from harness import TOP
+from harness import TOP, memory_mib
 from harness.operated import TINY
-from memory_cap import memory_cap, peak_mib
+from memory_cap import memory_cap
 from shared import WORKERS, Shared
 
 CONNECTIONS, SECONDS = 20, 3
@@ -132,4 +132,5 @@ class Latency(Shared):
             print(*(f"{each:7.1f}" for each in medians), f"ms {verdict} {request.route} {request.what}: {statuses}", flush=True)
             self.cancel_greedy_tasks()
         for node, mib in caps.items():
-            print(f"{node}: at most {peak_mib(self.cluster.pid(node))} of {mib} MiB")  # This fails if the kernel has killed it.
+            peak = memory_mib(self.cluster.pid(node), "VmHWM")  # This fails if the kernel has killed it.
+            print(f"{node}: at most {peak:.0f} of {mib} MiB")

@@ -37,8 +37,3 @@ def memory_cap(pid, mib):
             os.kill(pid, signal.SIGKILL)
         wait_until("the cgroup is empty", lambda: not (group / "cgroup.procs").read_text())
         group.rmdir()
-
-
-def peak_mib(pid):
-    lines = Path(f"/proc/{pid}/status").read_text().splitlines()
-    return next(int(line.split()[1]) for line in lines if line.startswith("VmHWM")) >> 10

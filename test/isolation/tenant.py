@@ -12,9 +12,9 @@ import urllib.parse
 from typing import Any, NamedTuple
 
 from harness import TIMEOUT_S, run
+from harness.api import FORM, form
 from harness.operated import ZKP, circuit_files, compiled
 
-FORM = {"Content-Type": "multipart/form-data; boundary=the-limit-of-a-part"}
 BINARY = {"Content-Type": "application/octet-stream"}
 
 
@@ -22,11 +22,6 @@ class Answer(NamedTuple):
     status: int
     body: Any
     seconds: float
-
-
-def form(**parts):
-    part = b'--the-limit-of-a-part\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n'
-    return b"".join(part % (name.encode(), content) for name, content in parts.items()) + b"--the-limit-of-a-part--\r\n"
 
 
 @functools.cache

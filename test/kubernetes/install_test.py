@@ -7,9 +7,8 @@ import os
 
 import yaml
 from harness import attempt, program, run, snarkjs
+from harness.operated import TINY
 from kube import CHART, guide_block, measured, name_of, shell, until, zkp
-
-TEST_TASK = {"circuit_type": "test", "public_inputs": ["1"]}
 
 
 def secrets_of(network):
@@ -40,7 +39,7 @@ def test_a_trial_gives_a_proof_and_outlasts_an_uninstall(network, workspace):
     assert "OK" in snarkjs("groth16", "verify", *(workspace / f"proof/{name}.json" for name in ("verification_key", "public", "proof")))
     shell(guide_block("Certificates"), workspace)
     run(program("zkp"), "receipt", "verify", workspace / "proof/receipt.jws", "--ca", workspace / "certificates/ca.crt")
-    task = api.result_of(api.submit(TEST_TASK))
+    task = api.result_of(api.submit(TINY))
 
     secrets = secrets_of(network)
     release = gzip.decompress(base64.b64decode(base64.b64decode(network.get("secret/sh.helm.release.v1.zkp.v1")["data"]["release"])))
@@ -58,7 +57,7 @@ def test_a_trial_gives_a_proof_and_outlasts_an_uninstall(network, workspace):
     assert not network.get("configmap/coordinator-bootstrap")
     api = network.api(api.key)
     assert api.result_of(task["task_id"])["result"] == task["result"]
-    assert api.result_of(api.submit(TEST_TASK))["status"] == "completed"
+    assert api.result_of(api.submit(TINY))["status"] == "completed"
 
     for change in ("coordinator.replicas=5", "certificates.source=cert-manager", "coordinator.storageClass=other", "coordinator.disk=4Gi"):
         assert "an upgrade cannot change it" in network.helm("upgrade", "--set", change).stderr
@@ -70,7 +69,7 @@ def test_a_trial_gives_a_proof_and_outlasts_an_uninstall(network, workspace):
         values.write("coordinator: {replicas: 5}\n")
     shell(guide_block("Start again", 1), workspace)
     api = network.api(api.key)
-    assert api.result_of(api.submit(TEST_TASK))["status"] == "completed"
+    assert api.result_of(api.submit(TINY))["status"] == "completed"
     assert len(network.pods("coordinator")) == 5 and secrets_of(network) == secrets
 
     run("helm", "uninstall", "zkp", "--namespace=zkp")
@@ -98,7 +97,7 @@ def test_coordinators_that_start_after_helm_has_given_up_still_form_their_cluste
     network.upgrade({"coordinator": {"nodes": "shared"}})
     wait_for_the_end_of_the_bootstrap(network)
     api = network.api()
-    assert api.result_of(api.submit(TEST_TASK))["status"] == "completed"
+    assert api.result_of(api.submit(TINY))["status"] == "completed"
 
 
 def test_production_behind_an_ingress(network, database, workspace, start):
@@ -134,7 +133,7 @@ def test_production_behind_an_ingress(network, database, workspace, start):
 
     until("the Ingress works", lambda: status_of("/ready") == "200")
     assert [status_of(path) for path in ("/", "/assets/app.js", "/docs/", "/health")] == ["200"] * 4
-    assert status_of("/api/v1/proof", "--json", json.dumps(TEST_TASK), "--oauth2-bearer", network.api().key) == "202"
+    assert status_of("/api/v1/proof", "--json", json.dumps(TINY), "--oauth2-bearer", network.api().key) == "202"
     for path in ("/metrics", "/api/../metrics", "/api/%2e%2e/metrics", "//metrics", "/docs/..%2fmetrics"):
         assert status_of(path) in ("400", "404"), path
 

@@ -9,15 +9,11 @@ from contextlib import contextmanager
 
 import pytest
 from harness import Api, run
-from harness.operated import circuit_files
+from harness.operated import circuit_files, vote
 from kube import measured, until, without_new_pods, zkp
 from metrics import adapter, query, start_prometheus, value_of
 
 TREE = {"circuit_type": "merkle_tree", "public_inputs": ["1"], "private_inputs": ["2"] * 63}
-
-
-def vote(rounds):
-    return {"circuit_type": "vote", "inputs": {"a": "2", "b": "3", "rounds": str(rounds)}}
 
 
 def demand(pool):

@@ -1,7 +1,6 @@
 """A proxy in front of a gateway, which records requests and answers some of them itself."""
 
 import contextlib
-import http.client
 import re
 
 from harness.server import Handler, Server
@@ -31,21 +30,14 @@ class Exchange(Handler):
         if callable(answer):
             answer = answer()
         if answer in (None, LOSE_ANSWER):
-            with contextlib.closing(http.client.HTTPConnection(self.server.gateway)) as gateway:
-                gateway.request(self.command, self.path, body, dict(self.headers))
-                response = gateway.getresponse()
-                headers = {name: value for name, value in response.getheaders() if name in ("Content-Type", "Idempotency-Key")}
-                real = (response.status, headers, response.read())
+            status, headers, content = self.forward(self.server.gateway, self.path, body, self.headers)
+            real = (status, {name: headers[name] for name in ("Content-Type", "Idempotency-Key") if name in headers}, content)
             self.server.answers.append(real)
             if answer is LOSE_ANSWER:
                 return
             answer = real
         status, headers, content = answer
         with contextlib.suppress(ConnectionError):  # A cancelled call does not wait for its answer.
-            self.send_response(status)
-            for name, value in {**headers, "Content-Length": len(content), "Connection": "close"}.items():
-                self.send_header(name, value)
-            self.end_headers()
-            self.wfile.write(content)
+            self.answer(status, {**headers, "Connection": "close"}, content)
 
     do_GET = do_POST = do_PUT = do_DELETE = pass_on

@@ -2,7 +2,7 @@
 
 from harness import COORDINATORS, TOP, program, wait_until
 from harness.operated import Operated
-from proof_systems import verdicts_of_snarkjs
+from harness.verifier import verdicts_of_snarkjs
 
 OLD_WORKER, NEW_WORKER = "worker-1", "worker-2"
 OLD_COORDINATOR = COORDINATORS[0]
@@ -18,8 +18,7 @@ class CurvesWithRelease3(Operated):
             self.cluster("stop", node)
             self.cluster("start", node, OLD_PROGRAMS)
         for curve, folder in FOLDERS.items():
-            added = self.zkp(self.api, "circuit", "add", curve, "--wasm", folder / "product.wasm", "--zkey", folder / "product.zkey")
-            self.assertEqual(added.returncode, 0, added.stderr)
+            self.zkp_ok(self.api, "circuit", "add", curve, "--wasm", folder / "product.wasm", "--zkey", folder / "product.zkey")
 
     def mix(self, times):
         """Returns tasks of BN254 at the even places, and those of BLS12-381 at the odd ones."""

@@ -6,7 +6,8 @@ from typing import Any
 
 from harness import COORDINATORS, TOP, program, run, wait_until
 from harness.operated import Operated, vote
-from proof_systems import SYSTEMS, files_of, verdicts_of_snarkjs
+from harness.verifier import verdicts_of_snarkjs
+from proof_systems import SYSTEMS, files_of
 
 OLD, NEW = "worker-1", ["worker-2", "worker-3"]
 OLD_PROGRAMS = program("", TOP / "build/releases/2")
@@ -19,8 +20,7 @@ class MixedReleases(Operated):
         self.each("stop", OLD, NEW[0])
         self.cluster("start", OLD, OLD_PROGRAMS)
         for system in SYSTEMS:
-            added = self.zkp(self.api, "circuit", "add", system, *files_of(system))
-            self.assertEqual(added.returncode, 0, added.stderr)
+            self.zkp_ok(self.api, "circuit", "add", system, *files_of(system))
 
     def mix(self, times: int) -> list[str]:
         return [self.accepted(vote(name=system)) for system in times * SYSTEMS]

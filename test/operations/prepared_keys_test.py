@@ -3,6 +3,7 @@
 import json
 
 from harness import dev, wait_until
+from harness.api import FORM, form
 from harness.operated import TINY, Operated, circuit_files, compiled, vote
 from references import WITH_REFERENCES, WithReferences, holds, inputs, marker
 
@@ -17,8 +18,7 @@ class PreparedKeys(Operated):
 
     def test_a_worker_in_its_sandbox_makes_keeps_and_repairs_a_cache(self):
         self.up_without_workers()
-        added = self.zkp(self.api, "circuit", "add", "vote", *circuit_files("first"), "--r1cs", compiled() / "vote.r1cs")
-        self.assertEqual(added.returncode, 0, added.stderr)
+        self.zkp_ok(self.api, "circuit", "add", "vote", *circuit_files("first"), "--r1cs", compiled() / "vote.r1cs")
         with self.worker("--prepare-after", "2") as worker:
             self.prove(vote(), 2)
             (cache,) = self.folder.glob(f"worker/artifacts/{worker.says(PREPARED)[1]}.*.prepared")
@@ -83,10 +83,8 @@ class References(WithReferences):
         self.assertIn("zero.json", refused.stderr)
 
         _, wasm, _, zkey = circuit_files("first")
-        parts = [(b"wasm", wasm.read_bytes()), (b"zkey", zkey.read_bytes())]
-        parts += [(b"reference", json.dumps(each).encode()) for each in (inputs(0, a=marker("wrong")), inputs(marker("right")))]
-        body = b"".join(b'--limit\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n' % part for part in parts)
-        self.api.call("PUT", "/api/v1/circuits/vote", body + b"--limit--\r\n", {"Content-Type": "multipart/form-data; boundary=limit"})
+        references = [json.dumps(each).encode() for each in (inputs(0, a=marker("wrong")), inputs(marker("right")))]
+        self.api.call("PUT", "/api/v1/circuits/vote", form(wasm=wasm.read_bytes(), zkey=zkey.read_bytes(), reference=references), FORM)
         with self.worker("--prepare-after", "1") as worker:
             self.prove_with(self.api, 3)
             self.assertTrue(worker.says(r"is prepared, without a \.r1cs and with its references"))

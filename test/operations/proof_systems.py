@@ -1,24 +1,12 @@
 """The circuit `vote` with a key of each proof system."""
 
 import functools
-import json
 from pathlib import Path
-from typing import Any
 
-from harness import TOP, run
+from harness import run
 from harness.operated import ZKP, circuit_files, compiled
 
 SYSTEMS = ["groth16", "plonk", "fflonk"]
-VERIFY = """
-const snarkjs = require("snarkjs");
-(async () => {
-  const verdicts = [];
-  for (const [key, { proof, public_signals }] of JSON.parse(require("fs").readFileSync(0))) {
-    verdicts.push(await snarkjs[key.protocol].verify(key, public_signals, proof));
-  }
-  process.stdout.write(JSON.stringify(verdicts), () => process.exit(0));
-})();
-"""
 
 
 @functools.cache
@@ -43,8 +31,3 @@ def key_of(system: str) -> Path:
 def files_of(system: str) -> list[str | Path]:
     """The arguments of `zkp circuit add`."""
     return ["--wasm", compiled() / "vote_js/vote.wasm", "--r1cs", compiled() / "vote.r1cs", "--zkey", key_of(system)]
-
-
-def verdicts_of_snarkjs(claims: list[tuple[Any, Any]]) -> Any:
-    """For each verification key and result of a task."""
-    return json.loads(run("node", "-e", VERIFY, input=json.dumps(claims), cwd=TOP / "test/interop"))

@@ -6,7 +6,8 @@ from typing import Any
 
 from harness import dev, run
 from harness.operated import ZKP, Operated, compiled, vote
-from proof_systems import files_of, key_of, powers, verdicts_of_snarkjs
+from harness.verifier import verdicts_of_snarkjs
+from proof_systems import files_of, key_of, powers
 
 UNIVERSAL = ["plonk", "fflonk"]
 

@@ -38,9 +38,7 @@ class WithReferences(Operated):
 
     def add(self, api: Api, *options: str | Path, name: str = "vote") -> Any:
         files = [*circuit_files("first"), "--r1cs", compiled() / "vote.r1cs"]
-        added = self.zkp(api, "circuit", "add", name, *files, *options, "--json")
-        self.assertEqual(added.returncode, 0, added.stderr)
-        return json.loads(added.stdout)
+        return json.loads(self.zkp_ok(api, "circuit", "add", name, *files, *options, "--json"))
 
     def prove_with(self, api: Api, b: int, name: str = "vote") -> None:
         result = self.completes(api.submit({"circuit_type": name, "inputs": inputs(b)}), api)["result"]

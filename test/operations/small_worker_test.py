@@ -5,9 +5,10 @@ import re
 import shutil
 from pathlib import Path
 
-from harness import Api, wait_until
+from harness import Api, memory_mib, wait_until
+from harness.api import FORM, form
 from harness.operated import TINY, Operated, circuit_files, vote
-from isolation.memory_cap import memory_cap, peak_mib
+from isolation.memory_cap import memory_cap
 from references import inputs
 
 MEMORY_MIB, DISK_MIB = 256, 24
@@ -44,9 +45,8 @@ class SmallWorker(Operated):
         """Each circuit has its own key, program and reference. Returns the size of the files."""
         _, wasm, _, zkey = circuit_files(f"key-{number}")
         reference = json.dumps(inputs(number + 1)).encode()
-        parts = [(b"wasm", enlarged(wasm.read_bytes(), 256 + number)), (b"zkey", zkey.read_bytes()), (b"reference", reference)]
-        body = b"".join(b'--limit\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n' % part for part in parts)
-        api.call("PUT", f"/api/v1/circuits/c{number}", body + b"--limit--\r\n", {"Content-Type": "multipart/form-data; boundary=limit"})
+        body = form(wasm=enlarged(wasm.read_bytes(), 256 + number), zkey=zkey.read_bytes(), reference=reference)
+        api.call("PUT", f"/api/v1/circuits/c{number}", body, FORM)
         return len(body)
 
     def test_it_serves_200_circuits_within_its_memory_and_its_disk(self) -> None:
@@ -71,7 +71,7 @@ class SmallWorker(Operated):
                 min_free_bytes = min(min_free_bytes, shutil.disk_usage(disk).free)
 
         self.assertIsNone(worker.process.poll())
-        log, peak = worker.log.read_text(), peak_mib(worker.process.pid)
+        log, peak = worker.log.read_text(), int(memory_mib(worker.process.pid, "VmHWM"))
         prepared = len(re.findall(r"The key \S+ is prepared", log))
         print(f"{total_bytes >> 20} MiB of files: peak memory {peak} MiB, at least {min_free_bytes >> 10} KiB free, {prepared} caches")
         self.assertLessEqual(peak, MEMORY_MIB)

@@ -47,8 +47,7 @@ class Nginx(Operated):
         self.register(self.api)
         self.allow_padded_witnesses()
         for url in (f"https://localhost:{self.port}", f"https://localhost:{self.port}/prover/"):
-            proved = self.zkp(Api(url, self.api.key), *self.large, "--output", self.folder, **self.trust)
-            self.assertEqual(proved.returncode, 0, proved.stderr)
+            self.zkp_ok(Api(url, self.api.key), *self.large, "--output", self.folder, **self.trust)
         self.assertNotIn("temporary file", server.log.read_text())
 
     def test_with_its_defaults_events_arrive_and_413_is_explained(self):
@@ -81,8 +80,7 @@ class Nginx(Operated):
 
         proxy = f"http://127.0.0.1:{self.enterContext(relay(tunnel))}"
         for url in ("https://proofs.example", self.api.url):
-            proved = self.zkp(Api(url, self.api.key), *SUBMIT, https_proxy=proxy, http_proxy=proxy, no_proxy="", NO_PROXY="", **self.trust)
-            self.assertEqual(proved.returncode, 0, proved.stderr)
+            self.zkp_ok(Api(url, self.api.key), *SUBMIT, https_proxy=proxy, http_proxy=proxy, no_proxy="", NO_PROXY="", **self.trust)
         self.assertEqual(asked, {b"CONNECT proofs.example:443"})
 
 

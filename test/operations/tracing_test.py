@@ -12,12 +12,12 @@ from typing import Any
 
 import pytest
 from harness import COORDINATORS, Api, Cluster, Service, run, wait_until
+from harness.operated import TINY
 from harness.server import Handler, Server
 
 Span = dict[str, Any]
 TOKEN = "c2VjcmV0IHRva2Vu=="
 PRIVATE = "918273645546372819"
-TINY = {"circuit_type": "test", "public_inputs": ["1"]}
 FALSE = {"circuit_type": "addition", "inputs": {"a": PRIVATE, "b": "1", "sum": "1"}}
 SETTINGS = {"OTEL_BSP_SCHEDULE_DELAY": "50", "OTEL_EXPORTER_OTLP_HEADERS": f"Authorization=Basic%20{TOKEN}"}
 

@@ -10,7 +10,6 @@ was completed exactly once. Run nothing else meanwhile. `scripts/ci performance 
 import argparse
 import collections
 import contextlib
-import http.client
 import json
 import math
 import os
@@ -52,17 +51,13 @@ def cpu_seconds() -> collections.Counter[int]:
     return seconds
 
 
-def peak_mib(process: int) -> float:
-    return int(Path(f"/proc/{process}/status").read_text().split("VmHWM:")[1].split()[0]) / 1024
-
-
 class Cluster:
     """A running cluster, and the tasks that it has accepted."""
 
     def __init__(self, run: harness.Cluster) -> None:
         self.run, self.folder = run, run.folder
         self.accepted: set[str] = set()
-        self.headers = {"Authorization": f"Bearer {run('key').strip()}", "Content-Type": "application/json"}
+        self.key = run("key").strip()
         self.psql = subprocess.Popen(
             ["psql", run.database, "-AtXq", "-v", "ON_ERROR_STOP=1"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
         )
@@ -74,12 +69,8 @@ class Cluster:
         return json.loads(self.psql.stdout.readline())
 
     def ask(self, node: str, path: str, body: Any = None) -> str:
-        with contextlib.closing(http.client.HTTPConnection(self.run.address(node), timeout=TIMEOUT_S)) as connection:
-            connection.request("POST" if body else "GET", path, body and json.dumps(body), self.headers)
-            return connection.getresponse().read().decode()
-
-    def process(self, node: str) -> int:
-        return int((self.folder / "pids" / node).read_text())
+        api = harness.Api(f"http://{self.run.address(node)}", self.key)
+        return api.send("POST" if body else "GET", path, body and json.dumps(body).encode())[1]
 
     def leader(self) -> tuple[str, int]:
         """Its name and term, once all coordinators agree."""
@@ -204,10 +195,10 @@ class Fleet:
         cluster, cpu = self.cluster, cpu_seconds()
         return collections.Counter(
             {
-                "leader": cpu[cluster.process(leader)],
-                "followers": sum(cpu[cluster.process(node)] for node in COORDINATORS if node != leader),
-                "PostgreSQL": cpu[cluster.process("postgres")],
-                "gateway": cpu[cluster.process("api-gateway")],
+                "leader": cpu[cluster.run.pid(leader)],
+                "followers": sum(cpu[cluster.run.pid(node)] for node in COORDINATORS if node != leader),
+                "PostgreSQL": cpu[cluster.run.pid("postgres")],
+                "gateway": cpu[cluster.run.pid("api-gateway")],
                 "stand-ins": sum(cpu[process.pid] for process in self.terms),
                 "log": cluster.query("SELECT pg_current_wal_lsn() - '0/0'"),
                 "data": cluster.query("SELECT pg_database_size(current_database())"),
@@ -238,7 +229,7 @@ class Fleet:
                 f"CPU per task: {kind}, ms": 1000 * used[kind] / used["tasks"]
                 for kind in ("leader", "followers", "PostgreSQL", "gateway", "stand-ins")
             },
-            "leader's peak memory, MiB": peak_mib(cluster.process(leader)),
+            "leader's peak memory, MiB": harness.memory_mib(cluster.run.pid(leader), "VmHWM"),
             "write-ahead log per task, kB": used["log"] / used["tasks"] / 1000,
             "database's growth per task, kB": used["data"] / used["tasks"] / 1000,
         }

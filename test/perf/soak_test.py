@@ -13,7 +13,7 @@ import time
 from pathlib import Path
 
 import pytest
-from harness import ENVIRONMENT, TIMEOUT_S, TOP, program, run
+from harness import ENVIRONMENT, TIMEOUT_S, TOP, memory_mib, program, run
 
 SOAK_S = int(os.environ.get("ZKP_SOAK_S", "30"))
 MAX_MEMORY_MIB = 1024
@@ -30,13 +30,9 @@ def load(api, *options):
     return json.loads(result.stdout)
 
 
-def memory_mib(cluster):
+def memory_of_nodes(cluster):
     """The resident memory of each node."""
-    sizes = {}
-    for node, process in re.findall(r"(?m)^(\S+) .*process (\d+)", cluster("status")):
-        kib = re.search(r"VmRSS:\s*(\d+)", Path(f"/proc/{process}/status").read_text())[1]
-        sizes[node] = round(int(kib) / 1024, 1)
-    return sizes
+    return {node: round(memory_mib(pid), 1) for node, pid in re.findall(r"(?m)^(\S+) .*process (\d+)", cluster("status"))}
 
 
 @pytest.fixture(scope="module")
@@ -81,9 +77,9 @@ def test_fifty_tasks_at_once_complete(api, figures):
 def test_memory_does_not_grow_under_steady_load(module_cluster, api, figures):
     # Caches and pools fill up during the first load. What grows during the second would grow for ever.
     load(api, "--concurrency", "8", "--duration", str(SOAK_S // 3 + 1))
-    before = memory_mib(module_cluster)
+    before = memory_of_nodes(module_cluster)
     report = load(api, "--concurrency", "8", "--duration", str(SOAK_S))
-    after = memory_mib(module_cluster)
+    after = memory_of_nodes(module_cluster)
     figures.update(tasks_per_second=report["completed_per_second"], finished_ms=report["ms"]["finished"], memory_mib=after)
 
     assert report["tasks"].get("completed") == report["requests"], report

@@ -2,7 +2,6 @@
 
 import json
 import os
-import re
 import struct
 import threading
 from concurrent.futures import ThreadPoolExecutor
@@ -10,9 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from faulty_proxy import Exchange, down, in_turn, lies, silent, works
-from harness import COORDINATORS, TOP, program, run, wait_until
+from harness import COORDINATORS, TOP, memory_mib, program, run, wait_until
 from harness.operated import ZKP, compiled, vote
-from stored import MIB, WORKERS, Stored, digest_of
+from releases import uploads
+from stored import MIB, WORKERS, Stored
 
 SECRET = "8142374659182736450918273645091827364509182736450918273645"
 
@@ -34,8 +34,7 @@ class Contents(Stored):
         return add_section(self.folder / "small.wtns", self.folder / f"{public}.wtns", 9 * MIB)
 
     def begin(self, witness: Path) -> Any:
-        wanted = {"kind": "witness", "circuit_type": "vote", "size_bytes": witness.stat().st_size, "sha256": digest_of(witness)[7:]}
-        return self.api.call("POST", "/api/v1/uploads", json.dumps(wanted).encode())
+        return uploads.begin(self.api, witness.read_bytes(), kind="witness", circuit_type="vote")
 
     def send(self, upload: Any, witness: Path, number: int) -> int:
         part = witness.read_bytes()[number * upload["part_bytes"] :][: upload["part_bytes"]]
@@ -137,14 +136,12 @@ class Contents(Stored):
 
         def register(number: int) -> None:
             key = add_section(arguments[3], self.folder / f"{number}.zkey", size + number)
-            added = self.zkp(projects[number], "circuit", "add", "vote", *arguments[:3], key)
-            self.assertEqual(added.returncode, 0, added.stderr)
+            self.zkp_ok(projects[number], "circuit", "add", "vote", *arguments[:3], key)
 
         with ThreadPoolExecutor(len(projects)) as pool:
             list(pool.map(register, range(len(projects))))
         self.completes(self.accepted(vote()))
         for node in ["api-gateway", *COORDINATORS]:
-            status = Path(f"/proc/{int((self.cluster.folder / 'pids' / node).read_text())}/status").read_text()
-            peak_mib = int(re.findall(r"VmHWM:\s*(\d+)", status)[0]) >> 10
+            peak_mib = int(memory_mib(self.cluster.pid(node), "VmHWM"))
             print(f"{node}: at most {peak_mib} MiB")
             self.assertLess(peak_mib, 150)

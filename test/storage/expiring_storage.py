@@ -10,12 +10,10 @@ It passes on a request or a link only if a living session has signed it.
 
 import collections
 import configparser
-import contextlib
 import dataclasses
 import datetime
 import hashlib
 import hmac
-import http.client
 import json
 import re
 import secrets
@@ -165,12 +163,9 @@ class Exchange(Handler):
         key = self.server.key
         authorization = f"{ALGORITHM} Credential={key.id}/{signed.scope},SignedHeaders={';'.join(sorted(headers))}"
         authorization += f",Signature={signed.signature(key.secret)}"
-        with contextlib.closing(http.client.HTTPConnection(self.server.storage)) as storage:
-            target = f"{self.location}?{query_text(query)}".rstrip("?")
-            storage.request(self.command, target, self.body, {**headers, "authorization": authorization})
-            response = storage.getresponse()
-            kept = {name: value for name, value in response.getheaders() if name not in ("Transfer-Encoding", "Date")}
-            self.answer(response.status, kept, response.read())
+        target = f"{self.location}?{query_text(query)}".rstrip("?")
+        status, answered, body = self.forward(self.server.storage, target, self.body, {**headers, "authorization": authorization})
+        self.answer(status, {name: value for name, value in answered.items() if name != "Date"}, body)
 
     def answer(self, status: int, headers: Fields, body: bytes) -> None:
         headers = {"Content-Length": str(len(body)), "Date": self.date_time_string(self.server.now()), **headers}

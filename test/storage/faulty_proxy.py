@@ -1,7 +1,6 @@
 """An HTTP proxy in front of SeaweedFS, which fails as a test tells it."""
 
 import contextlib
-import http.client
 import threading
 from collections.abc import Callable
 from pathlib import Path
@@ -26,11 +25,7 @@ class Exchange(Handler):
         return self.command == "GET" and "/zkp-" in self.path
 
     def ask(self) -> tuple[int, dict[str, str], bytes]:
-        with contextlib.closing(http.client.HTTPConnection(self.server.storage)) as storage:
-            storage.request(self.command, self.path, self.body, dict(self.headers))
-            response = storage.getresponse()
-            headers = {name: value for name, value in response.getheaders() if name != "Transfer-Encoding"}
-            return response.status, headers, response.read()
+        return self.forward(self.server.storage, self.path, self.body, self.headers)
 
 
 Fault = Callable[[Exchange], None]

@@ -2,7 +2,6 @@
 
 import contextlib
 import json
-import re
 import socket
 import statistics
 import subprocess
@@ -13,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from harness import COORDINATORS, ENVIRONMENT, TOP, repeatedly, snarkjs, wait_until
+from harness import COORDINATORS, ENVIRONMENT, TOP, memory_mib, repeatedly, snarkjs, wait_until
 from harness.operated import TINY, ZKP, relay
 from stored import MIB, WORKERS, Stored
 
@@ -81,10 +80,6 @@ class Large(Stored):
         median, most = 1000 * statistics.median(latencies), 1000 * max(latencies)
         print(f"{name}: {time.monotonic() - began:.0f} s; {len(latencies)} small tasks took {median:.0f} ms, at most {most:.0f} ms")
 
-    def peak_mib(self, node: str) -> float:
-        status = Path(f"/proc/{self.cluster.pid(node)}/status").read_text()
-        return int(re.findall(r"VmHWM:\s*(\d+)", status)[0]) / 1024
-
     def test_a_circuit_with_four_million_constraints(self) -> None:
         make_files()
         key_bytes, witness_bytes = (FILES / "large.zkey").stat().st_size, (FILES / "large.wtns").stat().st_size
@@ -110,7 +105,7 @@ class Large(Stored):
             self.zkp_through(up_port, "proof", "submit", "large", "--witness", "large.wtns", "--output", proof)
 
         log_mb = float(self.sql(f"SELECT pg_current_wal_lsn() - '{log_began}'")) / 1e6
-        peaks = {node: round(self.peak_mib(node)) for node in ["api-gateway", *COORDINATORS]}
+        peaks = {node: round(memory_mib(self.cluster.pid(node), "VmHWM")) for node in ["api-gateway", *COORDINATORS]}
         again = [(up.passed - circuit_bytes - witness_bytes) / MIB, (down.passed - key_bytes - witness_bytes) / MIB]
         print(f"PostgreSQL's log, with the small tasks: {log_mb:.1f} MB. Peak memory in MiB: {peaks}")
         print(f"After {up.cuts} cuts, {again[0]:.0f} MiB more were uploaded; after {down.cuts}, {again[1]:.0f} MiB more downloaded")

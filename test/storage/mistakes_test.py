@@ -1,6 +1,5 @@
 """Wrong settings destroy nothing, and servers that differ from Amazon's work."""
 
-import hashlib
 import json
 import re
 from pathlib import Path
@@ -8,6 +7,7 @@ from pathlib import Path
 from faulty_proxy import Exchange, refuses, works
 from harness import COORDINATORS, attempt, run, wait_until
 from harness.operated import ZKP, vote
+from releases import uploads
 from stored import MIB, Stored, digest_of
 
 BINARY = {"Content-Type": "application/octet-stream"}
@@ -135,17 +135,13 @@ class Mistakes(Stored):
         self.up_with_storage()
         arguments = self.files("vote", 9 * MIB)
         content = Path(arguments[1]).read_bytes()
-        wanted = {"kind": "wasm", "size_bytes": len(content), "sha256": hashlib.sha256(content).hexdigest()}
-        upload = self.api.call("POST", "/api/v1/uploads", json.dumps(wanted).encode())
-        for number in upload["missing_parts"]:
-            part = content[number * upload["part_bytes"] :][: upload["part_bytes"]]
-            self.api.call("PUT", f"/api/v1/uploads/{upload['upload_id']}/parts/{number}", part, BINARY)
+        upload = uploads.begin(self.api, content, kind="wasm")
+        uploads.send(self.api, upload, content)
         first, second = self.sql("SELECT key FROM artifact_objects JOIN artifact_parts USING (upload_id) ORDER BY number LIMIT 2").split()
         (self.folder / "damaged").write_bytes(bytes(upload["part_bytes"]))
         self.cluster("rclone", "copyto", "--ignore-times", self.folder / "damaged", f"s3:zkp/{first}")
         self.cluster("rclone", "deletefile", f"s3:zkp/{second}")
-        added = self.zkp(self.api, "circuit", "add", "vote", *arguments)
-        self.assertEqual(added.returncode, 0, added.stderr)
+        self.zkp_ok(self.api, "circuit", "add", "vote", *arguments)
         self.expect_nothing_left_behind()
         self.cluster("rclone", "deletefile", f"s3:zkp/{self.objects()[digest_of(arguments[3])].name}")
         self.add("vote", 9 * MIB)
@@ -171,8 +167,7 @@ class Servers(Stored):
 
         self.up_with_storage()
         self.of_services.fault = like_ceph
-        added = self.zkp(self.api, "circuit", "add", "vote", *self.files("vote", 9 * MIB))
-        self.assertEqual(added.returncode, 0, added.stderr)
+        self.zkp_ok(self.api, "circuit", "add", "vote", *self.files("vote", 9 * MIB))
 
     def test_refused_writes_cause_few_requests(self) -> None:
         self.up_with_storage()
@@ -192,8 +187,8 @@ class Servers(Stored):
             if "uploads=" not in exchange.path or exchange.command != "GET":
                 return works(exchange)
             upload = f"<Upload><Key>prod/zkp-{0:032x}</Key><UploadId>1</UploadId></Upload>"
-            uploads = "" if re.search("prefix=[^&]", exchange.path) else upload
-            return exchange.answer(200, {}, f"<ListMultipartUploadsResult>{uploads}</ListMultipartUploadsResult>".encode())
+            listed = "" if re.search("prefix=[^&]", exchange.path) else upload
+            return exchange.answer(200, {}, f"<ListMultipartUploadsResult>{listed}</ListMultipartUploadsResult>".encode())
 
         self.up_with_storage()
         self.of_services.fault = like_minio

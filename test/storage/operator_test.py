@@ -1,14 +1,12 @@
 """Moving files, checking the bucket, and backups."""
 
-import contextlib
 import json
 import shutil
 import threading
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 from faulty_proxy import Exchange, in_turn, lies, silent, works
-from harness import COORDINATORS, TOP, Service, program, run, wait_until
+from harness import COORDINATORS, TOP, Service, program, repeatedly, run, wait_until
 from harness.operated import TINY, vote
 from stored import MIB, WORKERS, Stored, digest_of
 
@@ -17,27 +15,11 @@ SERVICES = [*WORKERS, *COORDINATORS, "api-gateway"]
 
 
 class Operator(Stored):
-    @contextlib.contextmanager
-    def load(self, names: list[str]) -> Iterator[None]:
-        """Proves these circuits in turn. No attempt may fail."""
-        over = threading.Event()
-
-        def prove() -> int:
-            rounds = 0
-            while not over.is_set():
-                for task in [self.accepted(vote(name=name)) for name in names]:
-                    outcomes = {each["outcome"] for each in self.completes(task)["history"]}
-                    self.assertLessEqual(outcomes, {"completed", "released", "superseded"})
-                rounds += 1
-            return rounds
-
-        with ThreadPoolExecutor(1) as pool:
-            proving = pool.submit(prove)
-            try:
-                yield
-            finally:
-                over.set()
-            self.assertGreater(proving.result(), 0)
+    def prove_each(self, names: list[str]) -> None:
+        """No attempt may fail."""
+        for task in [self.accepted(vote(name=name)) for name in names]:
+            outcomes = {each["outcome"] for each in self.completes(task)["history"]}
+            self.assertLessEqual(outcomes, {"completed", "released", "superseded"})
 
     def chunks(self) -> int:
         return int(self.sql("SELECT count(*) FROM artifact_chunks"))
@@ -66,7 +48,7 @@ class Operator(Stored):
         self.wait_for_coordinators_to_have_the_bucket()
         # These workers keep no file, so each task reads from where the files are at that moment.
         self.empty_the_workers(ZKP_KEY_DISK_MIB="1")
-        with self.load(names):
+        with repeatedly(lambda _: self.prove_each(names)):
             reached = threading.Event()
 
             def holds(exchange: Exchange) -> None:
