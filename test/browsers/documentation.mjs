@@ -1,16 +1,9 @@
 // The example of the documentation, as `zkp dev` serves it after docs/site/add-prover.
 import assert from "node:assert/strict";
-import { once } from "node:events";
 import { join } from "node:path";
 
-import { startDev } from "../harness/network.mjs";
+import { startDevFor } from "../harness/network.mjs";
 import { assertSnarkjsAccepts, project, startSite, top } from "./project.mjs";
-
-async function startNetwork(test) {
-  const { child, url } = await startDev(join(project, "network"));
-  test.after(() => child.kill() && once(child, "exit"));
-  return url;
-}
 
 // In the page.
 async function submit(factors) {
@@ -25,7 +18,7 @@ async function submit(factors) {
 
 export async function testDocumentation(test, browser) {
   await test("the example of the documentation proves, under the gateway's policy", async (t) => {
-    const gateway = await startNetwork(t);
+    const gateway = await startDevFor(t, join(project, "network"));
     const site = await startSite(t);
     // Passes everything on, and adds the driver to the page.
     site.otherwise = async (request, response) => {

@@ -1,12 +1,13 @@
 // An application's folder, in which the packed client is installed, and the judge of its proofs.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
+import { writeFiles } from "../projects/registry.mjs";
 import { Site } from "./site.mjs";
 
 export const top = fileURLToPath(new URL("../..", import.meta.url));
@@ -22,12 +23,7 @@ export const project = join(scratch, "project");
 export const installed = join(project, "node_modules/zkp-network");
 
 /** Writes files of the project, by their paths. */
-export function write(files) {
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(project, name)), { recursive: true });
-    writeFileSync(join(project, name), text);
-  }
-}
+export const write = (files) => writeFiles(project, files);
 
 /** Installs the client of this checkout, or the one in the folder ZKP_PACKAGES. */
 export function install() {

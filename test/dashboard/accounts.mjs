@@ -1,12 +1,10 @@
 // Deleting circuits, and the page of usage.
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { file, zkpOk } from "../interop/tools.mjs";
+import { testdata } from "../interop/verdicts/files.mjs";
 import { inspect, keysOf, shows } from "./browser.mjs";
 import { startDevelopmentNetwork } from "./fixture.mjs";
-
-const data = (name) => fileURLToPath(new URL(`../../test/data/${name}`, import.meta.url));
 
 async function agree(page, label) {
   await (await page.waitForSelector(`[aria-label="${label}"]`)).click();
@@ -16,7 +14,7 @@ async function agree(page, label) {
 
 // Registers a version of the circuit `product`, and ends its trial with a proof.
 function addProduct(url, version, key, ...options) {
-  zkpOk("circuit", "add", "product", "--wasm", data("product.wasm"), "--zkey", data(key), ...options, "--url", url);
+  zkpOk("circuit", "add", "product", "--wasm", testdata("product.wasm"), "--zkey", testdata(key), ...options, "--url", url);
   writeFileSync(file("product.json"), '{"x": 5, "y": 7}');
   zkpOk("proof", "submit", `product@${version}`, "--inputs", file("product.json"), "--wait", "--url", url);
 }
@@ -24,8 +22,8 @@ function addProduct(url, version, key, ...options) {
 // A custom section changes the program's digest, so each number makes a new version.
 function addVersion(url, name, number) {
   const section = Buffer.from([0, 3, 1, "v".charCodeAt(0), number]);
-  writeFileSync(file("version.wasm"), Buffer.concat([readFileSync(data("product.wasm")), section]));
-  zkpOk("circuit", "add", name, "--wasm", file("version.wasm"), "--zkey", data("product_plonk.zkey"), "--url", url);
+  writeFileSync(file("version.wasm"), Buffer.concat([readFileSync(testdata("product.wasm")), section]));
+  zkpOk("circuit", "add", name, "--wasm", file("version.wasm"), "--zkey", testdata("product_plonk.zkey"), "--url", url);
 }
 
 export async function testAccounts(inPage) {

@@ -1,7 +1,7 @@
 // The dashboard of a new `zkp dev`, which has no API keys and few values to draw.
 import { strict as assert } from "node:assert";
-import { fileURLToPath } from "node:url";
 import { zkpOk } from "../interop/tools.mjs";
+import { testdata } from "../interop/verdicts/files.mjs";
 import { inspect, open, shows } from "./browser.mjs";
 import { startDevelopmentNetwork } from "./fixture.mjs";
 
@@ -22,8 +22,7 @@ function drawnPixels(values) {
 /** Starts a network with the circuit `product`, and asks it for a proof. */
 async function requestProof(t, zkey, ...options) {
   const url = await startDevelopmentNetwork(t);
-  const data = (name) => fileURLToPath(new URL(`../../test/data/${name}`, import.meta.url));
-  const files = ["--wasm", data("product.wasm"), "--zkey", data(zkey)];
+  const files = ["--wasm", testdata("product.wasm"), "--zkey", testdata(zkey)];
   zkpOk("circuit", "add", "product", ...files, ...options, "--url", url);
   const answer = await fetch(`${url}/api/v1/proof`, {
     method: "POST",

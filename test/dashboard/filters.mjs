@@ -2,6 +2,7 @@
 import { strict as assert } from "node:assert";
 import { hasLoaded, inspect, open, shows, tabTo, textsOf } from "./browser.mjs";
 import { changeAnswers, prove, url } from "./cluster.mjs";
+import { activate } from "./fixture.mjs";
 
 const proveWith = (labels) => prove("test", { x: [1] }, labels);
 const parametersOf = (page) => new URLSearchParams(page.url().split("?")[1]);
@@ -19,8 +20,7 @@ async function filterByLabels({ page }) {
   const second = await proveWith({ shop: "north", order: "2" });
   const third = await proveWith({ shop: "south", order: "2" });
   await open(page, `${url}/#/tasks/${first.task_id}`, `Proof of ${first.circuit}`);
-  await tabTo(page, '#facts [data-key="shop=north"] a');
-  await page.keyboard.press("Enter");
+  await activate(page, '#facts [data-key="shop=north"] a');
   await lists(page, second, first);
   await tabTo(page, "#label");
   await page.keyboard.type("order=2\n");
@@ -31,8 +31,7 @@ async function filterByLabels({ page }) {
   await lists(page, second);
   assert.deepEqual(await textsOf(page, "#chosen-labels a"), ["shop=north", "order=2"]);
   await inspect(page);
-  await tabTo(page, '[aria-label="Remove the filter shop=north"]');
-  await page.keyboard.press("Enter");
+  await activate(page, '[aria-label="Remove the filter shop=north"]');
   await lists(page, third, second);
 }
 

@@ -1,11 +1,10 @@
 // What each test of the dashboard starts with: a page of its own, in a browser that all tests share.
 import { strict as assert } from "node:assert";
-import { once } from "node:events";
 import { mkdtempSync } from "node:fs";
 import { test } from "node:test";
-import { startDev } from "../harness/network.mjs";
+import { startDevFor } from "../harness/network.mjs";
 import { file } from "../interop/tools.mjs";
-import { openPage } from "./browser.mjs";
+import { openPage, tabTo } from "./browser.mjs";
 
 // Returns inPage(name, body), which runs a test in a page that is logged in. Its body gets:
 //   page, t               the page, and the context of the test
@@ -31,12 +30,10 @@ export const testsIn = (browser, sessionCookie) => (name, body) =>
   });
 
 // Starts a new `zkp dev`, which ends with the test. Returns its URL.
-export async function startDevelopmentNetwork(t, ...options) {
-  const { child, url } = await startDev(mkdtempSync(file("development-")), { options });
-  const exit = once(child, "exit");
-  t.after(() => {
-    child.kill();
-    return exit;
-  });
-  return url;
+export const startDevelopmentNetwork = (t, ...options) => startDevFor(t, mkdtempSync(file("development-")), options);
+
+// Reaches a link or a button with the Tab key, and presses Enter.
+export async function activate(page, selector) {
+  await tabTo(page, selector);
+  await page.keyboard.press("Enter");
 }

@@ -2,6 +2,7 @@
 import { strict as assert } from "node:assert";
 import { hasLoaded, inspect, logIn, open, shows, tabTo } from "./browser.mjs";
 import { url } from "./cluster.mjs";
+import { activate } from "./fixture.mjs";
 
 const hasFocus = (page, selector) => page.$eval(selector, (element) => element === document.activeElement);
 
@@ -15,8 +16,7 @@ async function openSlowly(page, whileLoading) {
     if (new URL(request.url()).pathname === "/api/v1/circuits") await released;
     await request.continue();
   });
-  await tabTo(page, 'nav a[href="#/circuits"]');
-  await page.keyboard.press("Enter");
+  await activate(page, 'nav a[href="#/circuits"]');
   await page.waitForSelector(".skeleton");
   await whileLoading();
   release();
@@ -41,11 +41,9 @@ export async function testKeyboard(inPage) {
   });
   await inPage("the keyboard alone leads from the overview to a proof, and verifies it", async ({ page }) => {
     await open(page, url, "Overview");
-    await tabTo(page, 'nav a[href="#/circuits"]');
-    await page.keyboard.press("Enter");
+    await activate(page, 'nav a[href="#/circuits"]');
     await hasLoaded(page, "Circuits");
-    await tabTo(page, 'a[href="#/circuits/addition"]');
-    await page.keyboard.press("Enter");
+    await activate(page, 'a[href="#/circuits/addition"]');
     await hasLoaded(page, "addition");
     assert.ok(await hasFocus(page, "h1"));
     await tabTo(page, '[name="a"]');
@@ -56,8 +54,7 @@ export async function testKeyboard(inPage) {
     await shows(page, "h1", "Proof of addition");
     await shows(page, "#head .badge", "completed");
     await shows(page, "#timeline", "made the proof");
-    await tabTo(page, "#verify");
-    await page.keyboard.press("Enter");
+    await activate(page, "#verify");
     await shows(page, "#verdict", "Valid");
     await inspect(page);
   });

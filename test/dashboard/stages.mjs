@@ -1,7 +1,8 @@
 // Where the time went: on the page of a task, and on that of its circuit.
 import { strict as assert } from "node:assert";
-import { hasLoaded, inspect, keysOf, open, shows, tabTo, textsOf } from "./browser.mjs";
+import { hasLoaded, inspect, keysOf, open, shows, textsOf } from "./browser.mjs";
 import { api, changeAnswers, prove, registerVote, url } from "./cluster.mjs";
+import { activate } from "./fixture.mjs";
 
 const inputs = { weights: [1, 2, 3], choice: 1 };
 const stages = { waiting_ms: 100, key_ms: 1200, program_ms: 0, witness_ms: 0.44, proof_ms: 600, verification_ms: 7.56, storing_ms: 92 };
@@ -67,8 +68,7 @@ async function showCircuitTimes({ page }) {
 
   await open(page, `${url}/#/circuits/timed@2`, "timed@2");
   assert.deepEqual(await keysOf(page, "#latest-stages > li"), [ids[3]]);
-  await tabTo(page, "#all-tasks a");
-  await page.keyboard.press("Enter");
+  await activate(page, "#all-tasks a");
   await hasLoaded(page, "Tasks");
   assert.deepEqual(await keysOf(page, "#tasks tbody tr"), ids);
   await open(page, `${url}/#/circuits/range_proof`, "range_proof");

@@ -1,7 +1,8 @@
 // The list of workers, the page of one, and workers that are unwell.
 import { strict as assert } from "node:assert";
-import { hasLoaded, inspect, keysOf, logIn, open, shows, tabTo, textsOf } from "./browser.mjs";
+import { hasLoaded, inspect, keysOf, logIn, open, shows, textsOf } from "./browser.mjs";
 import { api, changeAnswers, prove, url } from "./cluster.mjs";
+import { activate } from "./fixture.mjs";
 
 const ofRelease4 = { state: "active", slots: 4, used: 1, version: "0.4.0", kernels: "avx2", memory_bytes: 2 ** 30 };
 const vitals = {
@@ -18,13 +19,11 @@ async function showRealWorker({ page }) {
   const { task_id: id, worker_id: name } = await prove("test", { x: [1] });
   const { workers } = await api("GET", "/api/v1/cluster");
   await open(page, url, "Overview");
-  await tabTo(page, 'nav a[href="#/workers"]');
-  await page.keyboard.press("Enter");
+  await activate(page, 'nav a[href="#/workers"]');
   await hasLoaded(page, "Workers");
   assert.deepEqual((await keysOf(page, "#workers tbody tr")).sort(), workers.map((each) => each.id).sort());
   await inspect(page);
-  await tabTo(page, `[data-key="${name}"] a`);
-  await page.keyboard.press("Enter");
+  await activate(page, `[data-key="${name}"] a`);
   await hasLoaded(page, name);
   assert.equal((await keysOf(page, "#latest tbody tr"))[0], id);
   assert.deepEqual([...new Set(await textsOf(page, '#latest td a[href^="#/workers"]'))], [name]);

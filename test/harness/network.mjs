@@ -1,6 +1,7 @@
 // Networks for the tests in JavaScript.
 import { strict as assert } from "node:assert";
 import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 
@@ -16,6 +17,24 @@ export async function startDev(dataDir, { listen = "127.0.0.1:0", options = [] }
     if (address) return { child, url: address[0] };
   }
   throw new Error("zkp dev ended before it listened");
+}
+
+// Calls `body` with the URL of a new `zkp dev`, and ends that afterwards.
+export async function withDev(dataDir, body, options = []) {
+  const { child, url } = await startDev(dataDir, { options });
+  try {
+    await body(url);
+  } finally {
+    child.kill();
+    await once(child, "exit");
+  }
+}
+
+// Starts `zkp dev`, which ends with this test of node:test. Returns its URL.
+export async function startDevFor(test, dataDir, options = []) {
+  const { child, url } = await startDev(dataDir, { options });
+  test.after(() => child.kill() && once(child, "exit"));
+  return url;
 }
 
 // Runs a command of scripts/cluster with these further settings, on the cluster of with-cluster. Returns its output.

@@ -4,7 +4,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as snarkjs from "snarkjs";
 import { check, circuitPath, compileCircuit, file, here, zkp, zkpOk } from "./tools.mjs";
-import { r1cs, testdata, wasm } from "./unsafe_keys.mjs";
+import { r1cs, wasm } from "./unsafe_keys.mjs";
+import { saved, testdata } from "./verdicts/files.mjs";
 
 function audit(...paths) {
   const { status, stdout, stderr } = zkp("audit", "--json", ...paths);
@@ -25,15 +26,11 @@ function makeKey(system, circuit, name) {
   return { zkey, json, sol };
 }
 
-function changed(path, name, change) {
-  writeFileSync(file(name), change(readFileSync(path)));
-  return file(name);
-}
+const changed = (path, name, change) => saved(name, change(readFileSync(path)));
 
 async function contractOfSnarkjs(system, zkey) {
   const template = readFileSync(join(here, `node_modules/snarkjs/templates/verifier_${system}.sol.ejs`), "utf8");
-  writeFileSync(file("theirs.sol"), await snarkjs.zKey.exportSolidityVerifier(zkey, { [system]: template }));
-  return file("theirs.sol");
+  return saved("theirs.sol", await snarkjs.zKey.exportSolidityVerifier(zkey, { [system]: template }));
 }
 
 async function checkBelonging(system) {

@@ -1,11 +1,10 @@
 // The command line: the same words as for snarkjs, the files that commands write, and the files that they send.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { once } from "node:events";
 import * as fs from "node:fs";
 import { join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
-import { startDev } from "../harness/network.mjs";
+import { withDev } from "../harness/network.mjs";
 import { check, compileCircuit, file, here, zkpProgram } from "./tools.mjs";
 
 const snarkjsFolder = join(here, "node_modules/snarkjs");
@@ -225,11 +224,5 @@ async function checkRequests(url) {
 export async function checkCommands() {
   await checkWords();
   await checkOutputs();
-  const { child, url } = await startDev(file("commands-data"));
-  try {
-    await checkRequests(url);
-  } finally {
-    child.kill();
-    await once(child, "exit");
-  }
+  await withDev(file("commands-data"), checkRequests);
 }

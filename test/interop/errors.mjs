@@ -1,12 +1,11 @@
 // The reasons and subjects of errors, from the commands and over HTTP. They do not depend on the names of folders.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { once } from "node:events";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 
-import { startDev } from "../harness/network.mjs";
+import { withDev } from "../harness/network.mjs";
 import { check, compileInto, file, here, zkpOk, zkpProgram } from "./tools.mjs";
 
 const top = join(here, "../..");
@@ -149,40 +148,34 @@ async function checkCommands() {
   });
 }
 
-async function checkNetwork() {
-  const { child, url } = await startDev(file("errors-data"));
+async function checkNetwork(url) {
   const ask = (...words) => JSON.parse(run([...words, "--url", url, "--json"]).stdout);
   const blameOf = ({ reason, subject }) => [reason, subject];
-  try {
-    await check("problem documents, failed tasks and --json have reasons and subjects", async () => {
-      assert.deepEqual(blameOf(await (await fetch(`${url}/api/v1/absent`)).json()), ["unknown_route", undefined]);
-      const upload = await fetch(`${url}/api/v1/uploads/00000000-0000-4000-8000-000000000000`);
-      assert.equal((await upload.json()).reason, "upload_lost");
+  await check("problem documents, failed tasks and --json have reasons and subjects", async () => {
+    assert.deepEqual(blameOf(await (await fetch(`${url}/api/v1/absent`)).json()), ["unknown_route", undefined]);
+    const upload = await fetch(`${url}/api/v1/uploads/00000000-0000-4000-8000-000000000000`);
+    assert.equal((await upload.json()).reason, "upload_lost");
 
-      const add = (zkey, ...more) => ask("circuit", "add", "weigh", "--wasm", "plain/weigh.wasm", "--zkey", zkey, ...more);
-      assert.deepEqual(blameOf(add("plain/product.zkey").error), ["mismatch", "wasm"]);
-      assert.deepEqual(blameOf(add("plain/short.zkey").error), ["damaged_file", "zkey"]);
-      assert.equal(add("plain/weigh.zkey").circuit, "weigh@1");
-      const addOther = (wasm, zkey) => ask("circuit", "add", "other", "--wasm", `plain/${wasm}`, "--zkey", `plain/${zkey}`);
-      assert.deepEqual(blameOf(addOther("product.wasm", "product_0000.zkey").error), ["unsafe_key", "zkey"]);
-      assert.deepEqual(blameOf(addOther("short.wasm", "product.zkey").error), ["malformed", "wasm"]);
-      assert.equal(addOther("divides.wasm", "divides.zkey").circuit, "other@1");
-      const { error } = ask("proof", "submit", "other", "--inputs", "plain/zero.json", "--wait");
-      assert.deepEqual(blameOf(error), ["program_failed", "wasm"]);
+    const add = (zkey, ...more) => ask("circuit", "add", "weigh", "--wasm", "plain/weigh.wasm", "--zkey", zkey, ...more);
+    assert.deepEqual(blameOf(add("plain/product.zkey").error), ["mismatch", "wasm"]);
+    assert.deepEqual(blameOf(add("plain/short.zkey").error), ["damaged_file", "zkey"]);
+    assert.equal(add("plain/weigh.zkey").circuit, "weigh@1");
+    const addOther = (wasm, zkey) => ask("circuit", "add", "other", "--wasm", `plain/${wasm}`, "--zkey", `plain/${zkey}`);
+    assert.deepEqual(blameOf(addOther("product.wasm", "product_0000.zkey").error), ["unsafe_key", "zkey"]);
+    assert.deepEqual(blameOf(addOther("short.wasm", "product.zkey").error), ["malformed", "wasm"]);
+    assert.equal(addOther("divides.wasm", "divides.zkey").circuit, "other@1");
+    const { error } = ask("proof", "submit", "other", "--inputs", "plain/zero.json", "--wait");
+    assert.deepEqual(blameOf(error), ["program_failed", "wasm"]);
 
-      const submit = (inputs) => ask("proof", "submit", "weigh", "--inputs", inputs, "--wait").error;
-      writeFileSync(join(root(), "few.json"), '{"b": 7}');
-      assert.deepEqual(blameOf(submit("few.json")), ["wrong_input", "inputs"]);
-      assert.match(submit("few.json").message, /Not all inputs have been set/);
-      assert.deepEqual(blameOf(submit("plain/large.json")), ["unsatisfied", "inputs"]);
-    });
-  } finally {
-    child.kill();
-    await once(child, "exit");
-  }
+    const submit = (inputs) => ask("proof", "submit", "weigh", "--inputs", inputs, "--wait").error;
+    writeFileSync(join(root(), "few.json"), '{"b": 7}');
+    assert.deepEqual(blameOf(submit("few.json")), ["wrong_input", "inputs"]);
+    assert.match(submit("few.json").message, /Not all inputs have been set/);
+    assert.deepEqual(blameOf(submit("plain/large.json")), ["unsatisfied", "inputs"]);
+  });
 }
 
 export async function checkErrors() {
   await checkCommands();
-  await checkNetwork();
+  await withDev(file("errors-data"), checkNetwork);
 }

@@ -10,10 +10,11 @@ import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
 import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
+import { witnessOf } from "./like_snarkjs/places.mjs";
 import { mistakes } from "./mistakes.mjs";
+import { R } from "./spelled.mjs";
 import { check, circuitPath, compileInto, file, here, runChecks, zkp, zkpProgram } from "./tools.mjs";
 
-const R = 21888242871839275222246405745257275088548364400416034343698204186575808495617n;
 const LEVELS = ["O0", "O1", "O2"];
 
 // The scratch folder is a project: its sources are in circuits/, and circom's files in build/LEVEL/.
@@ -63,15 +64,9 @@ const symbolsOf = (sym) =>
     .map((line) => line.split(","))
     .map(([, wire, , name]) => ({ wire: Number(wire), name }));
 
-async function witnessOf(wasm, inputs) {
-  const witness = { type: "mem" };
-  await snarkjs.wtns.calculate(inputs, wasm, witness);
-  return witness;
-}
-
 // The value of each signal by its name.
 async function valuesOf(unchecked, inputs) {
-  const values = await snarkjs.wtns.exportJson(await witnessOf(unchecked.wasm, inputs));
+  const values = await snarkjs.wtns.exportJson(await witnessOf(snarkjs, inputs, unchecked.wasm));
   return new Map([["one", 1n], ...symbolsOf(unchecked.sym).map(({ wire, name }) => [name, values[wire]])]);
 }
 
@@ -168,7 +163,7 @@ async function checkCircuit(name, { inputs, complete, cases }) {
     await check(`${name} --${level}: right inputs give the witness of snarkjs, and no output`, async () => {
       const { status, stdout, stderr } = debug(files, right, "--r1cs", files.r1cs);
       assert.deepEqual([status, stdout, stderr], [0, "", ""]);
-      assert.deepEqual(readFileSync(file("out.wtns")), Buffer.from((await witnessOf(files.wasm, right)).data));
+      assert.deepEqual(readFileSync(file("out.wtns")), Buffer.from((await witnessOf(snarkjs, right, files.wasm)).data));
     });
     for (const [mistake, expected] of Object.entries(cases)) {
       const wrong = { ...right, ...expected.change(right) };
@@ -293,7 +288,7 @@ const explainInputs = (files, inputs) => reportOf(debug(files, inputs, "--r1cs",
 
 // Explains the witness of right inputs after one signal has got another value.
 async function explainChanged({ wasm, sym, r1cs }, inputs, signal, value) {
-  const wires = await snarkjs.wtns.exportJson(await witnessOf(wasm, inputs));
+  const wires = await snarkjs.wtns.exportJson(await witnessOf(snarkjs, inputs, wasm));
   wires[symbolsOf(sym).find(({ name }) => name === signal).wire] = value;
   return reportOf(zkp("wtns", "check", r1cs, writeWitness(wires), "--sym", sym, "--json")).explanation;
 }
@@ -426,7 +421,7 @@ async function checkFiles(right) {
   const wrong = { ...right, path: [0, 1, 2, 0] };
   await check("files of another circuit or level are refused with the cause", async () => {
     const witness = file("right.wtns");
-    writeFileSync(witness, (await witnessOf(files.wasm, right)).data);
+    writeFileSync(witness, (await witnessOf(snarkjs, right, files.wasm)).data);
     for (const [{ sym, r1cs }, cause] of [
       [other, /another circuit/],
       [filesOf("membership", "O2"), /--O2/],
@@ -448,7 +443,7 @@ async function checkFiles(right) {
   await check("an endless name is refused, and only by the commands that explain", async () => {
     const [sym, witness] = [file("build/long.sym"), file("long.wtns")];
     writeFileSync(sym, readFileSync(files.sym, "utf8").replace("main.tag.out", `main${".a".repeat(10_000)}.out`));
-    writeFileSync(witness, (await witnessOf(files.wasm, right)).data);
+    writeFileSync(witness, (await witnessOf(snarkjs, right, files.wasm)).data);
     const { error } = reportOf(zkp("wtns", "check", files.r1cs, witness, "--sym", sym, "--json"));
     assert.equal(error.subject, "sym");
     assert.match(error.message, /name of 20008 bytes/);

@@ -8,9 +8,8 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
 import { check, compileCircuit, file, here, zkp, zkpOk, zkpProgram } from "./tools.mjs";
+import { testdata } from "./verdicts/files.mjs";
 
-/** @param {string} name */
-const testFile = (name) => join(here, "../../test/data", name);
 /** @param {string} ours @param {string} theirs */
 const assertSame = (ours, theirs) => assert.ok(fs.readFileSync(file(ours)).equals(fs.readFileSync(file(theirs))), ours);
 
@@ -45,7 +44,7 @@ async function checkSetups() {
     await check(`the smallest circuits have the key, the hash and the parameters of snarkjs: ${name}`, async () => {
       fs.writeFileSync(file(`${name}.circom`), `pragma circom 2.0.0; ${source}`);
       compileCircuit(file(`${name}.circom`));
-      const inputs = [file(`${name}.r1cs`), testFile("product.ptau")];
+      const inputs = [file(`${name}.r1cs`), testdata("product.ptau")];
       const output = zkpOk("groth16", "setup", ...inputs, file(`${name}.zkey`));
       assert.equal(hashIn("Circuit Hash:", output), hex(await snarkjs.zKey.newZKey(...inputs, file("x-theirs.zkey"))));
       assertSame(`${name}.zkey`, "x-theirs.zkey");
@@ -77,7 +76,7 @@ async function checkTexts() {
   for (const [kind, path] of [
     ["r1cs", file("circuit.r1cs")],
     ["r1cs", file("free.r1cs")],
-    ["r1cs", testFile("gates.r1cs")],
+    ["r1cs", testdata("gates.r1cs")],
     ["zkey", file("open.zkey")],
     ["zkey", file("closed.zkey")],
   ]) {
@@ -147,7 +146,7 @@ async function checkBellman() {
 async function checkOtherSystems() {
   await check("commands for Groth16 alone say that a key is for PLONK, and file info shows it", async () => {
     const [key, out] = [file("x-plonk.zkey"), file("no.zkey")];
-    await snarkjs.plonk.setup(testFile("product.r1cs"), file("final.ptau"), key);
+    await snarkjs.plonk.setup(testdata("product.r1cs"), file("final.ptau"), key);
     assert.match(zkpOk("file", "info", key), /Protocol: +plonk/);
     for (const args of [
       ["zkc", key, out],

@@ -3,7 +3,6 @@
 //   ZKP=build/release/bin/zkp node test/interop/forgeable.mjs
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -11,7 +10,7 @@ import * as snarkjs from "snarkjs";
 import { checkAudit } from "./audit.mjs";
 import { checkCoreDumps } from "./core_dumps.mjs";
 import { compile, deploy, wordsOf } from "./evm.mjs";
-import { startDev } from "../harness/network.mjs";
+import { withDev } from "../harness/network.mjs";
 import { linkNamedSnarkjs } from "./output.mjs";
 import { check, file, here, readJson, runChecks, zkp, zkpOk, zkpProgram } from "./tools.mjs";
 import { forgeGroth16, forgeOpening, makeUnsafeKeys, r1cs, wasm, witness } from "./unsafe_keys.mjs";
@@ -193,18 +192,14 @@ function checkBellman() {
 await runChecks("forgeable", async () => {
   writeFileSync(file("input.json"), JSON.stringify(INPUTS));
   const { cases, revealingPowers } = makeUnsafeKeys();
-  const { child, url } = await startDev(file("network"));
-  try {
+  await withDev(file("network"), async (url) => {
     for (const [index, unsafe] of cases.entries()) {
       const title = `${unsafe.system}, ${unsafe.title}`;
       await check(`${title}: what each interface says`, () => checkInterfaces(unsafe, url, `key${index}`));
       if (unsafe.flaw) await check(`${title}: a forged proof is valid`, () => checkForgery(unsafe, unsafe.flaw === "no_phase_1"));
     }
     await check("circuit add --ptau passes on what the powers show", () => checkLabelWithPowers(url));
-  } finally {
-    child.kill();
-    await once(child, "close");
-  }
+  });
   await check("a key whose proofs show private values", () => checkLeaks(revealingPowers));
   await check("contributions that cancel each other", checkCancelledContributions);
   await check("a ceremony in the format of bellman", checkBellman);

@@ -1,5 +1,4 @@
 // What applications notice of snarkjs besides its proofs. The real one is the judge.
-import { once } from "node:events";
 import { checkCurve } from "./like_snarkjs/curve.mjs";
 import { checkFiles, checkLog } from "./like_snarkjs/files.mjs";
 import { checkFunctions } from "./like_snarkjs/functions.mjs";
@@ -8,29 +7,28 @@ import { makePlaces } from "./like_snarkjs/places.mjs";
 import { checkRegistration } from "./like_snarkjs/registration.mjs";
 import { checkSystems } from "./like_snarkjs/systems.mjs";
 import { checkVerdicts } from "./like_snarkjs/verdicts.mjs";
-import { startDev } from "../harness/network.mjs";
+import { withDev } from "../harness/network.mjs";
 import { file } from "./tools.mjs";
 
 export async function checkLikeSnarkjs() {
-  const { child, url } = await startDev(file("like-data"));
-  const environment = process.env;
-  process.env = { ...environment, PATH: "", ZKP_PROGRAM: "", XDG_STATE_HOME: file("like-state") };
-  try {
-    const alone = await makePlaces(url, { hasSnarkjs: false });
-    const withSnarkjs = await makePlaces(url, { hasSnarkjs: true });
-    const provers = { ...alone, snarkjs: withSnarkjs.snarkjs };
-    delete provers.nowhere;
-    await alone.server.use((zkp) => checkRegistration(zkp, url));
-    await checkFiles(provers);
-    await checkLog(provers);
-    const { nowhere, ...verifiers } = alone;
-    await checkVerdicts(verifiers, nowhere);
-    await checkSystems(provers, alone, await checkFunctions(alone.program));
-    await checkOtherCurve(provers, withSnarkjs.program);
-    await checkCurve(alone, withSnarkjs);
-  } finally {
-    process.env = environment;
-    child.kill();
-    await once(child, "exit");
-  }
+  await withDev(file("like-data"), async (url) => {
+    const environment = process.env;
+    process.env = { ...environment, PATH: "", ZKP_PROGRAM: "", XDG_STATE_HOME: file("like-state") };
+    try {
+      const alone = await makePlaces(url, { hasSnarkjs: false });
+      const withSnarkjs = await makePlaces(url, { hasSnarkjs: true });
+      const provers = { ...alone, snarkjs: withSnarkjs.snarkjs };
+      delete provers.nowhere;
+      await alone.server.use((zkp) => checkRegistration(zkp, url));
+      await checkFiles(provers);
+      await checkLog(provers);
+      const { nowhere, ...verifiers } = alone;
+      await checkVerdicts(verifiers, nowhere);
+      await checkSystems(provers, alone, await checkFunctions(alone.program));
+      await checkOtherCurve(provers, withSnarkjs.program);
+      await checkCurve(alone, withSnarkjs);
+    } finally {
+      process.env = environment;
+    }
+  });
 }

@@ -1,11 +1,10 @@
 // docs/guides/limits.md against the programs' defaults and the answers of `zkp dev`.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { startDev } from "../harness/network.mjs";
+import { withDev } from "../harness/network.mjs";
 import { check, file, here, zkpOk, zkpProgram } from "./tools.mjs";
 
 const top = join(here, "../..");
@@ -103,33 +102,29 @@ const probes = {
   "Characters of a visitor's id": (n) => token({ visitor: text(n) }),
 };
 
-async function checkAnswers() {
-  const options = ["--cors-origin", origin, "--public-url", "https://proofs.example"]; // so it has API keys
-  const { child, url } = await startDev(file("limits"), { options });
-  try {
-    const key = zkpOk("keys", "create", "--role", "admin", "--data-dir", file("limits")).trim();
-    const send = async ({ path, headers, ...request }) => {
-      const answer = await fetch(`${url}/api/v1/${path}`, { ...request, headers: { ...headers, Authorization: `Bearer ${key}` } });
-      return { status: answer.status, body: await answer.json() };
-    };
-    for (const [name, probe] of Object.entries(probes)) {
-      const row = rowOf(name);
-      const [within, beyond] = [await send(probe(numberOf(row))), await send(probe(numberOf(row) + 1))];
-      assert.ok(within.status < 300, `${name}: ${within.body.detail}`);
-      assert.ok(row.beyond.split(".")[0].includes(beyond.status), `${name}: one more gets ${beyond.status}`);
-    }
-    // No built-in circuit is large enough for such a share, which is checked next.
-    const maxWitness = numberOf(rowOf("Witness or share"));
-    assert.deepEqual([(await send(share(maxWitness))).status, (await send(share(maxWitness + 1))).status], [422, 413]);
-    const { body: opened } = await send(upload({ kind: "r1cs", size_bytes: 2 ** 30 }));
-    assert.equal(opened.part_bytes, numberOf(rowOf("Part of an upload")));
-  } finally {
-    child.kill();
-    await once(child, "exit");
+async function checkAnswers(url) {
+  const key = zkpOk("keys", "create", "--role", "admin", "--data-dir", file("limits")).trim();
+  const send = async ({ path, headers, ...request }) => {
+    const answer = await fetch(`${url}/api/v1/${path}`, { ...request, headers: { ...headers, Authorization: `Bearer ${key}` } });
+    return { status: answer.status, body: await answer.json() };
+  };
+  for (const [name, probe] of Object.entries(probes)) {
+    const row = rowOf(name);
+    const [within, beyond] = [await send(probe(numberOf(row))), await send(probe(numberOf(row) + 1))];
+    assert.ok(within.status < 300, `${name}: ${within.body.detail}`);
+    assert.ok(row.beyond.split(".")[0].includes(beyond.status), `${name}: one more gets ${beyond.status}`);
   }
+  // No built-in circuit is large enough for such a share, which is checked next.
+  const maxWitness = numberOf(rowOf("Witness or share"));
+  assert.deepEqual([(await send(share(maxWitness))).status, (await send(share(maxWitness + 1))).status], [422, 413]);
+  const { body: opened } = await send(upload({ kind: "r1cs", size_bytes: 2 ** 30 }));
+  assert.equal(opened.part_bytes, numberOf(rowOf("Part of an upload")));
 }
 
 export async function checkLimits() {
+  const options = ["--cors-origin", origin, "--public-url", "https://proofs.example"]; // so it has API keys
   await check("the page of limits has the defaults of the programs", checkSettings);
-  await check("the gateway takes what the page of limits allows, and refuses one more", checkAnswers);
+  await check("the gateway takes what the page of limits allows, and refuses one more", () =>
+    withDev(file("limits"), checkAnswers, options),
+  );
 }

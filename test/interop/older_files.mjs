@@ -7,8 +7,8 @@ import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { check, file, here, readJson, runChecks, zkp, zkpOk } from "./tools.mjs";
+import { testdata } from "./verdicts/files.mjs";
 
-const testdata = (name) => join(here, "../../test/data", name);
 const [r1cs, witness] = [testdata("product.r1cs"), testdata("product.wtns")];
 
 // What `zkp audit` says of each version's contracts, besides the warning about a single contributor.

@@ -112,3 +112,7 @@ export function someSpellingOf({ key, proof, publicSignals }) {
     }),
   };
 }
+
+/** A copy of JSON values, in which `spell` has rewritten each string that begins with a digit. */
+export const respelled = (parts, spell) =>
+  JSON.parse(JSON.stringify(parts), (_, part) => (typeof part === "string" && /^\d/.test(part) ? spell(part) : part));

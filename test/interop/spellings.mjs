@@ -2,22 +2,17 @@
 // test/dashboard/spellings.mjs does the same for the dashboard. docs/guides/circuits.md#inputs lists the differences.
 import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
-import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { mock } from "node:test";
 import * as snarkjs from "snarkjs";
 import * as client from "../../clients/js/dist/node.js";
-import { startDev } from "../harness/network.mjs";
+import { withDev } from "../harness/network.mjs";
 import * as spelled from "./spelled.mjs";
 import { check, file, readJson, zkp, zkpOk, zkpProgram } from "./tools.mjs";
+import { saved } from "./verdicts/files.mjs";
 
 const { Q, R, rounds, seed, someEncoding } = spelled;
-
-function saved(name, content) {
-  writeFileSync(file(name), content);
-  return file(name);
-}
 
 async function post(url, text) {
   const headers = { "Content-Type": "application/json", Connection: "close" };
@@ -185,17 +180,16 @@ async function checkCircuitFiles(circuit, url) {
 
 export async function checkSpellings() {
   const circuit = spelled.makeCircuit();
-  const { child, url } = await startDev(file("spelled-data"));
-  const environment = process.env;
-  process.env = { ...environment, ZKP_PROGRAM: zkpProgram, XDG_STATE_HOME: file("spelled-state") };
-  try {
-    zkpOk("circuit", "add", "spelled", "--url", url, "--wasm", circuit.wasm, "--zkey", circuit.zkey);
-    await checkInputs(circuit, url);
-    await checkProofs(circuit, url);
-    await checkCircuitFiles(circuit, url);
-  } finally {
-    process.env = environment;
-    child.kill();
-    await once(child, "exit");
-  }
+  await withDev(file("spelled-data"), async (url) => {
+    const environment = process.env;
+    process.env = { ...environment, ZKP_PROGRAM: zkpProgram, XDG_STATE_HOME: file("spelled-state") };
+    try {
+      zkpOk("circuit", "add", "spelled", "--url", url, "--wasm", circuit.wasm, "--zkey", circuit.zkey);
+      await checkInputs(circuit, url);
+      await checkProofs(circuit, url);
+      await checkCircuitFiles(circuit, url);
+    } finally {
+      process.env = environment;
+    }
+  });
 }

@@ -1,12 +1,10 @@
 // Makes keys of product.circom in each wrong way, and forges proofs with them.
 import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { ChaCha, buildBn128, utils } from "ffjavascript";
 import { createHash } from "node:crypto";
-import { file, here, zkpOk } from "./tools.mjs";
-import { sectionsOf } from "./verdicts/files.mjs";
+import { file, zkpOk } from "./tools.mjs";
+import { sectionsOf, testdata } from "./verdicts/files.mjs";
 
-export const testdata = (name) => join(here, "../../test/data", name);
 export const [r1cs, wasm, witness] = ["r1cs", "wasm", "wtns"].map((kind) => testdata(`product.${kind}`));
 
 const { Fr, G1, G2 } = await buildBn128(true);

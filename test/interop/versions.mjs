@@ -1,12 +1,11 @@
 // Witness programs of several versions of circom, buses, and a circuit near the compiler's limits: zkp, the JavaScript
 // client and the network against snarkjs.
 import { strict as assert } from "node:assert";
-import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import * as snarkjs from "snarkjs";
-import { startDev } from "../harness/network.mjs";
+import { withDev } from "../harness/network.mjs";
 import { check, compileCircuit, file, here, zkp, zkpOk } from "./tools.mjs";
 
 const fixture = (name) => join(here, "../../test/data/programs", name);
@@ -109,8 +108,7 @@ export async function checkVersions() {
   await checkNewPrograms();
   writeFileSync(file("buses.circom"), readFileSync(fixture("buses.circom")));
   compileCircuit(file("buses.circom"));
-  const { child, url } = await startDev(file("versions"));
-  try {
+  await withDev(file("versions"), async (url) => {
     await checkRegistered(url, "choose", {
       r1cs: fixture("choose.r1cs"),
       wasm: fixture("choose-0.5.46.wasm"),
@@ -124,8 +122,5 @@ export async function checkVersions() {
       tasks: [fields, flat, mixed],
       wrong: { ...flat, stops: [point(7, 8)] },
     });
-  } finally {
-    child.kill();
-    await once(child, "exit");
-  }
+  });
 }

@@ -3,6 +3,7 @@ import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { productData } from "../like_snarkjs/places.mjs";
 import { check, file, zkp, zkpOk } from "../tools.mjs";
+import { saved, sectionsOf } from "../verdicts/files.mjs";
 import { outsideInFile, outsideInJson, R, replaced, testFile } from "./curve.mjs";
 
 const NOT_IN_GROUP = /not in (its|the) (sub)?group|not in G[12]|outside/;
@@ -14,17 +15,11 @@ function assertRefused(cause, ...args) {
   assert.match(stdout + stderr, cause, `zkp ${args.join(" ")}`);
 }
 
-function startOfSection(bytes, wanted) {
-  let at = 12;
-  while (bytes.readUInt32LE(at) !== wanted) at += 12 + Number(bytes.readBigUInt64LE(at + 4));
-  return at + 12;
-}
-
 // Returns the path of a copy in which one point is outside its group.
 function changed(name, section, offset, count) {
   const bytes = readFileSync(testFile(name));
-  writeFileSync(file(`changed_${name}`), outsideInFile(bytes, startOfSection(bytes, section) + offset, count));
-  return file(`changed_${name}`);
+  const start = sectionsOf(bytes).get(section).byteOffset - bytes.byteOffset;
+  return saved(`changed_${name}`, outsideInFile(bytes, start + offset, count));
 }
 
 // Yields a path of the JSON file for each of its points, with that point outside its group.

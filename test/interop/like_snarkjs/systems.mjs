@@ -1,14 +1,11 @@
 // PLONK and FFLONK work wherever Groth16 does.
 import { strict as assert } from "node:assert";
 import * as snarkjs from "snarkjs";
-import { R } from "../spelled.mjs";
+import { R, respelled } from "../spelled.mjs";
 import { check } from "../tools.mjs";
 import { inEach, product, productData } from "./places.mjs";
 
 const INPUTS = { x: 3, y: 5 };
-
-const respelled = (parts, spell) =>
-  JSON.parse(JSON.stringify(parts), (_, part) => (typeof part === "string" && /^\d/.test(part) ? spell(part) : part));
 
 /** `keys` has one of each system. `alone` are the places without snarkjs. */
 export async function checkSystems(provers, alone, keys) {

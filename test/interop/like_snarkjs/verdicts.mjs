@@ -1,12 +1,9 @@
 // The addon, the program and WebAssembly give the same verdicts, and the witnesses of the calculator in JavaScript.
 // ../spellings.mjs compares these with snarkjs.
 import { strict as assert } from "node:assert";
-import { Q, R } from "../spelled.mjs";
+import { Q, R, respelled } from "../spelled.mjs";
 import { check } from "../tools.mjs";
 import { inEach, printed, product, productJson, witnessData, witnessOf } from "./places.mjs";
-
-const respelled = (parts, spell) =>
-  JSON.parse(JSON.stringify(parts), (_, part) => (typeof part === "string" && /^\d/.test(part) ? spell(part) : part));
 
 function statements() {
   const [key, signals, proof] = ["verification_key.json", "public.json", "proof.json"].map(productJson);

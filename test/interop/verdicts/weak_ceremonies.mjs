@@ -1,9 +1,8 @@
 // Valid ceremonies whose contributors have used weak secrets. snarkjs makes the contributions, with a broken generator.
 import { strict as assert } from "node:assert";
-import { once } from "node:events";
 import { copyFileSync, readFileSync, renameSync } from "node:fs";
 import * as snarkjs from "snarkjs";
-import { startDev } from "../../harness/network.mjs";
+import { withDev } from "../../harness/network.mjs";
 import { check, file, zkp, zkpOk } from "../tools.mjs";
 import { kindsOf, reportOf, saved, sectionsOf, testdata } from "./files.mjs";
 
@@ -66,10 +65,9 @@ async function checkLabels(curve) {
   const first = file("first.zkey");
   const keyOf = (name, ...steps) => contribute(curve, saved(name, readFileSync(first)), steps);
   const [good, weak] = [await keyOf("kept.zkey", [], BEACON), await keyOf("weak.zkey", [curve.Fr.e(2)], BEACON)];
-  const { child, url } = await startDev(file(`labels_${curve.name}`));
-  const circuit = (...words) => zkp("circuit", ...words, "--url", url);
-  const add = (name, key, ...more) => circuit("add", name, "--zkey", key, "--wasm", testdata("product.wasm", curve.name), ...more);
-  try {
+  await withDev(file(`labels_${curve.name}`), async (url) => {
+    const circuit = (...words) => zkp("circuit", ...words, "--url", url);
+    const add = (name, key, ...more) => circuit("add", name, "--zkey", key, "--wasm", testdata("product.wasm", curve.name), ...more);
     for (const other of [first, weak]) {
       assert.match(add("copy", withRecordOf(good, other)).stdout, /development:/);
       assert.match(add("good", good).stdout, /contributed:/);
@@ -88,10 +86,7 @@ async function checkLabels(curve) {
       );
     assert.match(add("edited", saved("edited.zkey", edited)).stderr, /allow_insecure_setup/);
     assert.match(add("good", good, "--json").stdout, /"development".*another file/s);
-  } finally {
-    child.kill();
-    await once(child, "close");
-  }
+  });
 }
 
 function checkFirstKey({ G1 }, ptau) {
