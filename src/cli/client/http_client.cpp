@@ -84,23 +84,20 @@ struct PartReader {
 };
 
 // Sends one request and receives its response.
-class Exchange {
+class Exchange : private network::curl::EasyHandle {
  public:
   Exchange(const HttpServer& server, const HttpRequest& request)
       : server_(server), request_(request) {
-    ZKP_ASSERT(easy_ != nullptr && multi_ != nullptr);
+    ZKP_ASSERT(multi_ != nullptr);
     set_connection();
     set_request();
     curl_.multi_add_handle(multi_, easy_);
   }
-  Exchange(const Exchange&) = delete;
-  Exchange& operator=(const Exchange&) = delete;
   ~Exchange() {
     curl_.multi_remove_handle(multi_, easy_);
     curl_.easy_cleanup(easy_);
     curl_.multi_cleanup(multi_);
     curl_.mime_free(mime_);
-    curl_.slist_free_all(headers_);
   }
 
   base::Result<HttpResponse> run() {
@@ -116,20 +113,6 @@ class Exchange {
   }
 
  private:
-  template <class Value>
-  void set(CURLoption option, Value value) {
-    curl_.easy_setopt(easy_, option, value);
-  }
-  template <class Value>
-  [[nodiscard]] Value info(CURLINFO what) const {
-    Value value{};
-    curl_.easy_getinfo(easy_, what, &value);
-    return value;
-  }
-  void add_header(const std::string& line) {
-    headers_ = curl_.slist_append(headers_, line.c_str());
-  }
-
   void set_connection() {
     set(CURLOPT_URL, (server_.url + request_.target).c_str());
     set(CURLOPT_PATH_AS_IS, 1L);
@@ -281,11 +264,8 @@ class Exchange {
 
   const HttpServer& server_;
   const HttpRequest& request_;
-  const Libcurl& curl_ = *libcurl();
-  CURL* const easy_ = curl_.easy_init();
   CURLM* const multi_ = curl_.multi_init();
   curl_mime* mime_ = nullptr;
-  curl_slist* headers_ = nullptr;
   std::deque<PartReader> readers_;
   double sent_ = 0;  // The fraction of the body that has been sent.
   steady_clock::time_point progressed_at_ = steady_clock::now();

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <string>
+
 #include <curl/curl.h>
 
 #include "base/result.h"
@@ -27,5 +29,37 @@ struct Libcurl {
 
 // Loads libcurl on the first call. Returns `not_found` if it is not installed. It is thread-safe.
 const base::Result<Libcurl>& libcurl();
+
+// The base of classes that send requests. It owns the headers, and the derived class the handle.
+// REQUIRES: libcurl().ok().
+class EasyHandle {
+ public:
+  EasyHandle(const EasyHandle&) = delete;
+  EasyHandle& operator=(const EasyHandle&) = delete;
+
+ protected:
+  explicit EasyHandle(CURL* easy = libcurl()->easy_init()) : easy_(easy) {
+    ZKP_ASSERT(easy_ != nullptr);
+  }
+  ~EasyHandle() { curl_.slist_free_all(headers_); }
+
+  template <class Value>
+  void set(CURLoption option, Value value) {
+    curl_.easy_setopt(easy_, option, value);
+  }
+  template <class Value>
+  [[nodiscard]] Value info(CURLINFO what) const {
+    Value value{};
+    curl_.easy_getinfo(easy_, what, &value);
+    return value;
+  }
+  void add_header(const std::string& line) {
+    headers_ = curl_.slist_append(headers_, line.c_str());
+  }
+
+  const Libcurl& curl_ = *libcurl();
+  CURL* const easy_;
+  curl_slist* headers_ = nullptr;
+};
 
 }  // namespace zkp::network::curl

@@ -19,15 +19,12 @@ constexpr std::size_t kMaxDiscardedBytes = 64 << 10;
 constexpr int kMaxPollMs = 60'000;
 
 // One request, from its beginning to its answer.
-class Transfer {
+class Transfer : private EasyHandle {
  public:
-  Transfer(const Libcurl& curl, const base::TrustedCas& cas, Poster::Post post,
-           Poster::OnAnswer on_answer)
-      : curl_(curl), post_(std::move(post)), on_answer_(std::move(on_answer)) {
-    ZKP_ASSERT(easy_ != nullptr);
+  Transfer(const base::TrustedCas& cas, Poster::Post post, Poster::OnAnswer on_answer)
+      : post_(std::move(post)), on_answer_(std::move(on_answer)) {
     post_.headers.emplace_back("Expect:");
-    for (const std::string& line : post_.headers)
-      headers_ = curl_.slist_append(headers_, line.c_str());
+    for (const std::string& line : post_.headers) add_header(line);
     set(CURLOPT_URL, post_.url.c_str());
     set(CURLOPT_PROXY, "");
     set(CURLOPT_NOSIGNAL, 1L);
@@ -43,21 +40,14 @@ class Transfer {
     set(CURLOPT_WRITEFUNCTION, &Transfer::discard);
     set(CURLOPT_WRITEDATA, this);
   }
-  ~Transfer() {
-    curl_.easy_cleanup(easy_);
-    curl_.slist_free_all(headers_);
-  }
-  Transfer(const Transfer&) = delete;
-  Transfer& operator=(const Transfer&) = delete;
+  ~Transfer() { curl_.easy_cleanup(easy_); }
 
   [[nodiscard]] CURL* handle() const { return easy_; }
 
   // A status counts even if the rest of the answer did not arrive.
   void finish(CURLcode code) const {
-    long status = 0;
-    curl_off_t retry_after_s = 0;
-    curl_.easy_getinfo(easy_, CURLINFO_RESPONSE_CODE, &status);
-    curl_.easy_getinfo(easy_, CURLINFO_RETRY_AFTER, &retry_after_s);
+    const auto status = info<long>(CURLINFO_RESPONSE_CODE);
+    const auto retry_after_s = info<curl_off_t>(CURLINFO_RETRY_AFTER);
     if (status < 200) {
       on_answer_({.failure = code == CURLE_PEER_FAILED_VERIFICATION
                                  ? "its certificate has expired, is for another name, or is from a "
@@ -70,10 +60,6 @@ class Transfer {
   }
 
  private:
-  template <class Value>
-  void set(CURLoption option, Value value) {
-    curl_.easy_setopt(easy_, option, value);
-  }
   static std::size_t discard(const char* /*data*/, std::size_t /*one*/, std::size_t size,
                              void* self) {
     std::size_t& discarded = static_cast<Transfer*>(self)->discarded_bytes_;
@@ -81,11 +67,8 @@ class Transfer {
     return discarded <= kMaxDiscardedBytes ? size : 0;
   }
 
-  const Libcurl& curl_;
   Poster::Post post_;
   const Poster::OnAnswer on_answer_;
-  CURL* const easy_ = curl_.easy_init();
-  curl_slist* headers_ = nullptr;
   std::size_t discarded_bytes_ = 0;
 };
 
@@ -110,7 +93,7 @@ class MultiPoster final : public Poster {
   MultiPoster& operator=(const MultiPoster&) = delete;
 
   void send(Post post, OnAnswer on_answer) override {
-    auto transfer = std::make_unique<Transfer>(curl_, cas_, std::move(post), std::move(on_answer));
+    auto transfer = std::make_unique<Transfer>(cas_, std::move(post), std::move(on_answer));
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(transfer));
     curl_.multi_wakeup(multi_);

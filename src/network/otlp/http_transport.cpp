@@ -42,10 +42,9 @@ const char* advice_for_status(long status) {
 }
 
 // One handle serves all requests, so that the connection stays open.
-class HttpTransport final : public Transport {
+class HttpTransport final : public Transport, private curl::EasyHandle {
  public:
   explicit HttpTransport(const Settings& settings) : settings_(settings) {
-    ZKP_ASSERT(easy_ != nullptr);
     set(CURLOPT_URL, settings.endpoint.target.c_str());
     set(CURLOPT_PROXY, "");
     set(CURLOPT_NOSIGNAL, 1L);
@@ -59,12 +58,7 @@ class HttpTransport final : public Transport {
     set_tls();
     set_headers();
   }
-  HttpTransport(const HttpTransport&) = delete;
-  HttpTransport& operator=(const HttpTransport&) = delete;
-  ~HttpTransport() override {
-    curl_.easy_cleanup(easy_);
-    curl_.slist_free_all(headers_);
-  }
+  ~HttpTransport() override { curl_.easy_cleanup(easy_); }
 
   Delivery send(std::span<const Span> spans, base::Duration timeout,
                 const std::stop_token& stop) override {
@@ -88,16 +82,6 @@ class HttpTransport final : public Transport {
   }
 
  private:
-  template <class Value>
-  void set(CURLoption option, Value value) {
-    curl_.easy_setopt(easy_, option, value);
-  }
-  template <class Value>
-  [[nodiscard]] Value info(CURLINFO what) const {
-    Value value{};
-    curl_.easy_getinfo(easy_, what, &value);
-    return value;
-  }
   [[nodiscard]] bool is_json() const { return settings_.protocol == Protocol::http_json; }
 
   // Each new connection reads the files again, so renewed certificates need no restart.
@@ -114,15 +98,13 @@ class HttpTransport final : public Transport {
   }
 
   void set_headers() {
-    const auto add = [&](const std::string& line) {
-      headers_ = curl_.slist_append(headers_, line.c_str());
-    };
-    add(is_json() ? "Content-Type: application/json" : "Content-Type: application/x-protobuf");
-    if (settings_.uses_gzip) add("Content-Encoding: gzip");
-    add("Expect:");
+    add_header(is_json() ? "Content-Type: application/json"
+                         : "Content-Type: application/x-protobuf");
+    if (settings_.uses_gzip) add_header("Content-Encoding: gzip");
+    add_header("Expect:");
     for (const auto& [name, value] : settings_.headers) {
       // "name;" is libcurl's notation for an empty header.
-      add(value.empty() ? name + ";" : name + ": " + base::to_string(value.reveal()));
+      add_header(value.empty() ? name + ";" : name + ": " + base::to_string(value.reveal()));
     }
     set(CURLOPT_HTTPHEADER, headers_);
   }
@@ -160,9 +142,6 @@ class HttpTransport final : public Transport {
   }
 
   const Settings& settings_;
-  const curl::Libcurl& curl_ = *curl::libcurl();
-  CURL* const easy_ = curl_.easy_init();
-  curl_slist* headers_ = nullptr;
   std::stop_token stop_;
   std::string response_;
 };

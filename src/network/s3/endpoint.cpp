@@ -17,18 +17,15 @@ constexpr long kBufferBytes = 256 << 10;
 
 }  // namespace
 
-class Endpoint::Exchange {
+class Endpoint::Exchange : private curl::EasyHandle {
  public:
   Exchange(Endpoint& endpoint, const Request& request)
-      : endpoint_(endpoint),
+      : EasyHandle(endpoint.take_handle()),
+        endpoint_(endpoint),
         request_(request),
-        timeout_(endpoint.options_.timeout * request.timeout_factor),
-        easy_(endpoint.take_handle()) {}
-  Exchange(const Exchange&) = delete;
-  Exchange& operator=(const Exchange&) = delete;
+        timeout_(endpoint.options_.timeout * request.timeout_factor) {}
   ~Exchange() {
     curl_.easy_reset(easy_);
-    curl_.slist_free_all(headers_);
     endpoint_.give_back(easy_);
   }
 
@@ -51,23 +48,10 @@ class Endpoint::Exchange {
  private:
   using Clock = std::chrono::steady_clock;
 
-  template <class Value>
-  void set(CURLoption option, Value value) {
-    curl_.easy_setopt(easy_, option, value);
-  }
-  template <class Value>
-  [[nodiscard]] Value info(CURLINFO what) const {
-    Value value{};
-    curl_.easy_getinfo(easy_, what, &value);
-    return value;
-  }
   [[nodiscard]] std::string header(const char* name) const {
     curl_header* found = nullptr;
     const bool exists = curl_.easy_header(easy_, name, 0, CURLH_HEADER, -1, &found) == CURLHE_OK;
     return exists ? found->value : "";
-  }
-  void add_header(const std::string& line) {
-    headers_ = curl_.slist_append(headers_, line.c_str());
   }
 
   void set_connection() {
@@ -156,9 +140,6 @@ class Endpoint::Exchange {
   Endpoint& endpoint_;
   const Request& request_;
   const std::chrono::milliseconds timeout_;
-  const curl::Libcurl& curl_ = *curl::libcurl();
-  CURL* const easy_;
-  curl_slist* headers_ = nullptr;
   curl_off_t marked_bytes_ = 0;  // The bytes moved when the timeout was restarted, at marked_at_.
   Clock::time_point marked_at_ = Clock::now();
   base::Status ended_;  // The reason why a callback has ended the transfer.
@@ -194,7 +175,6 @@ void* Endpoint::take_handle() {
   if (idle_.empty()) idle_.push_back(curl::libcurl()->easy_init());
   CURL* const handle = idle_.back();
   idle_.pop_back();
-  ZKP_ASSERT(handle != nullptr);
   return handle;
 }
 
