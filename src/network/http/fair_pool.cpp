@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <condition_variable>
-#include <ctime>
 #include <deque>
 #include <exception>
 #include <list>
@@ -12,13 +11,9 @@
 
 #include <boost/asio.hpp>
 
-namespace zkp::network::http {
+#include "base/os/cpu_time.h"
 
-std::chrono::nanoseconds thread_cpu_time() {
-  timespec time{};
-  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
-}
+namespace zkp::network::http {
 
 class FairPool::Threads {
  public:
@@ -117,14 +112,14 @@ class FairPool::Threads {
   // Runs the job, and returns the time that counts towards its owner's quota.
   Seconds run(Job& job, std::size_t lane, std::exception_ptr& thrown) const {
     const auto began = Clock::now();
-    const auto cpu_before = thread_cpu_time();
+    const auto cpu_before = base::thread_cpu_time();
     try {
       job.work();
     } catch (...) {
       thrown = std::current_exception();
     }
     if (options_.lanes[lane].charges_waiting) return Clock::now() - began;
-    return thread_cpu_time() - cpu_before;
+    return base::thread_cpu_time() - cpu_before;
   }
 
   void serve(std::size_t lane) {

@@ -57,6 +57,4 @@ class FairPool {
   std::unique_ptr<Threads> threads_;
 };
 
-std::chrono::nanoseconds thread_cpu_time();
-
 }  // namespace zkp::network::http

@@ -1,16 +1,11 @@
 #include "services/worker/fair_jobs.h"
 
 #include <algorithm>
-#include <ctime>
 #include <new>
 
-namespace zkp::services::worker {
+#include "base/os/cpu_time.h"
 
-std::chrono::nanoseconds cpu_time_of_thread() {
-  timespec time{};
-  ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
-}
+namespace zkp::services::worker {
 
 void FairJobs::add(Job job) {
   const std::lock_guard lock(mutex_);
@@ -46,12 +41,13 @@ void FairJobs::run_all(const std::stop_token& stop) {
 }
 
 void FairJobs::run(const Job& job, const std::stop_token& stop) const {
-  const std::chrono::nanoseconds before = cpu_time_of_thread();
+  const std::chrono::nanoseconds before = base::thread_cpu_time();
   try {
     job.run(stop);
   } catch (const std::bad_alloc&) {  // NOLINT(bugprone-empty-catch): the job is left undone
   }
-  const auto spent = std::chrono::round<std::chrono::milliseconds>(cpu_time_of_thread() - before);
+  const auto spent =
+      std::chrono::round<std::chrono::milliseconds>(base::thread_cpu_time() - before);
   if (on_work_ && spent.count() > 0) on_work_(job.project, job.circuit, spent);
 }
 

@@ -16,8 +16,6 @@ namespace zkp::services::worker {
 using OnBackgroundWork = std::function<void(
     const std::string& project, const std::string& circuit_id, std::chrono::milliseconds)>;
 
-std::chrono::nanoseconds cpu_time_of_thread();
-
 // Runs the background jobs of all projects one after another, at the lowest priority. The next job
 // is the first one of the project that has held the thread for the least time. So a project whose
 // jobs are long delays another project by one job, however many it has. Thread-safe.

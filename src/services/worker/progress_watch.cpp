@@ -3,24 +3,20 @@
 #include <pthread.h>
 #include <utility>
 
+#include "base/os/cpu_time.h"
+
 namespace zkp::services::worker {
 namespace {
 
 // Less CPU time than this is no progress, because a thread that only retries a download uses some.
 constexpr std::chrono::milliseconds kMinCpuProgress{50};
 
-std::chrono::nanoseconds read_clock(clockid_t clock) {
-  timespec time{};
-  ::clock_gettime(clock, &time);
-  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
-}
-
 }  // namespace
 
 // If the thread has no CPU clock, the steady clock stays in its place, and the work never stalls.
 ProgressWatch::Work::Work(ProgressWatch& watch, const Owner& owner) : watch_(watch), owner_(owner) {
   ::pthread_getcpuclockid(::pthread_self(), &cpu_clock_);
-  cpu_time_ = read_clock(cpu_clock_);
+  cpu_time_ = base::thread_cpu_time(cpu_clock_);
   const std::lock_guard lock(watch_.mutex_);
   watch_.works_.push_back(this);
 }
@@ -57,7 +53,7 @@ void ProgressWatch::advance_all_waiting_for(const std::string& name) {
 std::vector<ProgressWatch::Owner> ProgressWatch::take_advanced() {
   const std::lock_guard lock(mutex_);
   for (Work* work : works_) {
-    const std::chrono::nanoseconds cpu_time = read_clock(work->cpu_clock_);
+    const std::chrono::nanoseconds cpu_time = base::thread_cpu_time(work->cpu_clock_);
     if (cpu_time - work->cpu_time_ < kMinCpuProgress) continue;
     work->cpu_time_ = cpu_time;
     work->has_advanced_ = true;

@@ -2,14 +2,14 @@
 
 #include <chrono>
 
-#include "services/worker/fair_jobs.h"
+#include "base/os/cpu_time.h"
 
 namespace zkp::services::worker {
 
 // Keeps this thread busy until it has used so much CPU time.
 inline void spend_cpu_time(std::chrono::milliseconds time) {
-  const auto end = cpu_time_of_thread() + time;
-  while (cpu_time_of_thread() < end) {
+  const auto end = base::thread_cpu_time() + time;
+  while (base::thread_cpu_time() < end) {
   }
 }
 

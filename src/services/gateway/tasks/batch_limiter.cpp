@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "network/http/fair_pool.h"
+#include "base/os/cpu_time.h"
 
 namespace zkp::services::gateway {
 
@@ -12,7 +12,7 @@ BatchLimiter::BatchLimiter(const Caller& caller, const network::store::Pending& 
     : caller_(caller),
       pending_(pending),
       limits_(limits),
-      end_(network::http::thread_cpu_time() + max_time) {}
+      end_(base::thread_cpu_time() + max_time) {}
 
 base::Status BatchLimiter::take() {
   if (status_.ok()) status_ = check();
@@ -29,7 +29,7 @@ void BatchLimiter::give_back() {
 base::Status BatchLimiter::check() {
   ZKP_CHECK(check_room({pending_.total + taken_, pending_.in_project + taken_}, limits_));
   if (std::exchange(is_first_, false)) return {};
-  if (network::http::thread_cpu_time() > end_) {
+  if (base::thread_cpu_time() > end_) {
     return base::Error{base::ErrorCode::resource_exhausted,
                        "the batch has used up its processor time; send the remaining tasks again"};
   }
