@@ -8,7 +8,7 @@
 #include "prover/systems/groth16/at_once.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/private_proving/test_operators.h"
-#include "services/input_seal/input_seal.h"
+#include "services/input_seal/test_keys.h"
 
 namespace zkp::services {
 namespace {
@@ -27,12 +27,6 @@ namespace proving = prover::systems::groth16::private_proving;
 
 constexpr base::Time kNow{};
 constexpr ShareHeader kHeader{.attempt = {1}, .expires_s = 60};
-
-InputKeys keys_of_operator(std::uint8_t x) {
-  std::vector<base::SecretBytes> keys;
-  keys.emplace_back(Bytes(base::kHpkeKeyBytes, x));
-  return InputKeys(std::move(keys));
-}
 
 base::Sha256Digest digest_of(const ProvingKey& key) {
   return base::sha256(groth16::write_zkey(key));
@@ -87,8 +81,8 @@ class ShareAttacks : public testing::Test {
   }
 
   base::SystemRandom random_;
-  const std::array<InputKeys, kOperators> operators_{keys_of_operator(1), keys_of_operator(2),
-                                                     keys_of_operator(3)};
+  const std::array<InputKeys, kOperators> operators_{test_input_keys(1), test_input_keys(2),
+                                                     test_input_keys(3)};
   const Instance truth_ = proving::six_times_seven(), wrong_guess_ = proving::two_times_21();
   const ProvingKey key_ = groth16::key_of(truth_.system);
   const Attempt attempt_ = proving::attempt_of(truth_);

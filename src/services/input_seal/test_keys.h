@@ -6,9 +6,9 @@
 namespace zkp::services {
 
 // Fixed private keys for tests.
-inline InputKeys test_input_keys() {
+inline InputKeys test_input_keys(std::uint8_t byte = 7) {
   std::vector<base::SecretBytes> keys;
-  keys.emplace_back(base::Bytes(base::kHpkeKeyBytes, 7));
+  keys.emplace_back(base::Bytes(base::kHpkeKeyBytes, byte));
   return InputKeys(std::move(keys));
 }
 

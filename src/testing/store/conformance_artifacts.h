@@ -9,6 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "base/crypto/sha256.h"
+#include "base/os/test_files.h"
 #include "base/time.h"
 #include "network/store/artifact_store.h"
 
@@ -24,15 +25,7 @@ struct ArtifactDriver {
 
 class ArtifactConformance : public testing::TestWithParam<ArtifactDriver> {
  protected:
-  ArtifactConformance() {
-    std::string name = testing::TempDir() + "artifacts_XXXXXX";
-    folder_ = ::mkdtemp(name.data());
-    artifacts_ = GetParam().open(folder_);
-  }
-  ~ArtifactConformance() override {
-    artifacts_.reset();
-    std::filesystem::remove_all(folder_);
-  }
+  ArtifactConformance() { artifacts_ = GetParam().open(folder_.path()); }
 
   std::string put(std::string_view content) {
     const auto upload = artifacts_->begin().value();
@@ -52,7 +45,7 @@ class ArtifactConformance : public testing::TestWithParam<ArtifactDriver> {
     return base::to_string(artifacts_->read(digest, offset, max).value());
   }
 
-  std::filesystem::path folder_;
+  const base::TemporaryFolder folder_;
   std::unique_ptr<ArtifactStore> artifacts_;
 };
 

@@ -10,6 +10,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/os/test_files.h"
 #include "network/store/store.h"
 #include "testing/store/test_claims.h"
 
@@ -30,14 +31,8 @@ class StoreConformance : public testing::TestWithParam<Driver> {
   static constexpr std::size_t kNoLimit = 1'000'000;
 
   StoreConformance() {
-    std::string name = testing::TempDir() + "store_XXXXXX";
-    folder_ = ::mkdtemp(name.data());
-    store_ = GetParam().open(folder_);
+    store_ = GetParam().open(folder_.path());
     EXPECT_TRUE(store_->take_leadership(kTerm).ok());
-  }
-  ~StoreConformance() override {
-    store_.reset();
-    std::filesystem::remove_all(folder_);
   }
 
   template <class T>
@@ -176,7 +171,7 @@ class StoreConformance : public testing::TestWithParam<Driver> {
 
   base::SeededRandom random_{1};
   base::Time now_ = base::from_unix_ms(1'800'000'000'000);
-  std::filesystem::path folder_;
+  const base::TemporaryFolder folder_;
   std::unique_ptr<Store> store_;
 };
 

@@ -264,7 +264,7 @@ TEST_P(StoreConformance, OlderTermsCannotTakeLeadership) {
 }
 
 TEST_P(StoreConformance, ANewStoreHasNoTerm) {
-  const auto folder = folder_ / "another";
+  const auto folder = folder_.path() / "another";
   std::filesystem::create_directory(folder);
   EXPECT_EQ(ok(GetParam().open(folder)->last_term()).value, 0U);
 }

@@ -7,6 +7,7 @@
 #include <sys/un.h>
 
 #include "base/os/system_random.h"
+#include "base/os/test_files.h"
 #include "network/store/postgres/test_fixture.h"
 
 // Tests with servers that crash, hang and restart under load.
@@ -188,23 +189,22 @@ TEST_F(FaultsTest, AHangingServerIsUnavailable) {
 }
 
 TEST_F(FaultsTest, ASilentServerIsUnavailable) {
-  std::string name = testing::TempDir() + "silent_XXXXXX";
-  const std::filesystem::path folder = ::mkdtemp(name.data());
+  const base::TemporaryFolder folder;
   ::sockaddr_un address{};
   address.sun_family = AF_UNIX;
-  const std::string path = (folder / ".s.PGSQL.5432").string();
+  const std::string path = (folder.path() / ".s.PGSQL.5432").string();
   ASSERT_LT(path.size(), sizeof address.sun_path);
   std::ranges::copy(path, address.sun_path);
   const int listener = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   ASSERT_EQ(::bind(listener, reinterpret_cast<::sockaddr*>(&address), sizeof address), 0);
   ASSERT_EQ(::listen(listener, 8), 0);
   const auto start = std::chrono::steady_clock::now();
-  const auto opened = open_postgres_store({.connection = "dbname=a host=" + folder.string()});
+  const auto opened =
+      open_postgres_store({.connection = "dbname=a host=" + folder.path().string()});
   EXPECT_EQ(code_of(opened), ErrorCode::unavailable);
   EXPECT_EQ(opened.error().for_clients, "the database does not answer");
   EXPECT_LT(std::chrono::steady_clock::now() - start, 60s);
   ::close(listener);
-  std::filesystem::remove_all(folder);
 }
 
 TEST_F(FaultsTest, AStandbyIsUnavailable) {

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "base/os/test_append.h"
 #include "prover/circom/formats/json_values.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/circom/formats/test_files.h"
@@ -31,18 +32,11 @@ std::string message_of(const Outcome& outcome) {
   return outcome.ok() ? "no error" : outcome.error().message;
 }
 
-base::Append appending_to(Bytes& file) {
-  return [&file](base::ByteView bytes) {
-    file.insert(file.end(), bytes.begin(), bytes.end());
-    return base::Status();
-  };
-}
-
 Bytes known_powers(const math::Fr& tau, std::uint32_t power) {
   Bytes file;
   const groth16::Trapdoor secrets{
       .tau = tau, .alpha = math::Fr::one(), .beta = math::Fr::one(), .delta = {}};
-  EXPECT_TRUE(groth16::KnownPowers(secrets, **math::choose_kernels(), appending_to(file))
+  EXPECT_TRUE(groth16::KnownPowers(secrets, **math::choose_kernels(), base::append_to(file))
                   .write(power, false)
                   .ok());
   return file;
@@ -107,7 +101,7 @@ class BothSystems : public testing::TestWithParam<const plonkish::System*> {
  protected:
   base::Result<Bytes> set_up(const circom::ConstraintSystem& constraints, const Bytes& ptau) {
     Bytes file;
-    ZKP_CHECK(system.setup(constraints, ptau, job, appending_to(file)));
+    ZKP_CHECK(system.setup(constraints, ptau, job, base::append_to(file)));
     return file;
   }
   base::Status verify(const std::string& key, const statement::Proof& proof) {

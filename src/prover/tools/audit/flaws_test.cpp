@@ -24,9 +24,9 @@
 namespace zkp::prover::tools::audit {
 namespace {
 
+using base::append_to;
 using base::Bytes;
 using ceremony::contributed;
-using ceremony::powers::append_to;
 using ceremony::powers::fast_job;
 using circom::test_file;
 using circom::test_text;

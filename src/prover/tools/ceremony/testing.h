@@ -3,6 +3,7 @@
 #include <cstring>
 
 #include "base/os/system_random.h"
+#include "base/os/test_append.h"
 #include "prover/circom/formats/test_files.h"
 #include "prover/job.h"
 #include "prover/math/kernels/kernels.h"
@@ -10,6 +11,7 @@
 // Support for tests: the ceremony files of test/data, and functions that damage them.
 namespace zkp::prover::tools::ceremony {
 
+using base::append_to;
 using base::Bytes;
 using circom::test_file;
 

@@ -8,8 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "base/bytes.h"
-#include "base/os/file.h"
-#include "base/test_source_path.h"
+#include "prover/circom/formats/test_files.h"
 #include "prover/math/field/field.h"
 
 // Test support: access to the files in test/data/programs, and hand-assembled WebAssembly modules that look
@@ -17,12 +16,7 @@
 namespace zkp::prover::circom::witness {
 
 inline base::Bytes test_file(const std::string& name) {
-  auto file = base::MappedFile::open(base::source_path("test/data/programs/" + name));
-  if (!file) {
-    ADD_FAILURE() << file.error().message;
-    return {};
-  }
-  return {file->bytes().begin(), file->bytes().end()};
+  return circom::test_file("programs/" + name);
 }
 
 // A module with circom's exports. By default, it is valid, and has no inputs and only wire 0.

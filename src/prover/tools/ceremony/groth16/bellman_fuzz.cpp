@@ -1,3 +1,4 @@
+#include "base/os/test_append.h"
 #include "base/random.h"
 #include "prover/tools/ceremony/groth16/bellman.h"
 
@@ -9,10 +10,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const auto parameters = BellmanLayout::parse({data, size});
   if (!parameters) return 0;
   base::Bytes response;
-  const base::Append append = [&response](base::ByteView bytes) -> base::Status {
-    response.insert(response.end(), bytes.begin(), bytes.end());
-    return {};
-  };
+  const base::Append append = base::append_to(response);
   base::SeededRandom random(1);
   auto generator = prover::tools::ceremony::generator_of(random, "");
   if (contribute_to_bellman(*parameters, generator, append,

@@ -16,13 +16,6 @@ using testing::HasSubstr;
 // Offsets in the parameters of product.zkey, which has 5 wires, 1 public signal and 4 rows.
 constexpr std::size_t kDelta2 = 448, kIc = 576, kH = kIc + 4 + 2 * 64, kL = kH + 4 + 3 * 64;
 
-base::Append append_to(Bytes& file) {
-  return [&file](base::ByteView bytes) -> base::Status {
-    file.insert(file.end(), bytes.begin(), bytes.end());
-    return {};
-  };
-}
-
 Bytes exported(const Bytes& zkey) {
   Bytes file;
   EXPECT_TRUE(export_bellman(*ZkeyLayout::parse(zkey), append_to(file), test_options()).ok());

@@ -96,9 +96,9 @@ TEST(Erasure, AContributionToAKeyFreesNoSecret) {
   math::ChaCha generator = seeded_generator();
   const FreedMemory freed({delta, delta.inverse()});
   Bytes out;
-  ASSERT_TRUE(contribute(test_file("product.zkey"), generator, {}, powers::append_to(out),
-                         powers::fast_job())
-                  .ok());
+  ASSERT_TRUE(
+      contribute(test_file("product.zkey"), generator, {}, append_to(out), powers::fast_job())
+          .ok());
   EXPECT_EQ(freed.secrets_found(), 0U);
 }
 

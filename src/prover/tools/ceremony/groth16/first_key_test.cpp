@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/os/test_append.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/circom/formats/test_files.h"
 #include "prover/systems/groth16/formats/zkey.h"
@@ -18,6 +19,7 @@ namespace {
 
 namespace groth16 = systems::groth16;
 
+using base::append_to;
 using base::Bytes;
 using circom::test_file;
 
@@ -26,13 +28,6 @@ constexpr std::size_t kPower = 12 + 12 + 36;
 constexpr std::size_t kTauG1 = 12 + 12 + 44 + 12;
 
 constexpr SetupPieces kWhole = {.sums_bytes = 1 << 20, .tasks = {.count = 2, .terms = 1 << 13}};
-
-base::Append append_to(Bytes& file) {
-  return [&file](base::ByteView bytes) -> base::Status {
-    file.insert(file.end(), bytes.begin(), bytes.end());
-    return {};
-  };
-}
 
 base::Result<Bytes> first_key(const SetupFiles& files, const SetupPieces& pieces = kWhole,
                               const std::stop_token& stop = {}, const Progress& progress = {}) {

@@ -1,4 +1,5 @@
 #include "base/assert.h"
+#include "base/os/test_append.h"
 #include "base/random.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
@@ -12,10 +13,7 @@ using namespace zkp::prover;  // NOLINT
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const base::Bytes r1cs = circom::write_r1cs(systems::groth16::multiplication(2, 3).system);
   base::Bytes key;
-  const base::Append append = [&key](base::ByteView bytes) -> base::Status {
-    key.insert(key.end(), bytes.begin(), bytes.end());
-    return {};
-  };
+  const base::Append append = base::append_to(key);
   base::SeededRandom random(1);
   const auto hash = tools::ceremony::write_first_key({r1cs, {data, size}},
                                                      {.sums_bytes = 256, .tasks = {.terms = 4}},

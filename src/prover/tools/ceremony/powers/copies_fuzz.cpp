@@ -1,4 +1,5 @@
 #include "base/assert.h"
+#include "base/os/test_append.h"
 #include "prover/tools/ceremony/powers/copies.h"
 #include "prover/tools/ceremony/powers/lagrange_writer.h"
 #include "prover/tools/ceremony/powers_contributions.h"
@@ -14,10 +15,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   zkp::base::SeededRandom random(1);
   const Job job = {math::portable_kernels(), random};
   Bytes written;
-  const zkp::base::Append append = [&written](ByteView piece) {
-    written.insert(written.end(), piece.begin(), piece.end());
-    return zkp::base::Status();
-  };
+  const zkp::base::Append append = zkp::base::append_to(written);
   if (const auto layout = circom::PtauLayout::parse_with_bases(file); layout && layout->power > 1) {
     ZKP_ASSERT(powers::truncate(file, *layout, layout->power - 1, append, job).ok());
     ZKP_ASSERT(circom::PtauLayout::parse_whole(written).ok());

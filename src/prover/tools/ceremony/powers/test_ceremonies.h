@@ -21,13 +21,6 @@ inline const Job& fast_job() {
   return job;
 }
 
-inline base::Append append_to(Bytes& file) {
-  return [&file](base::ByteView piece) {
-    file.insert(file.end(), piece.begin(), piece.end());
-    return base::Status();
-  };
-}
-
 // Returns what `write` puts into a NewFile.
 template <class Write>
 base::Result<Bytes> written_by(const Write& write) {
