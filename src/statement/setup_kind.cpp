@@ -1,7 +1,5 @@
 #include "statement/setup_kind.h"
 
-#include <array>
-
 #include <fmt/format.h>
 
 namespace zkp::statement {

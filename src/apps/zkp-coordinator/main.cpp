@@ -11,7 +11,6 @@
 #include "cli/certificates/key_file.h"
 #include "cli/cluster/database.h"
 #include "cli/cluster/members.h"
-#include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "cli/program/version.h"
 #include "cli/storage/storage_settings.h"

@@ -1,7 +1,5 @@
 #include "base/os/file.h"
 
-#include <fstream>
-
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -9,7 +9,6 @@
 #include "cli/output/table.h"
 #include "cli/output_files/output_files.h"
 #include "cli/program/command_line.h"
-#include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "cli/program/released_spellings.h"
 #include "cli/program/version.h"

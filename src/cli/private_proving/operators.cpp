@@ -9,7 +9,6 @@
 #include "base/json/json_text.h"
 #include "files/about_file.h"
 #include "files/user_file.h"
-#include "statement/proof_systems.h"
 
 namespace zkp::cli {
 namespace {

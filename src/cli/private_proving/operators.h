@@ -1,8 +1,6 @@
 #pragma once
 
-#include <array>
 #include <string>
-#include <string_view>
 
 #include "base/crypto/sha256.h"
 #include "cli/client/api_client.h"

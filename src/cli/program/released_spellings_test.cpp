@@ -3,7 +3,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/os/file.h"
 #include "base/os/test_files.h"
 #include "cli/program/program.h"
 

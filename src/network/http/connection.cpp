@@ -10,7 +10,6 @@
 
 #include "base/hex.h"
 #include "base/log/log.h"
-#include "base/secret.h"
 #include "network/http/awaiting.h"
 #include "network/http/problem.h"
 #include "network/http/write.h"

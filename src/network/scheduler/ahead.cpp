@@ -1,4 +1,3 @@
-#include <algorithm>
 
 #include "network/scheduler/scheduler.h"
 

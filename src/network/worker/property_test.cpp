@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <array>
 #include <rapidcheck.h>
 #include <set>

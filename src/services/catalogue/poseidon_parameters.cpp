@@ -1,6 +1,5 @@
 #include "services/catalogue/poseidon_parameters.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace zkp::services::catalogue::inline ZKP_CURVE {

@@ -1,7 +1,6 @@
 #include "services/catalogue/poseidon.h"
 
 #include <array>
-#include <numeric>
 #include <rapidcheck.h>
 
 #include <gtest/gtest.h>

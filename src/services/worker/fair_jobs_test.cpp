@@ -1,6 +1,5 @@
 #include "services/worker/fair_jobs.h"
 
-#include <atomic>
 #include <future>
 #include <semaphore>
 

@@ -2,7 +2,6 @@
 
 #include <memory>
 #include <utility>
-#include <vector>
 
 #include "testing/simulation/schedule.h"
 #include "testing/store/faulty_store.h"

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <algorithm>
-
 #include "network/store/search.h"
 #include "testing/store/conformance_uploads.h"
 

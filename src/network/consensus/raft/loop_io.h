@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <list>
 #include <optional>
-#include <string_view>
 
 #include "network/consensus/raft/c_raft.h"
 #include "network/consensus/raft/data_folder.h"

@@ -1,12 +1,8 @@
 #pragma once
 
-#include <atomic>
-#include <chrono>
 #include <condition_variable>
-#include <filesystem>
 #include <functional>
 #include <future>
-#include <list>
 #include <map>
 #include <memory>
 #include <mutex>

@@ -2,7 +2,6 @@
 
 #include <deque>
 #include <string>
-#include <thread>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,7 +1,5 @@
 #include "network/store/postgres/writer.h"
 
-#include <latch>
-
 #include "network/store/postgres/test_fixture.h"
 
 namespace zkp::network::store::postgres {

@@ -10,7 +10,6 @@
 #include <mutex>
 #include <stop_token>
 #include <thread>
-#include <vector>
 
 #include "network/store/sqlite/connection.h"
 #include "network/store/store.h"

@@ -1,6 +1,5 @@
 #include "prover/circom/formats/r1cs.h"
 
-#include <algorithm>
 #include <array>
 
 #include <fmt/format.h>

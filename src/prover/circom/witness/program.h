@@ -1,16 +1,10 @@
 #pragma once
 
-#include <chrono>
 #include <cstdint>
-#include <functional>
 #include <memory>
-#include <stop_token>
-#include <string_view>
 
 #include "base/bytes.h"
 #include "base/result.h"
-#include "prover/circom/constraints/constraint_system.h"
-#include "prover/circom/witness/inputs/inputs.h"
 #include "prover/circom/witness/machine/image.h"
 #include "prover/circom/witness/machine/observer.h"
 #include "prover/circom/witness/unrolled/steps.h"

@@ -1,4 +1,3 @@
-#include <thread>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,7 +1,6 @@
 #include "prover/math/msm/msm_scalars.h"
 
 #include <algorithm>
-#include <bit>
 #include <numeric>
 #include <utility>
 

@@ -1,8 +1,6 @@
 #include "prover/math/ntt/domain.h"
 
-#include <algorithm>
 #include <optional>
-#include <ranges>
 
 #include <gtest/gtest.h>
 #include <tbb/task_arena.h>

@@ -1,6 +1,5 @@
 #include <gtest/gtest.h>
 
-#include "prover/systems/groth16/setup.h"
 #include "prover/systems/groth16/test_circuits.h"
 #include "prover/systems/groth16/verify.h"
 

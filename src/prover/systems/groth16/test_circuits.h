@@ -3,7 +3,6 @@
 #include <array>
 
 #include "base/random.h"
-#include "prover/math/ntt/domain.h"
 #include "prover/systems/groth16/at_once.h"
 #include "prover/systems/groth16/trapdoor.h"
 

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <stop_token>
-#include <string>
 
 #include "prover/circom/formats/generic/container.h"
 #include "prover/math/random/chacha.h"

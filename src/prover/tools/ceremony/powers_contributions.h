@@ -8,7 +8,6 @@
 #include "prover/math/pairing/same_ratio.h"
 #include "prover/tools/ceremony/parameters.h"
 #include "prover/tools/ceremony/resumed_hash.h"
-#include "prover/tools/ceremony/transcript.h"
 #include "prover/tools/powers_of_tau.h"
 
 // The contributions to a powers-of-tau ceremony, which are in section 7 of a .ptau.

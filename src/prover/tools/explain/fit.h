@@ -2,7 +2,6 @@
 
 #include "base/result.h"
 #include "prover/circom/constraints/constraint_system.h"
-#include "prover/circom/witness/inputs/inputs.h"
 #include "prover/circom/witness/machine/image.h"
 #include "prover/tools/explain/names.h"
 

@@ -1,6 +1,5 @@
 #include "services/gateway/circuits/input_schema.h"
 
-#include <algorithm>
 #include <ranges>
 
 #include <fmt/format.h>

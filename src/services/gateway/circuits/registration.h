@@ -1,6 +1,5 @@
 #pragma once
 
-#include <filesystem>
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -10,7 +9,6 @@
 #include "network/store/upload_store.h"
 #include "services/gateway/circuits/file_pins.h"
 #include "services/gateway/requests/temporary_file.h"
-#include "services/gateway/tasks/proof_request.h"
 #include "services/gateway/tasks/submission.h"
 #include "services/proofs/checker.h"
 

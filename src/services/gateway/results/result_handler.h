@@ -2,7 +2,6 @@
 
 #include <chrono>
 #include <string>
-#include <vector>
 
 #include "network/store/result_stream.h"
 #include "services/gateway/access/access.h"

@@ -1,6 +1,5 @@
 #include "prover/circom/witness/inputs/inputs.h"
 
-#include <algorithm>
 #include <optional>
 #include <set>
 #include <utility>

@@ -4,7 +4,6 @@
 #include <cstring>
 #include <functional>
 #include <initializer_list>
-#include <span>
 #include <stop_token>
 #include <string>
 #include <string_view>

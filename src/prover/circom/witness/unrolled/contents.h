@@ -1,10 +1,7 @@
 #pragma once
 
-#include <cstring>
-#include <optional>
 #include <vector>
 
-#include "base/os/pages.h"
 #include "prover/circom/witness/machine/element.h"
 #include "prover/circom/witness/unrolled/paths.h"
 

@@ -1,13 +1,10 @@
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <span>
 #include <vector>
 
-#include "base/secret.h"
 #include "prover/circom/constraints/constraint_system.h"
-#include "prover/circom/witness/inputs/inputs.h"
 #include "prover/circom/witness/unrolled/unroll.h"
 
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {

@@ -1,8 +1,6 @@
 #pragma once
 
-#include <chrono>
 #include <stop_token>
-#include <string>
 #include <vector>
 
 #include "base/result.h"

@@ -3,7 +3,6 @@
 #include <filesystem>
 
 #include "base/os/new_file.h"
-#include "prover/systems/groth16/setup.h"
 #include "prover/tools/ceremony/groth16/key_contributions.h"
 #include "prover/tools/key_setup.h"
 

@@ -3,7 +3,6 @@
 #include <cstdint>
 
 #include "prover/tools/ceremony/groth16/column_sums.h"
-#include "prover/tools/ceremony/transcript.h"
 #include "prover/tools/key_setup.h"
 
 namespace zkp::prover::tools::ceremony::inline ZKP_CURVE {

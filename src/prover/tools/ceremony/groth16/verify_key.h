@@ -1,7 +1,6 @@
 #pragma once
 
 #include "prover/circom/constraints/constraint_system.h"
-#include "prover/systems/groth16/setup.h"
 #include "prover/tools/ceremony/groth16/delta.h"
 
 // Verifies phase 2 of a ceremony.

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "prover/math/field/limbs.h"
 #include "prover/math/points/point.h"
 
 namespace zkp::prover::tools::ceremony::inline ZKP_CURVE {

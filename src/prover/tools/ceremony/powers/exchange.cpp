@@ -8,7 +8,6 @@
 #include "prover/math/pairing/subgroup.h"
 #include "prover/math/parallel/loops.h"
 #include "prover/math/points/point_sign.h"
-#include "prover/tools/ceremony/first_challenge.h"
 #include "prover/tools/ceremony/powers_sections.h"
 
 namespace zkp::prover::tools::ceremony::powers::inline ZKP_CURVE {
