@@ -24,6 +24,7 @@ import { gzipSync } from "node:zlib";
 import { Browser, versionOf } from "../browsers/browser.mjs";
 import { ISOLATION, Site } from "../browsers/site.mjs";
 import { makeCircuit } from "./browser_circuits.mjs";
+import { median } from "./in_turn.mjs";
 import { becomeQuiet, watch } from "./process_group.mjs";
 
 const { values: options } = parseArgs({
@@ -81,8 +82,6 @@ async function prepare(files) {
   if (!(await globalThis.library.prepareKey("/circuit.zkey", all))) throw new Error("not prepared");
   return performance.now() - begin;
 }
-
-const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];
 
 /** One browser's figures. */
 async function measure(prover, circuit, isIsolated) {

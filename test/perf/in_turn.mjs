@@ -67,8 +67,10 @@ function measure(command) {
   return [user + system, wall, kib / 1024];
 }
 
+/** @param {number[]} values */
+export const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];
 /** @param {number[][]} runs */
-const medians = (runs) => runs[0].map((_, i) => runs.map((one) => one[i]).sort((a, b) => a - b)[runs.length >> 1]);
+const medians = (runs) => runs[0].map((_, i) => median(runs.map((one) => one[i])));
 /** @param {number[]} figures */
 const described = ([cpu, wall, mib]) => `${cpu.toFixed(2)} s of CPU, ${wall.toFixed(2)} s, ${mib.toFixed(0)} MiB`;
 

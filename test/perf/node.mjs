@@ -18,6 +18,7 @@ import { runInNewContext } from "node:vm";
 import { groth16, prepareKey, where, zKey } from "../../clients/js/dist/node.js";
 import { product } from "../../clients/js/test/product.mjs";
 import { check, circuitPath, compileCircuit, file, here, runChecks, zkpJson, zkpOk } from "../interop/tools.mjs";
+import { median } from "./in_turn.mjs";
 
 const snarkjs = createRequire(join(here, "tools.mjs"))("snarkjs");
 const { values: options, positionals: folders } = parseArgs({
@@ -58,8 +59,6 @@ const inFolder = (folder) => ({
   zkey: join(folder, "circuit.zkey"),
   r1cs: existsSync(join(folder, "circuit.r1cs")) ? join(folder, "circuit.r1cs") : undefined,
 });
-
-const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 
 async function medianMs(runs, call) {
   const times = [];
