@@ -19,8 +19,8 @@ struct Kernels;
 // and `key` is also the preparation of a key.
 enum class Stage : std::uint8_t { queued, key, program, witness, proof };
 
-// Receives the finished fraction of a long operation, from 0 to 1, and the name of the part that has
-// advanced. Any thread may call it, but only one at a time.
+// Receives the finished fraction of a long operation, from 0 to 1, and the name of the part that
+// has advanced. Any thread may call it, but only one at a time.
 using Progress = std::function<void(double fraction, const char* part)>;
 
 inline constexpr std::chrono::milliseconds kDefaultWitnessTime = std::chrono::minutes(10);

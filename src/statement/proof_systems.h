@@ -5,8 +5,8 @@
 #include <string_view>
 
 // The network knows a proof system only by its name. It compares a circuit's proof system with
-// those that a worker supports (decision 15 in docs/decisions). Over BN254, the name is the "protocol" of
-// keys and proofs. Over another curve it has a suffix, as in "groth16/bls12-381".
+// those that a worker supports (decision 15 in docs/decisions). Over BN254, the name is the
+// "protocol" of keys and proofs. Over another curve it has a suffix, as in "groth16/bls12-381".
 namespace zkp::statement {
 
 // Built-in circuits, secret shares, and everything that names no proof system use Groth16.

@@ -11,8 +11,8 @@ namespace zkp::base {
 // Returns how many calls of fork() lie between this process and the one that loaded this code.
 unsigned fork_depth();
 
-// Makes fork() wait while the result lives. A thread that the application does not know of takes this
-// before it briefly locks a mutex that a child needs.
+// Makes fork() wait while the result lives. A thread that the application does not know of takes
+// this before it briefly locks a mutex that a child needs.
 [[nodiscard]] std::unique_lock<std::mutex> delay_forks();
 
 // Holds one T for each process, which it makes at the first use. A child neither uses nor destroys

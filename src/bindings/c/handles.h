@@ -86,7 +86,8 @@ std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes);
 base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
                      zkp_buffer** public_json);
 
-// Returns the Job for a zkp_job, or the default for null. Fails with cancelled after zkp_job_cancel().
+// Returns the Job for a zkp_job, or the default for null. Fails with cancelled after
+// zkp_job_cancel().
 base::Result<prover::Job> job_of(const zkp_job* job);
 
 zkp_stage stage_of(prover::Stage stage);

@@ -1,5 +1,5 @@
-// Replaces prover/engine/curves.cpp and prover/tools/chains/encoder_for.cpp, so that a module contains
-// the code of only one curve.
+// Replaces prover/engine/curves.cpp and prover/tools/chains/encoder_for.cpp, so that a module
+// contains the code of only one curve.
 #include "prover/engine/all_curves.h"
 #include "prover/engine/systems.h"
 #include "prover/engine/this_curve.h"

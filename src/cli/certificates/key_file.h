@@ -9,10 +9,10 @@
 #include "base/result.h"
 #include "services/input_seal/shared_key.h"
 
-// Finds the keys that protect private inputs (decision 19 in docs/decisions). Gateways encrypt inputs with
-// the public key, and workers decrypt them with the private key. Gateways hash requests with the
-// fingerprint key, to recognize repetitions. `zkp certs` puts each key beside the certificates of
-// the nodes that need it.
+// Finds the keys that protect private inputs (decision 19 in docs/decisions). Gateways encrypt
+// inputs with the public key, and workers decrypt them with the private key. Gateways hash requests
+// with the fingerprint key, to recognize repetitions. `zkp certs` puts each key beside the
+// certificates of the nodes that need it.
 namespace zkp::cli {
 
 inline constexpr const char* kInputsPrivateFile = "inputs-private.pem";

@@ -286,8 +286,8 @@ bool Workers::can_run(const Worker& worker, const Need& need, LeaseTime lease_no
          (avoided == worker.avoided_until.end() || avoided->second <= lease_now);
 }
 
-// A task takes a slow worker once it has waited for as long as it would lose there. It then takes at
-// most twice as long as with the better choice, and with a backlog every worker has work.
+// A task takes a slow worker once it has waited for as long as it would lose there. It then takes
+// at most twice as long as with the better choice, and with a backlog every worker has work.
 bool Workers::helps(const Entry& entry, const Need& need, LeaseTime lease_now) const {
   const Vitals& vitals = entry.second.vitals;
   const int handicap = vitals.handicap();

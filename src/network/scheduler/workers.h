@@ -89,7 +89,8 @@ class Workers {
   void restore(const WorkerRecords& records, LeaseTime lease_now, base::Time now);
   // Returns the records of all workers that are alive or quarantined.
   [[nodiscard]] WorkerRecords records() const;
-  // Returns false if the table is full. A rejoining worker keeps its record, suspensions and counts, and its vitals unless it has restarted.
+  // Returns false if the table is full. A rejoining worker keeps its record, suspensions and
+  // counts, and its vitals unless it has restarted.
   bool join(const WorkerJoined& event, LeaseTime lease_now, base::Time now);
   // Returns null if the worker is unknown.
   Worker* find(const WorkerId& id);
@@ -119,8 +120,8 @@ class Workers {
   std::vector<WorkerId> review(LeaseTime lease_now);
 
   using Reserved = std::set<const Worker*>;
-  // Returns the best worker with a free slot and enough free memory, or null if there is none. A slow
-  // or stalled worker is chosen only if that helps the task, or as a probe.
+  // Returns the best worker with a free slot and enough free memory, or null if there is none. A
+  // slow or stalled worker is chosen only if that helps the task, or as a probe.
   [[nodiscard]] const WorkerId* choose(const Need& need, const Reserved& reserved,
                                        LeaseTime lease_now) const;
   // Returns when the first worker with room for a task ahead needs its claim, at least `lease_now`.

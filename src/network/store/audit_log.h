@@ -10,9 +10,9 @@
 #include "network/store/api_key.h"
 #include "network/task/queue.h"
 
-// The audit log records who changed API keys, allowances, circuits and webhooks. The store writes an entry in
-// the transaction of the change, and writes none if a call changes nothing. It never changes or
-// deletes entries.
+// The audit log records who changed API keys, allowances, circuits and webhooks. The store writes
+// an entry in the transaction of the change, and writes none if a call changes nothing. It never
+// changes or deletes entries.
 namespace zkp::network::store {
 
 // Who makes a change: "key 0123456789abcdef" for a client, "operator ann" for a person with access

@@ -5,10 +5,10 @@
 
 #include "network/store/store.h"
 
-// A database of release 1 is converted in two steps (decision 7 in docs/decisions). The first program that
-// opens it converts the tables, and puts the unfinished tasks on hold, because workers cannot read
-// their inputs. Then a gateway, which has the keys, converts the inputs of each task and resumes
-// the task.
+// A database of release 1 is converted in two steps (decision 7 in docs/decisions). The first
+// program that opens it converts the tables, and puts the unfinished tasks on hold, because workers
+// cannot read their inputs. Then a gateway, which has the keys, converts the inputs of each task
+// and resumes the task.
 namespace zkp::network::store {
 
 // A task on hold is pending and has this not_before, so that no leader claims it.

@@ -14,9 +14,9 @@
 #include "network/store/webhooks.h"
 
 // The store is the network's database. Store hands out one interface for each kind of record:
-// tasks, results, circuits, accounts, uploads and webhooks. Its two implementations ("drivers"), for
-// SQLite and PostgreSQL, pass the tests of testing/store/conformance.h. These rules hold for all
-// interfaces.
+// tasks, results, circuits, accounts, uploads and webhooks. Its two implementations ("drivers"),
+// for SQLite and PostgreSQL, pass the tests of testing/store/conformance.h. These rules hold for
+// all interfaces.
 //
 // They are thread-safe, and their calls block. A write returns when it is on disk, and the writes
 // of concurrent callers are combined into one commit. After `unavailable`, a write may or may not

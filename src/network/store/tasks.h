@@ -138,8 +138,8 @@ class TaskStore {
 
   // Adds a task and, if its circuit has no key, marks the circuit as wanted. `max_pending` limits
   // the pending tasks of the whole network. Fails if check_room() does. Fails with `conflict` if
-  // the id exists, if the circuit was deleted or revoked, or if another request has the idempotency key,
-  // and with not_found if the task's upload does not exist.
+  // the id exists, if the circuit was deleted or revoked, or if another request has the idempotency
+  // key, and with not_found if the task's upload does not exist.
   virtual base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) = 0;
   // Submits each task of the batch in turn, and returns the results in the same order. Other
   // projects do not wait for a batch, so tasks that are added meanwhile can exceed the limits.

@@ -7,8 +7,8 @@
 #include "prover/engine/prove.h"
 
 // The cache of a prepared key holds precomputed data that makes proofs faster, and the unrolled
-// witness program (docs/PREPARED_KEYS.md). It has nothing from any proof, and is the same for all CPUs and
-// backends. All functions here are thread-safe.
+// witness program (docs/PREPARED_KEYS.md). It has nothing from any proof, and is the same for all
+// CPUs and backends. All functions here are thread-safe.
 namespace zkp::prover::engine {
 
 inline std::string cache_path_of(const std::string& key_path) { return key_path + ".prepared"; }

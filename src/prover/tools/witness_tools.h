@@ -11,8 +11,8 @@
 #include "prover/engine/witness_program.h"
 #include "prover/tools/explain/sources/source_file.h"
 
-// Checks witnesses, and explains why they are wrong. prover/tools/explain describes the details. All
-// programs and constraints that are passed in must belong to the same curve as the callee.
+// Checks witnesses, and explains why they are wrong. prover/tools/explain describes the details.
+// All programs and constraints that are passed in must belong to the same curve as the callee.
 namespace zkp::prover::tools {
 
 // An explanation for people and for programs. It contains private values, so only the user who has

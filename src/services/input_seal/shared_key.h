@@ -10,8 +10,8 @@
 namespace zkp::services {
 
 // The single secret key of a network of release 1 (--inputs-key). It decrypts what that release has
-// stored. A cluster without other keys derives them from it (decision 7 in docs/decisions). It is immutable
-// and thread-safe.
+// stored. A cluster without other keys derives them from it (decision 7 in docs/decisions). It is
+// immutable and thread-safe.
 class SharedKey {
  public:
   static constexpr std::size_t kBytes = 32;

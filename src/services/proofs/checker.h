@@ -71,8 +71,8 @@ struct CheckedKey {
   std::vector<std::string> warnings = {};
 };
 
-// A hash of the values of inputs, which does not depend on their order or spelling. It has no key, so
-// it is as secret as inputs that can be guessed.
+// A hash of the values of inputs, which does not depend on their order or spelling. It has no key,
+// so it is as secret as inputs that can be guessed.
 using InputsDigest = std::array<std::uint8_t, 32>;
 
 struct CheckedInputs {

@@ -101,8 +101,8 @@ class Prover {
   virtual base::Result<LoadedFileRef> load(FileKind kind, base::MappedFile file) const = 0;
 
   // Calculates the witness, proves, and verifies the proof. `get_file` provides results of load().
-  // The errors of open_inputs() and get_file() are passed on. Any other error has the subject that is
-  // at fault: `inputs`, the witness `wtns`, the program `wasm`, or the key `zkey`.
+  // The errors of open_inputs() and get_file() are passed on. Any other error has the subject that
+  // is at fault: `inputs`, the witness `wtns`, the program `wasm`, or the key `zkey`.
   virtual base::Result<statement::Proof> prove(const ProofTask& task, const GetFile& get_file,
                                                const prover::Job& job) const = 0;
 
@@ -124,8 +124,8 @@ class Prover {
     return 0;
   }
 
-  // Makes a cache with which the key's proofs are faster. The job's callbacks are called often, and may
-  // block to pause the work, which takes no threads away from proofs. The errors are:
+  // Makes a cache with which the key's proofs are faster. The job's callbacks are called often, and
+  // may block to pause the work, which takes no threads away from proofs. The errors are:
   //   conflict, invalid_argument  The constraints or the program do not belong to the key.
   //   failed_precondition         The proof system has no caches, or no reference can be used.
   //   resource_exhausted          Memory is short.

@@ -48,10 +48,10 @@ class ArtifactFiles {
   // Creates the folder if it is missing, and evicts the files that are too many.
   static base::Result<std::unique_ptr<ArtifactFiles>> open(Options options, Fetch fetch);
 
-  // Maps the file, and fetches it first if it is missing. An interrupted transfer is resumed. A file
-  // that only the making of a cache needs has an owner. Fails with cancelled, with not_found, with
-  // data_loss if the content is unreadable or does not match the digest, or with an error for which
-  // should_decline() is true.
+  // Maps the file, and fetches it first if it is missing. An interrupted transfer is resumed. A
+  // file that only the making of a cache needs has an owner. Fails with cancelled, with not_found,
+  // with data_loss if the content is unreadable or does not match the digest, or with an error for
+  // which should_decline() is true.
   base::Result<PinnedFile> get(const std::string& digest, std::stop_token stop,
                                const DiskSpace::Owner& owner = {});
   // Fails with the same error if object storage has recently failed for this file, so that slots do

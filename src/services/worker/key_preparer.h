@@ -13,8 +13,8 @@
 namespace zkp::services::worker {
 
 // Prepares frequently used proving keys: it precomputes a cache that makes their proofs faster
-// (docs/PREPARED_KEYS.md). It prepares one key at a time, with the projects taking turns (FairJobs),
-// and stores the caches on disk beside the keys. Thread-safe.
+// (docs/PREPARED_KEYS.md). It prepares one key at a time, with the projects taking turns
+// (FairJobs), and stores the caches on disk beside the keys. Thread-safe.
 class KeyPreparer {
  public:
   struct Options {

@@ -58,7 +58,8 @@ inline constexpr std::uint64_t kG2Generator[4][6] = {
     {0xaaa9075ff05f79be, 0x3f370d275cec1da1, 0x267492ab572e99ab, 0xcb3e287e85a763af,
      0x32acd2b02bc28b99, 0x0606c4a02ea734cc}};
 
-// The cofactor of G1 is (x - 1)^2 / 3, whose least prime factor is 3. That of G2 has the least prime factor 13.
+// The cofactor of G1 is (x - 1)^2 / 3, whose least prime factor is 3. That of G2 has the least
+// prime factor 13.
 inline constexpr std::uint64_t kG1Cofactor[2] = {0x8c00aaab0000aaab, 0x396c8c005555e156};
 inline constexpr std::uint64_t kG2Cofactor[8] = {
     0xcf1c38e31c7238e5, 0x1616ec6e786f0c70, 0x21537e293a6691ae, 0xa628f1cb4d9e82ef,

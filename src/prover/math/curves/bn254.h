@@ -76,8 +76,9 @@ inline constexpr std::uint64_t kShort = 0x89d3256894d213e3,
 inline constexpr std::uint64_t kShortOverR[4] = {0xd91d232ec7e0b3d7, 2};
 inline constexpr std::uint64_t kLongOverR[4] = {0x7a7bd9d4391eb18d, 0x4ccef014a773d2cf, 2};
 
-// A reduced basis of the lattice of all (a, b, c, d) with a + b lambda + (c + d lambda) q = 0 mod r.
-// The entry {m, n} stands for m * kParameter + n. The vectors times their weights / 2^256 sum to (1, 0, 0, 0).
+// A reduced basis of the lattice of all (a, b, c, d) with a + b lambda + (c + d lambda) q = 0
+// mod r. The entry {m, n} stands for m * kParameter + n. The vectors times their weights / 2^256
+// sum to (1, 0, 0, 0).
 inline constexpr int kBasisOfFour[4][4][2] = {{{2, 0}, {1, 0}, {1, 1}, {-1, 0}},
                                               {{1, 0}, {-1, 0}, {-1, 0}, {-2, -1}},
                                               {{1, 1}, {-1, 0}, {1, 0}, {2, 0}},

@@ -80,8 +80,8 @@ Fq12Of<Fq2> squared(const Fq12Of<Fq2>& a) {
   return {(a.c0 + a.c1) * (a.c0 + times_v(a.c1)) - product - times_v(product), product + product};
 }
 
-// A line function of the Miller loop: constant + slope * w + offset * w^3 for a twist of type D, and
-// offset + slope * w^2 + constant * w^3 for type M.
+// A line function of the Miller loop: constant + slope * w + offset * w^3 for a twist of type D,
+// and offset + slope * w^2 + constant * w^3 for type M.
 template <class Fq2, curves::Twist Type>
 struct LineOf {
   Fq2 constant, slope, offset;

@@ -13,7 +13,8 @@ namespace zkp::prover::math {
 std::string describe_prime(base::ByteView little_endian);
 
 // Returns what to say about a file that is not for the curve with the title `wanted`, but has this
-// prime for its scalars or its base field. If that belongs to our other curve, the file is valid, but does not fit the others.
+// prime for its scalars or its base field. If that belongs to our other curve, the file is valid,
+// but does not fit the others.
 std::string wrong_curve_message(std::string_view wanted, base::ByteView little_endian,
                                 bool is_base_field = false);
 // Returns that message for a file of the curve with the title `got`.

@@ -18,8 +18,8 @@ struct FillOptions {
 };
 
 // Adds the points that entries[start[i]] through entries[start[i + 1] - 1] name to buckets[i], on
-// the threads of the calling oneTBB arena. The calling thread starts no other work meanwhile, so the
-// arguments may live in its MsmBuffers. After a stop request, the buckets are undefined.
+// the threads of the calling oneTBB arena. The calling thread starts no other work meanwhile, so
+// the arguments may live in its MsmBuffers. After a stop request, the buckets are undefined.
 template <class Params>
 void fill_buckets(std::span<AffinePoint<Params>> buckets, std::span<const std::uint32_t> start,
                   std::span<const Entry> entries, std::span<const AffinePoint<Params>> points,

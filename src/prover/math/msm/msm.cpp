@@ -1,6 +1,6 @@
-// Endomorphisms (GLV, GLS) are not used: they halve the bits but double the points, and save at most
-// 6 % for 2^16 points in G1. Precomputed multiples save 13 % of the additions for four times the
-// memory, so only prepared keys have them (table_msm.h).
+// Endomorphisms (GLV, GLS) are not used: they halve the bits but double the points, and save at
+// most 6 % for 2^16 points in G1. Precomputed multiples save 13 % of the additions for four times
+// the memory, so only prepared keys have them (table_msm.h).
 #include "prover/math/msm/msm.h"
 
 #include "base/os/large_array.h"

@@ -37,12 +37,13 @@ constexpr auto kLoopDigits = [] {
 }();
 static_assert(kLoopDigits.back() == 1);
 
-// Each step has one line function. The loop doubles for each digit but the last, and adds for each of
-// those digits that is not 0. On a BN curve, it ends with two more additions.
+// Each step has one line function. The loop doubles for each digit but the last, and adds for each
+// of those digits that is not 0. On a BN curve, it ends with two more additions.
 constexpr std::size_t kLineCount =
     2 * (kLoopDigits.size() - 1) - std::ranges::count(kLoopDigits, 0) + (kIsBn ? 2 : 0);
 
-// The loop of a BLS12 curve runs over -x. Conjugation corrects that, up to the final exponentiation.
+// The loop of a BLS12 curve runs over -x. Conjugation corrects that, up to the final
+// exponentiation.
 Fq12 with_sign(const Fq12& value) { return kIsBn ? value : conjugate(value); }
 
 template <class Value, class Steps>

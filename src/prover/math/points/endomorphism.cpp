@@ -51,7 +51,8 @@ HalfScalar to_half_scalar(Wide value) {
 }  // namespace
 
 // Subtracts a nearby lattice vector from (scalar, 0), which leaves a short difference. Its low 128
-// bits are enough. Each factor is at most 0.69 from its exact value on BN254, and 0.6 on BLS12-381. That many times kLong + 2 kShort is less than 2^127.
+// bits are enough. Each factor is at most 0.69 from its exact value on BN254, and 0.6 on BLS12-381.
+// That many times kLong + 2 kShort is less than 2^127.
 HalfScalars split(const Uint256& scalar) {
   const Wide first = low_bits(upper_half(scalar, kShortOverR));
   const Wide second = low_bits(upper_half(scalar, kLongOverR));

@@ -35,7 +35,8 @@ HalfScalars split(const Uint256& scalar);
 inline HalfScalars split(const Fr& scalar) { return split(scalar.to_standard()); }
 
 // Returns (a, b, c, d) with scalar = a + b * lambda + (c + d * lambda) * q, for the modulus q of
-// Fq. In G2, multiplying by q is cheap too (frobenius.h; Galbraith, Lin, Scott 2009, "GLS"). Each magnitude is below 2^65. On BN254, the parts of a fourth root of 1 have one bit.
+// Fq. In G2, multiplying by q is cheap too (frobenius.h; Galbraith, Lin, Scott 2009, "GLS"). Each
+// magnitude is below 2^65. On BN254, the parts of a fourth root of 1 have one bit.
 std::array<HalfScalar, 4> split_in_four(const Fr& scalar);
 
 }  // namespace zkp::prover::math::inline ZKP_CURVE

@@ -20,8 +20,9 @@ enum class Lane : std::uint8_t {
 // A body up to this size is parsed in the quick lane, unless it is compressed.
 inline constexpr std::size_t kMaxQuickBodyBytes = 16 << 10;
 
-// Runs the blocking calls of requests, with fair queuing among projects (decision 51 in docs/decisions). In
-// the lanes registration, statistics and cluster, a project has one call at a time. Thread-safe.
+// Runs the blocking calls of requests, with fair queuing among projects (decision 51 in
+// docs/decisions). In the lanes registration, statistics and cluster, a project has one call at a
+// time. Thread-safe.
 class Lanes {
  public:
   struct Options {

@@ -78,8 +78,8 @@ base::Result<ProofRequest> read_proof_request(const nlohmann::json& body,
                                               const KnownCircuits& circuits);
 
 // Returns the fingerprint of the values in a body that may repeat `earlier`, without the expensive
-// work of read_proof_request(). It is empty if the body is no valid request for that task's circuit.
-// Fails only with unavailable or too_large.
+// work of read_proof_request(). It is empty if the body is no valid request for that task's
+// circuit. Fails only with unavailable or too_large.
 base::Result<std::string> fingerprint_of_values(const nlohmann::json& body,
                                                 const network::task::Task& earlier,
                                                 const KnownCircuits& circuits,

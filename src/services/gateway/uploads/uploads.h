@@ -15,8 +15,8 @@
 
 namespace zkp::services::gateway {
 
-// Stores files that arrive in parts, through any gateway (decision 49 in docs/decisions). The parts of
-// witnesses and secret shares are encrypted for the workers before they are stored. All calls
+// Stores files that arrive in parts, through any gateway (decision 49 in docs/decisions). The parts
+// of witnesses and secret shares are encrypted for the workers before they are stored. All calls
 // block, and can return the errors of the stores. Thread-safe.
 class Uploads {
  public:

@@ -196,7 +196,7 @@ std::vector<std::optional<math::Uint256>> known_public_signals(const Inputs& inp
 }
 
 base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals signals) {
-  sym = sym.substr(0, kMaxSymbolBytes);
+  sym = sym.substr(0, kMaxSymbolFileBytes);
   const SignalIndex signal_index(signals);
   std::uint64_t missing = 0;  // The number of values whose lines have not been found yet.
   for (const InputSignal& signal : signals) missing += signal.value_count;

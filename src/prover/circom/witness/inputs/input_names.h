@@ -26,7 +26,7 @@ std::vector<std::optional<math::Uint256>> known_public_signals(
     const Inputs& inputs, std::span<const statement::InputSignal> signals, std::size_t count);
 
 // match_symbols() reads at most this many bytes of a file. The inputs are near its beginning.
-inline constexpr std::size_t kMaxSymbolBytes = std::size_t{256} << 20;
+inline constexpr std::size_t kMaxSymbolFileBytes = std::size_t{256} << 20;
 
 // Returns the signals with the names and dimensions from circom's .sym file. Fails with
 // invalid_argument if the file belongs to another circuit.

@@ -116,7 +116,7 @@ TEST(InputNames, ComeFromSymbols) {
 TEST(InputNames, AreSearchedAtTheBeginningOfTheSymbols) {
   const InputSignals signals{{hash_of_name("b"), 1, "", {}}};
   const std::string line = "\n1,1,0,main.b\n";
-  auto bytes = base::large_vector<char>(kMaxSymbolBytes + 2);
+  auto bytes = base::large_vector<char>(kMaxSymbolFileBytes + 2);
   std::ranges::copy(line, bytes.end() - static_cast<std::ptrdiff_t>(line.size()));
   const std::string_view sym(bytes.data(), bytes.size());
   EXPECT_TRUE(match_symbols(sym.substr(2), signals).ok());

@@ -9,8 +9,8 @@
 #include "prover/circom/formats/test_files.h"
 #include "prover/math/field/field.h"
 
-// Test support: access to the files in test/data/programs, and hand-assembled WebAssembly modules that look
-// like circom's witness programs but can misbehave.
+// Test support: access to the files in test/data/programs, and hand-assembled WebAssembly modules
+// that look like circom's witness programs but can misbehave.
 namespace zkp::prover::circom::witness {
 
 inline base::Bytes test_file(const std::string& name) {

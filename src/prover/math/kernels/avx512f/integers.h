@@ -70,7 +70,8 @@ ZKP_LANES Vector rotated(Vector a) {
   return {_mm512_alignr_epi64(a.lanes, a.lanes, Places)};
 }
 
-// These functions load and store eight consecutive elements of four words. word[i] holds word i of each element. The lanes hold the elements in the order 0, 2, 1, 3, 4, 6, 5, 7.
+// These functions load and store eight consecutive elements of four words. word[i] holds word i of
+// each element. The lanes hold the elements in the order 0, 2, 1, 3, 4, 6, 5, 7.
 ZKP_LANES void load_words(const void* elements, Vector (&word)[4]) {
   const auto* const from = static_cast<const char*>(elements);
   const __m512i pair0 = _mm512_loadu_si512(from);

@@ -37,9 +37,9 @@ constexpr auto kMaxLoweredBound =
     static_cast<unsigned>((std::uint64_t{15} << kTopBits) / (Fq::kValue.limb[Fq::kLimbs - 1] + 1));
 
 // Subtracts a multiple of p that depends only on the bits of weight P and above. The result is less
-// than 3 p. This costs less than canonical(), and the cost does not depend on the bound. The carries
-// that are not yet propagated change these bits by at most 1. That is harmless: apart from entry 0,
-// no entry of kMultiples is close to i * P, and entry 15 stands for -1.
+// than 3 p. This costs less than canonical(), and the cost does not depend on the bound. The
+// carries that are not yet propagated change these bits by at most 1. That is harmless: apart from
+// entry 0, no entry of kMultiples is close to i * P, and entry 15 stands for -1.
 // REQUIRES: the value is not negative.
 template <unsigned Bound, template <class, unsigned> class Form>
 ZKP_LANES FqLanes<3> lowered(const Form<Fq, Bound>& value) {

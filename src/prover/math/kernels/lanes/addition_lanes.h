@@ -257,8 +257,8 @@ struct Adder {
     work.run = selected(finite & ~work.to_infinity, work.run, one);
   }
 
-  // Returns the numerator of the slope 3 x^2 / (2 y). Since the lanes represent x / d^2 and y / d^2,
-  // the numerator is 3 * (d * x / d^2)^2.
+  // Returns the numerator of the slope 3 x^2 / (2 y). Since the lanes represent x / d^2 and
+  // y / d^2, the numerator is 3 * (d * x / d^2)^2.
   ZKP_LANES static typename Group::Slope tangent_rise(const Coordinate<1>& x) {
     const Coordinate<1> squared = canonical(square(carried(shifted<kHalfSlack>(x))));
     return Coordinate<kSlope>(carried(sum(sum(squared, squared), squared)));
@@ -322,8 +322,8 @@ struct Adder {
     y = selected(work.to_infinity, Group::zero(), y);
   }
 
-  // Returns the inverse of each lane divided by d, using a single scalar inversion. If P is the product
-  // of all lanes, the inverse of a lane is 1 / P times the product of the other lanes.
+  // Returns the inverse of each lane divided by d, using a single scalar inversion. If P is the
+  // product of all lanes, the inverse of a lane is 1 / P times the product of the other lanes.
   [[gnu::noinline]] static FqFactor<kProduct> inverse_over_d(
       const FqFactor<kProduct>& lanes, void (*invert)(std::uint64_t*) noexcept) {
     FqFactor<kProduct> all = lanes;

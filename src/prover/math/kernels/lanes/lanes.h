@@ -10,14 +10,14 @@
 #endif
 
 // This header computes with several field elements at once, one in each 64-bit lane of a vector.
-// The formulas in this folder serve all instruction sets: a source file in the folder of one of them
-// includes its own vectors first, and is compiled with its flags. So everything here has internal
-// linkage. Callers must hold an ArithmeticMode, which sets the CPU's rounding mode.
+// The formulas in this folder serve all instruction sets: a source file in the folder of one of
+// them includes its own vectors first, and is compiled with its flags. So everything here has
+// internal linkage. Callers must hold an ArithmeticMode, which sets the CPU's rounding mode.
 //
-// An element has limbs of 52 bits, in Montgomery form with the factor R (lane_constants.h). Elements
-// in memory have a smaller factor, so a freshly loaded vector represents the element divided by
-// 2^Modulus::kSlack. Homogeneous formulas give the right result anyway; others multiply by a power
-// of two.
+// An element has limbs of 52 bits, in Montgomery form with the factor R (lane_constants.h).
+// Elements in memory have a smaller factor, so a freshly loaded vector represents the element
+// divided by 2^Modulus::kSlack. Homogeneous formulas give the right result anyway; others multiply
+// by a power of two.
 //
 // Every value in a Lanes<Modulus, N> is less than N * p. The bound is part of the type, so a
 // formula that could overflow does not compile. test/bounds proves that the functions here keep
@@ -25,9 +25,9 @@
 namespace zkp::prover::math::kernels::inline ZKP_CURVE {
 namespace {
 
-// A form of 0 in which each limb borrows kLoanOfLimb from the next one. Subtractions add it, so that
-// no limb but the last becomes negative. The limbs that are subtracted must be below kLoanOfLimb in
-// subtract(), and below twice that in difference(), which adds kLoan twice.
+// A form of 0 in which each limb borrows kLoanOfLimb from the next one. Subtractions add it, so
+// that no limb but the last becomes negative. The limbs that are subtracted must be below
+// kLoanOfLimb in subtract(), and below twice that in difference(), which adds kLoan twice.
 template <std::size_t N>
 constexpr Constant<N> kLoan = [] {
   Constant<N> loan{};
@@ -228,8 +228,8 @@ ZKP_LANES Lanes<Modulus, 1> canonical(const Lanes<Modulus, Bound>& value) {
 // Computes canonical() faster for backends with unsigned carries, by comparing only the top limbs
 // and propagating the carries once. Pending carries make `top` differ from the true top limb by at
 // most 1, plus 1 for each earlier step. So a multiple of p is subtracted only if the result is
-// positive, and the last result exceeds p by a few units of the top limb at most. That result is compared with p exactly if
-// its top limb reaches the top limb of p.
+// positive, and the last result exceeds p by a few units of the top limb at most. That result is
+// compared with p exactly if its top limb reaches the top limb of p.
 template <class Modulus, unsigned Bound, unsigned Step = 1>
 ZKP_LANES Lanes<Modulus, 1> canonical_by_top(const Uncarried<Modulus, Bound>& value, Vector top) {
   if constexpr (Bound == 1) {

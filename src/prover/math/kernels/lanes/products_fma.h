@@ -7,10 +7,10 @@
 
 // This header implements the multiplications of lanes.h with fused multiply-add (FMA).
 //
-// AVX2, AVX-512 F and relaxed SIMD have no multiplication of 52-bit integers, but FMA multiplies doubles,
-// whose significands have 53 bits (Emmart, Zheng, Weems 2018). Two FMAs split the product of two
-// limbs into high * 2^52 + low, where -1 <= high < 2^52 and 0 <= low <= 1.5 * 2^52. test/bounds
-// proves that no column overflows, and that the reductions are right.
+// AVX2, AVX-512 F and relaxed SIMD have no multiplication of 52-bit integers, but FMA multiplies
+// doubles, whose significands have 53 bits (Emmart, Zheng, Weems 2018). Two FMAs split the product
+// of two limbs into high * 2^52 + low, where -1 <= high < 2^52 and 0 <= low <= 1.5 * 2^52.
+// test/bounds proves that no column overflows, and that the reductions are right.
 namespace zkp::prover::math::kernels::inline ZKP_CURVE {
 namespace {
 

@@ -16,16 +16,16 @@ ZKP_LANES Doubles pinned(Doubles a) {
   return a;
 }
 
-// Adds a * b to `high`, which rounds to a multiple of kRadix, and returns what is missing: at most U.
-// Reading b twice from memory takes one instruction fewer than copying a register.
+// Adds a * b to `high`, which rounds to a multiple of kRadix, and returns what is missing: at most
+// U. Reading b twice from memory takes one instruction fewer than copying a register.
 ZKP_LANES Doubles remainder_of(Doubles a, const volatile Doubles& b, Doubles& high) {
   const Doubles before = high;
   high = pinned(fused(a, {b.lanes}, before));
   return fused(a, {b.lanes}, before - high);
 }
 
-// The upper halves of a column go to chains, each of which has room for ±kRoom / 2 * U^2. With limbs
-// of 48 bits, one chain is enough for a sum of two products and its reduction.
+// The upper halves of a column go to chains, each of which has room for ±kRoom / 2 * U^2. With
+// limbs of 48 bits, one chain is enough for a sum of two products and its reduction.
 constexpr bool kHasOneChain = kRoom / 2 >= 3 * kLimbs;
 
 // A sum of products of limbs, whose value is low + upper(). The compiler drops additions to -0, and

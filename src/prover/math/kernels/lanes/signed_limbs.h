@@ -2,13 +2,13 @@
 
 #include "prover/math/kernels/lanes/signed_constants.h"
 
-// This header holds elements of Fq in signed limbs, as doubles, and converts them from and to words.
-// It is for the FMA of x86. Callers must hold an ArithmeticMode(kToNearest).
+// This header holds elements of Fq in signed limbs, as doubles, and converts them from and to
+// words. It is for the FMA of x86. Callers must hold an ArithmeticMode(kToNearest).
 //
-// Bounds are in the unit U of signed_constants.h. Each operation is exact unless a comment says that
-// it rounds. That depends on the limbs of p, and test/bounds proves it for each curve and reduced
-// coordinates. Others give wrong results, but no address depends on a double, and the inversion
-// always ends.
+// Bounds are in the unit U of signed_constants.h. Each operation is exact unless a comment says
+// that it rounds. That depends on the limbs of p, and test/bounds proves it for each curve and
+// reduced coordinates. Others give wrong results, but no address depends on a double, and the
+// inversion always ends.
 namespace zkp::prover::math::kernels::inline ZKP_CURVE {
 namespace {
 

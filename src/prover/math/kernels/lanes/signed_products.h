@@ -80,8 +80,8 @@ struct Sum {
 };
 
 // These functions multiply and reduce, in the order that was fastest. In between, they call
-// meanwhile(0) to meanwhile(kLimbs), whose short chains of dependent operations then cost no waiting.
-// The columns of one step take turns, so that their chains overlap.
+// meanwhile(0) to meanwhile(kLimbs), whose short chains of dependent operations then cost no
+// waiting. The columns of one step take turns, so that their chains overlap.
 template <class Formula, class Meanwhile>
 ZKP_LANES void multiply_five_limbs(SignedReduction& reduction, const Formula& formula,
                                    const Meanwhile& meanwhile) {

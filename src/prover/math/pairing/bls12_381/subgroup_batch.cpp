@@ -10,9 +10,9 @@
 //
 // The cofactors have small prime factors, so a random linear combination would hide a point's
 // component outside the subgroup in a third of all trials. Instead, each round adds each point to a
-// random bucket, with a random sign, and then all buckets must be in the subgroup. Whatever the other
-// points do, at most one bucket and one sign hide a given point, because no point has order 2. The
-// buckets of all rounds are fewer than the points, and are checked in the same way.
+// random bucket, with a random sign, and then all buckets must be in the subgroup. Whatever the
+// other points do, at most one bucket and one sign hide a given point, because no point has order
+// 2. The buckets of all rounds are fewer than the points, and are checked in the same way.
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
 

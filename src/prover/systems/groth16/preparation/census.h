@@ -27,8 +27,8 @@ struct PointCounts {
 
   void add(Use use);
   [[nodiscard]] std::size_t all() const { return always + often + rarely + short_scalar; }
-  // Without references, it is only a guess that a scalar is short. If there are few such points, they
-  // join the table of the usual ones, which saves an MSM that a wrong guess would make slow.
+  // Without references, it is only a guess that a scalar is short. If there are few such points,
+  // they join the table of the usual ones, which saves an MSM that a wrong guess would make slow.
   [[nodiscard]] bool table_has_short() const {
     return rarely == 0 && short_scalar <= (always + often) / 4;
   }

@@ -32,8 +32,8 @@ struct Plan {
 inline constexpr std::uint64_t kMaxTableBytes = std::uint64_t{128} << 20;
 
 // Returns the fastest plan for which the preparation and a copy of its result fit into this memory.
-// If `cost_without_references` is the cost_of_proof() of the same key without references, a proof whose
-// witness is unlike them costs at most a tenth more, if any plan can keep that limit.
+// If `cost_without_references` is the cost_of_proof() of the same key without references, a proof
+// whose witness is unlike them costs at most a tenth more, if any plan can keep that limit.
 Plan choose_plan(const Census& census, std::uint64_t memory_bytes,
                  std::optional<double> cost_without_references = {});
 

@@ -26,8 +26,8 @@ circom::Witness random_vector(std::size_t size, base::Random& random) {
   return values;
 }
 
-// Returns sets of references: none, the witness itself, a vector that equals it nowhere, one that is
-// all 0, and several that equal it in random wires. Only the second is a witness.
+// Returns sets of references: none, the witness itself, a vector that equals it nowhere, one that
+// is all 0, and several that equal it in random wires. Only the second is a witness.
 std::vector<std::vector<circom::Witness>> reference_sets(const circom::Witness& witness,
                                                          base::Random& random) {
   std::vector<std::vector<circom::Witness>> sets(5);

@@ -14,8 +14,8 @@ using WireValues = std::span<const Uint256>;
 // Unused levels or slots of a circuit all compute the same values, so padding repeats. A value that
 // depends on the inputs rarely occurs more often than this in one witness.
 constexpr std::size_t kMaxRepeatsOfData = 4;
-// Two references agree in half of their random bits. So a short value counts as constant only if the
-// references agree in this many neighbouring wires.
+// Two references agree in half of their random bits. So a short value counts as constant only if
+// the references agree in this many neighbouring wires.
 constexpr std::size_t kNeighbours = 64;
 
 // Counts how often each value occurs in all references together.

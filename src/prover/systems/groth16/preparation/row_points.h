@@ -30,8 +30,8 @@ base::Status fold_products(std::span<G1Affine> wires, const circom::SparseMatrix
 // The quotient's sum Q(a, b) is bilinear in the rows a = A w and b = B w. So it equals
 //   Q(a - a0, b - b0) + Q(a, b0) + Q(a0, b) - Q(a0, b0)
 // where a0 and b0 are the rows of the baseline, or 0 for a matrix that baseline.rows leaves out.
-// This adds the two middle terms, which are linear in w, to the points of the wires, and returns the
-// last term. With Quotient::domain, Q includes the sum over V.
+// This adds the two middle terms, which are linear in w, to the points of the wires, and returns
+// the last term. With Quotient::domain, Q includes the sum over V.
 // Returns data_loss if the key's file has changed.
 base::Result<math::G1> fold_baseline(std::span<G1Affine> wires, const ProvingKeyView& key,
                                      const Baseline& baseline, Quotient quotient,

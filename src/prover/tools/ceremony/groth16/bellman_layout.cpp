@@ -18,8 +18,8 @@ base::Error invalid_parameters(std::string_view message) {
   return fault_in(base::Subject::mpcparams, base::Reason::malformed, message);
 }
 
-// Returns nothing for a point that is not on its curve. bellman marks infinity with a flag, snarkjs with
-// zeros.
+// Returns nothing for a point that is not on its curve. bellman marks infinity with a flag, snarkjs
+// with zeros.
 template <class Point>
 std::optional<Point> decode_bellman_point(ByteView bytes) {
   constexpr std::uint8_t kInfinityFlag = 0x40;

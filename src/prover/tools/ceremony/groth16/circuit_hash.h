@@ -17,8 +17,8 @@ void add_header_points(Transcript& hash, const systems::groth16::ProvingKeyHeade
 // bytes that follow section 2 instead.
 std::size_t hashed_h_count(std::size_t domain_size);
 
-// Adds `count` of these points, from i = `first` on. `powers` are the bytes of 2n points from the start
-// of section 2 of a .ptau. They are not checked.
+// Adds `count` of these points, from i = `first` on. `powers` are the bytes of 2n points from the
+// start of section 2 of a .ptau. They are not checked.
 void add_monomial_h(Transcript& hash, base::ByteView powers, std::size_t first, std::size_t count);
 
 // Returns the bytes for add_monomial_h(). Fails with invalid_argument if the file is too short.
