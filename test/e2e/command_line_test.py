@@ -7,10 +7,11 @@ import select
 import shlex
 import shutil
 import socket
+import struct
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from harness import attempt, dev, program, run
+from harness import TOP, attempt, dev, program, run
 from terminal import Terminal
 
 ZKP = program("zkp")
@@ -100,6 +101,30 @@ def test_a_mistyped_circuit_gets_a_suggestion(zkp):
 )
 def test_a_wrong_command_line_is_explained(zkp, line, message):
     assert message in zkp(*line.split(), status=2)
+
+
+def without_quotient_points(zkey):
+    """Fills section 9 with zeros, which are points at infinity."""
+    end, section = 12, None
+    while section != 9:
+        section, size = struct.unpack_from("<IQ", zkey, end)
+        end += 12 + size
+    return zkey[: end - size] + bytes(size) + zkey[end:]
+
+
+@pytest.mark.parametrize(
+    ("name", "damage", "advice"),
+    [
+        ("product.wasm", lambda file: file[: len(file) // 2], "download or make it again"),
+        ("product.zkey", lambda file: file[:900].ljust(len(file), b"\0"), "download or make it again"),
+        ("product.zkey", without_quotient_points, "The key may be damaged"),
+    ],
+)
+def test_a_damaged_download_is_suspected(zkp, tmp_path, name, damage, advice):
+    shutil.copytree(TOP / "test/data", tmp_path, dirs_exist_ok=True)
+    (tmp_path / name).write_bytes(damage((tmp_path / name).read_bytes()))
+    (tmp_path / "input.json").write_text('{"x": 5, "y": 7}')
+    assert advice in zkp("groth16", "fullprove", "input.json", "product.wasm", "product.zkey", status=1, cwd=tmp_path)
 
 
 def test_an_unknown_setting_in_a_file_is_named(tmp_path):

@@ -117,9 +117,8 @@ base::Status submit(const SubmitOptions& options, const cli::Environment& enviro
       options.inputs_file.empty() && options.witness_file.empty() &&
       !is_about_labels(answer.error())) {
     base::Error error = std::move(answer).error();
-    error.message +=
-        fmt::format(". `zkp circuit show {}` lists the inputs, for --inputs FILE.json or --public",
-                    options.circuit);
+    error.message += fmt::format(". `zkp circuit show {}` lists the inputs, for --inputs FILE.json",
+                                 options.circuit);
     return error;
   }
   ZKP_TRY(const cli::Json task, std::move(answer));
@@ -145,9 +144,10 @@ void declare_submit(CLI::App& command, SubmitOptions& options) {
       "--inputs,--input", options.inputs_file,
       "JSON file with the inputs, or - for standard input. An object with named inputs, like "
       "circom's input.json, or for built-in circuits with public_inputs and private_inputs");
-  CLI::Option* publics =
-      command.add_option("--public", options.public_inputs, "Public inputs, in order")
-          ->type_name("VALUE");
+  CLI::Option* publics = command
+                             .add_option("--public", options.public_inputs,
+                                         "Public inputs of a built-in circuit, in order")
+                             ->type_name("VALUE");
   command
       .add_option("--witness", options.witness_file,
                   "Witness (.wtns) instead of inputs; only for registered circuits")

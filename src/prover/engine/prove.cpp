@@ -107,7 +107,12 @@ Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProg
 
 Result<statement::Proof> for_caller_with_inputs(Result<statement::Proof> proof) {
   if (proof.ok() || proof.error().subject != base::Subject::wtns) return proof;
-  return proof.error().with(proof.error().reason, base::Subject::inputs);
+  Error error = std::move(proof).error();
+  error.subject = base::Subject::inputs;
+  if (error.reason == base::Reason::unsatisfied) {
+    error.message += ", though no assertion fails. The key may be damaged, or of another circuit";
+  }
+  return error;
 }
 
 Result<base::SecretBytes> prove_share(const systems::LoadedKey& key, base::ByteView share,

@@ -33,7 +33,8 @@ const char* advice_after(FailureCode code) {
       return "Correct the inputs as the message says, and submit a new task.";
     case FailureCode::unsatisfied:
       return "The inputs break a rule of the circuit, so there is no proof for them: correct them, "
-             "and submit a new task.";
+             "and submit a new task. If you sent a witness that `zkp wtns check` accepts, the "
+             "circuit's key is damaged or of another circuit.";
     case FailureCode::witness_error:
       return "Run the circuit's witness program with the same inputs on your machine "
              "(`zkp wtns debug`) to find its error, and correct the inputs or the circuit.";

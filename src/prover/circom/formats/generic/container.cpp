@@ -66,6 +66,10 @@ base::Result<Container> Container::parse(base::ByteView file, const FileKind& ki
                                          id, rest.size(), size, kIncomplete),
                              Reason::damaged_file);
     }
+    if (container.has(id) && id == 0 && size == 0) {
+      return container.error(fmt::format("file has zeros in place of sections: {}", kIncomplete),
+                             Reason::damaged_file);
+    }
     if (container.has(id)) return container.error(fmt::format("section {} comes twice", id));
     container.sections_.push_back({id, rest.first(base::to_size(size))});
     rest = rest.subspan(base::to_size(size));

@@ -115,7 +115,9 @@ class ModuleReader {
     while (!reader.at_end()) {
       const std::uint8_t id = reader.byte();
       const ByteView content = reader.block();
-      if (reader.failed()) return invalid_module("it ends within a section");
+      if (reader.failed()) {
+        return invalid_module("it ends within a section, so download or make it again");
+      }
       if (id == Section::custom) {
         WasmReader section(content);
         if (base::as_text(section.block()) == "name") names = section.rest();
