@@ -110,7 +110,9 @@ Result<statement::Proof> for_caller_with_inputs(Result<statement::Proof> proof) 
   Error error = std::move(proof).error();
   error.subject = base::Subject::inputs;
   if (error.reason == base::Reason::unsatisfied) {
-    error.message += ", though no assertion fails. The key may be damaged, or of another circuit";
+    error.message +=
+        ", though no assertion fails. The key may be damaged or of another circuit, or the witness "
+        "program may be compiled without assertions";
   }
   return error;
 }
