@@ -153,7 +153,7 @@ def zkp(api, proxy):
     ("words", "answer", "feature"),
     [
         ("submit test --public 1 --label a=1", UNKNOWN_LABELS, "labels"),
-        ("list --label a=1", UNKNOWN_ROUTE, "filters by label"),
+        ("list --label a=1", (200, {}, b'{"tasks": []}'), "filters by label"),
         ("results --follow", UNKNOWN_ROUTE, "stream of results"),
     ],
 )
