@@ -1,5 +1,6 @@
 #include "base/os/test_append.h"
 #include "base/random.h"
+#include "prover/math/kernels/kernels.h"
 #include "prover/tools/ceremony/groth16/bellman.h"
 
 using namespace zkp;  // NOLINT: The entry point is outside the namespace.
