@@ -78,7 +78,7 @@ function run(folder, settings = {}) {
 function bundle(folder, artifacts) {
   const page = `import { configure } from "snarkjs"; ${application(artifacts)} configure(network); say(await run());`;
   const options = ["--bundle", "--format=esm", "--define:global=globalThis", "--log-level=error"];
-  return execFileSync(join(client, "node_modules/.bin/esbuild"), options, { cwd: file(folder), input: page });
+  return execFileSync(join(client, "node_modules/.bin/esbuild"), options, { cwd: file(folder), input: page, maxBuffer: Infinity });
 }
 
 await runChecks("semaphore", async () => {
