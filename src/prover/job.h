@@ -3,17 +3,22 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <stop_token>
 #include <string_view>
 
 #include "base/random.h"
 #include "base/result.h"
+#include "prover/value_range.h"
+#include "statement/timing.h"
 
 namespace zkp::prover {
 
 namespace math {
 struct Kernels;
 }
+
+using statement::Timing;
 
 // The stages of a proof, in order. `key` and `program` are the fetching and loading of those files,
 // and `key` is also the preparation of a key.
@@ -38,6 +43,11 @@ struct Job {
   std::chrono::milliseconds witness_time = kDefaultWitnessTime;  // The limit for one witness.
   // Receives the lines of circom's log(), which may contain private inputs.
   std::function<void(std::string_view line)> log = {};
+  // Timing::uniform makes the work for a witness and its proof the same for all inputs. With the
+  // other two, a proof has the timing of its key's cache.
+  Timing timing = Timing::standard;
+  // The ranges of the program that has calculated the witness, which make uniform proofs faster.
+  std::shared_ptr<const WireRanges> ranges = {};
 
   // Reports that a stage begins. Fails with cancelled if a stop was requested.
   base::Status enter(Stage stage) const {
@@ -47,7 +57,7 @@ struct Job {
   }
   // Returns the job for repeating a part of the work, whose progress has been reported already.
   [[nodiscard]] Job unwatched() const {
-    return {kernels, random, stop, {}, {}, threads, witness_time};
+    return {kernels, random, stop, {}, {}, threads, witness_time, {}, timing, ranges};
   }
 };
 

@@ -5,6 +5,7 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
+#include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
 #include "base/os/new_file.h"
 #include "cli/output/answer.h"
@@ -31,6 +32,7 @@ struct BenchOptions : tools::Benchmarks::Options {
 
   std::size_t constraints = 65'520;
   std::string zkey, witness, request, wasm, input, save, cache;
+  Timing timing = Timing::standard;
   cli::AnswerFormat format;
   const prover::engine::Curve* curve = &prover::engine::default_curve();
 };
@@ -65,8 +67,10 @@ using Measure = std::function<base::Result<cli::Json>(const BenchOptions&, const
 auto printing(const char* what, Measure measure) {
   return [what, measure = std::move(measure)](const BenchOptions& options,
                                               const cli::Environment& environment) -> base::Status {
-    ZKP_TRY(const cli::Json measured,
-            measure(options, {environment.kernels, environment.random, environment.stop}));
+    ZKP_TRY(const cli::Json measured, measure(options, {.kernels = environment.kernels,
+                                                        .random = environment.random,
+                                                        .stop = environment.stop,
+                                                        .timing = options.timing}));
     cli::Json report = {{"bench", what},
                         {"cpu", cpu_name()},
                         {"kernels", environment.kernels.name},
@@ -243,6 +247,7 @@ void add_bench_commands(CLI::App& app, cli::Chosen& chosen) {
             .add_option("--save", options.save,
                         "Keep the new key and its witness as NAME.zkey and NAME.wtns")
             ->excludes(zkey);
+        add_timing_option(command, options.timing, "uniform: do the same work for every witness");
         command.add_option("--at-once", options.at_once, "Make several proofs at the same time")
             ->check(CLI::Range(1, 64));
         command.add_flag("--scaling", options.scaling,

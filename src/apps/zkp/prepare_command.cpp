@@ -5,6 +5,7 @@
 #include "apps/zkp/files.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/references.h"
+#include "apps/zkp/timing.h"
 #include "base/os/resources.h"
 #include "prover/engine/prepared.h"
 #include "statement/proof_systems.h"
@@ -17,6 +18,7 @@ struct PrepareArguments {
   std::vector<std::string> references;
   unsigned threads = 0;
   std::uint64_t memory_mb = 0;
+  Timing timing = Timing::fastest;
 
   [[nodiscard]] std::uint64_t memory_bytes() const {
     if (memory_mb != 0) return memory_mb << 20;
@@ -27,11 +29,12 @@ struct PrepareArguments {
 
 // Reads the key's witness program, or returns null if `path` is empty.
 base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_program(
-    const std::string& path, const prover::systems::LoadedKey& key) {
+    const std::string& path, const prover::systems::LoadedKey& key, std::uint64_t memory_bytes) {
   if (path.empty()) return {nullptr};
   ZKP_TRY(const auto wasm, UserFile::open(path, Kind::wasm));
   ZKP_TRY_FILE(auto program, path,
-               prover::engine::curve_of_file(key.file()).read_program(wasm.bytes(), {}));
+               prover::engine::curve_of_file(key.file())
+                   .read_program(wasm.bytes(), {.max_unrolling_bytes = memory_bytes}));
   ZKP_CHECK(about_file(path, prover::engine::check_one_circuit(key, *program)));
   return program;
 }
@@ -83,6 +86,7 @@ base::Result<std::string> output_path(const PrepareArguments& arguments) {
 
 base::Status prepare_key(const PrepareArguments& arguments, const cli::Environment& environment) {
   namespace engine = prover::engine;
+  ZKP_CHECK(statement::check_references_allowed(arguments.timing, arguments.references.size()));
   ZKP_TRY(const std::string path, output_path(arguments));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   std::vector<std::string> inputs = {arguments.zkey, arguments.r1cs, arguments.wasm};
@@ -92,9 +96,10 @@ base::Status prepare_key(const PrepareArguments& arguments, const cli::Environme
   ZKP_TRY_FILE(const auto key, arguments.zkey,
                engine::load_key(zkey.bytes(), arguments.threads, statement::kGroth16));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
-  ZKP_TRY(const auto program, read_program(arguments.wasm, *key));
+  ZKP_TRY(const auto program, read_program(arguments.wasm, *key, arguments.memory_bytes()));
   engine::Preparation preparation{.program = program.get(),
-                                  .memory_bytes = arguments.memory_bytes()};
+                                  .memory_bytes = arguments.memory_bytes(),
+                                  .timing = arguments.timing};
   std::optional<UserFile> r1cs;
   if (!arguments.r1cs.empty()) {
     ZKP_TRY(r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
@@ -102,6 +107,9 @@ base::Status prepare_key(const PrepareArguments& arguments, const cli::Environme
   }
   ZKP_TRY(const auto references, read_references(arguments, *key, preparation, environment));
   preparation.references = references;
+  if (program && arguments.timing == Timing::uniform) {
+    ZKP_CHECK(make_uniform_or_warn(*program, arguments.wasm, environment.stop));
+  }
   cli::ProgressLine progress("prepare");
   progress.show(0, "");
   const auto cache = engine::prepare(
@@ -125,17 +133,22 @@ base::Status prepare_key(const PrepareArguments& arguments, const cli::Environme
                                                double(cache->file.bytes.size()) / (1 << 20))});
   cli::report("size_bytes", cache->file.bytes.size());
   say_what_references_save(arguments, cache->saved_by_references, out.messages());
+  cli::report("timing", std::string(name_of(arguments.timing)));
+  if (arguments.timing == Timing::fastest)
+    cli::say_as_zkp(out.messages(), {statement::kFastestTimingNotice});
   constexpr std::size_t kEmptyCacheBytes = 1024;
-  if (cache->file.bytes.size() < kEmptyCacheBytes) {
+  if (cache->file.bytes.size() < kEmptyCacheBytes && arguments.timing != Timing::uniform) {
     cli::say_warning("zkp: ",
                      fmt::format("nothing that fits into {} MiB makes this key's proofs faster",
                                  arguments.memory_bytes() >> 20));
   }
-  if (program && program->mode() != engine::WitnessProgram::Mode::unrolled) {
+  if (program &&
+      (program->mode() != engine::WitnessProgram::Mode::unrolled || !program->inputs_are_wires())) {
     cli::say_warning(
         "zkp: ",
         fmt::format(
-            "{} is not in the cache, and remains interpreted: {}", arguments.wasm,
+            "{} is not in the cache{}: {}", arguments.wasm,
+            arguments.timing == Timing::uniform ? "" : ", and remains interpreted",
             program->inputs_are_wires()
                 ? "it cannot be unrolled, at least within the memory limit"
                 : "not all of its inputs are in the witness, which a cache must not choose"));
@@ -158,6 +171,9 @@ void add_prepare_command(CLI::App& zkey, cli::Chosen& chosen) {
                         "Made-up or public inputs (JSON) or a witness, which the cache reveals: "
                         "proofs pay only for what differs. Can be repeated")
             ->allow_extra_args(false);
+        add_timing_option(command, arguments.timing,
+                          "What the time of a proof reveals about its witness. fastest, unless "
+                          "set: much; default: no more than without a cache; uniform: nothing");
         command.add_option("-o,--output", arguments.out, "Write the cache to this file instead");
         command
             .add_option(

@@ -7,6 +7,7 @@
 #include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/key_warnings.h"
+#include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/program/proof_memory.h"
 #include "prover/engine/cache_beside_key.h"
@@ -36,6 +37,7 @@ struct ProofArguments {
   std::string system;
   std::string zkey, proof = "proof.json", public_signals = "public.json";
   unsigned threads = 0;
+  Timing timing = Timing::standard;
 
   [[nodiscard]] std::vector<cli::Output> outputs() const {
     return {{proof, Kind::json}, {public_signals, Kind::json}};
@@ -46,12 +48,13 @@ struct ProofArguments {
 // read or calculated from, which errors name.
 base::Status save_proof(
     const ProofArguments& arguments, const std::string& origin, cli::OutputFiles& out,
-    const cli::Environment& environment,
+    const engine::CacheBesideKey& cache, const cli::Environment& environment,
     const std::function<base::Result<statement::Proof>(const prover::Job&)>& prove) {
   // The progress line appears only after the witness, as the circuit's log() would overwrite it.
   std::optional<cli::ProgressLine> progress;
   prover::Job job = logging_job(environment);
   job.threads = arguments.threads;
+  job.timing = cache.timing_for(arguments.timing);
   job.on_stage = [&](prover::Stage stage) {
     if (stage == prover::Stage::proof) progress.emplace("prove").show(0, "");
   };
@@ -98,7 +101,7 @@ base::Status prove(const ProveArguments& arguments, const cli::Environment& envi
   ZKP_TRY_FILE(const auto key, arguments.zkey, cache.load_key(zkey.bytes(), arguments.system));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
   warn_if_unused(cache, *key);
-  ZKP_CHECK(save_proof(arguments, arguments.witness, out, environment,
+  ZKP_CHECK(save_proof(arguments, arguments.witness, out, cache, environment,
                        [&](const prover::Job& job) { return engine::prove(*key, *witness, job); }));
   warn_if_refuted(cache, *key);
   return {};
@@ -121,13 +124,16 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
   const auto key = std::async(std::launch::async, load).share();
   ZKP_TRY(const auto read, read_witness_files(arguments.files));
   cache.use_for(*read.program);
+  if (cache.timing_for(arguments.timing) == Timing::uniform) {
+    ZKP_CHECK(make_uniform_or_warn(*read.program, arguments.files.wasm, environment.stop));
+  }
   const auto await_key = [&]() -> base::Result<const prover::systems::LoadedKey*> {
     if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
     warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
     warn_if_unused(cache, **key.get());
     return key.get()->get();
   };
-  ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, environment,
+  ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, cache, environment,
                        [&](const prover::Job& job) -> base::Result<statement::Proof> {
                          auto proof = engine::for_caller_with_inputs(
                              engine::full_prove(await_key, *read.program, read.inputs, job));
@@ -145,6 +151,9 @@ void declare_proof(CLI::App& command, ProofArguments& arguments) {
                          "Public signals to write (JSON)");
   command.add_option("--threads", arguments.threads, "Threads (default: all cores)")
       ->check(CLI::Range(1, 1024));
+  add_timing_option(command, arguments.timing,
+                    "uniform: do the same work for every witness. With default or fastest, the "
+                    "key's cache decides");
 }
 
 // Prints the verdict of `verify` for the proof system with this name. A refusal is printed only if

@@ -65,6 +65,8 @@ struct CalculateOptions {
   // Whether the caller will verify the witness's proof, and call the program's refute() if it is
   // invalid. Only then may the program use unrolled steps that come from an untrusted source.
   bool is_verified = false;
+  // Whether unrolled steps must take the same time for all inputs. They then drop the log's lines.
+  bool is_uniform = false;
 };
 
 }  // namespace zkp::prover::circom

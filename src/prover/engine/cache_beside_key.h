@@ -12,6 +12,10 @@ class CacheBesideKey {
   CacheBesideKey(const std::string& key_path, unsigned threads);
 
   [[nodiscard]] const std::string& path() const { return path_; }
+  // Returns the timing for the proof's job: that of a uniform cache, and otherwise the wanted one.
+  [[nodiscard]] Timing timing_for(Timing wanted) const {
+    return cache_ && cache_->timing() == Timing::uniform ? Timing::uniform : wanted;
+  }
   // Does the same as Cache::use_for(). Another thread may be in load_key().
   void use_for(const WitnessProgram& program) const;
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <atomic>
 #include <map>
+#include <mutex>
 
 #include "base/size.h"
 #include "prover/circom/witness/unrolled/stored_steps.h"
@@ -51,6 +52,11 @@ base::Error with_reason_and_subject(const base::Error& error) {
   }
 }
 
+bool is_transient(const base::Error& error) {
+  return error.code == base::ErrorCode::cancelled ||
+         error.code == base::ErrorCode::resource_exhausted;
+}
+
 }  // namespace
 
 struct CircomProgram::State {
@@ -63,6 +69,9 @@ struct CircomProgram::State {
   std::atomic<std::uint64_t> witness_count = 0;
   // The process that has asked for the unrolling. A child asks again, because it inherits no job.
   std::atomic<std::int64_t> asked_at_fork_depth = -1;
+  // Uniform calculations wait here for the first one's unrolling, and do not repeat its failure.
+  std::mutex unrolling_mutex;
+  base::Status unrolling_result;
 };
 
 base::Result<CircomProgram> CircomProgram::read(base::ByteView wasm, const Options& options) {
@@ -85,11 +94,17 @@ WitnessProgram::Mode CircomProgram::mode() const {
 
 base::Result<circom::Witness> CircomProgram::calculate(
     const circom::Inputs& inputs, const circom::CalculateOptions& options) const {
+  if (options.is_uniform) {
+    const base::Status unrolled = unroll_for_uniform_time(options.is_verified, options.stop);
+    if (!unrolled.ok() && is_transient(unrolled.error()))
+      return with_reason_and_subject(unrolled.error());
+  }
   auto values = circom::witness::calculate(code(), inputs, options);
   if (!values.ok()) return with_reason_and_subject(values.error());
   const bool is_served =
       options.is_verified && code().unrolled().trust == circom::witness::Program::Trust::foreign;
-  if (is_served || ++state_->witness_count < state_->options.unroll_after) return values;
+  if (is_served || options.is_uniform || ++state_->witness_count < state_->options.unroll_after)
+    return values;
   const std::int64_t depth = base::fork_depth();
   if (state_->asked_at_fork_depth.exchange(depth) != depth) unroll_later(inputs);
   return values;
@@ -103,7 +118,11 @@ base::Result<circom::Witness> CircomProgram::interpret(
 }
 
 base::Status CircomProgram::unroll(std::uint64_t memory_bytes, const std::stop_token& stop) const {
-  if (mode() != Mode::interpreted) return {};
+  return mode() == Mode::interpreted ? unroll_anew(memory_bytes, stop) : base::Status();
+}
+
+base::Status CircomProgram::unroll_anew(std::uint64_t memory_bytes,
+                                        const std::stop_token& stop) const {
   const circom::witness::DeclaredInputs& declared = code().image().inputs;
   if (!declared.are_known() && code().input_count() != 0) {
     return base::Error{base::ErrorCode::failed_precondition, "it does not declare its inputs"};
@@ -111,13 +130,56 @@ base::Status CircomProgram::unroll(std::uint64_t memory_bytes, const std::stop_t
   return code().unroll(outer_signals(declared), limits_for(memory_bytes, stop));
 }
 
-base::Bytes CircomProgram::export_steps(std::uint64_t memory_bytes,
+base::Status CircomProgram::unroll_for_uniform_time(bool accepts_foreign,
+                                                    const std::stop_token& stop) const {
+  using Trust = circom::witness::Program::Trust;
+  const std::scoped_lock lock(state_->unrolling_mutex);
+  const auto [steps, trust] = code().unrolled();
+  if (trust == Trust::refuted) return {};
+  if (steps && steps->guesses_loops.has_value() && (accepts_foreign || trust != Trust::foreign))
+    return {};
+  ZKP_CHECK(state_->unrolling_result);
+  base::Status unrolled = unroll_anew(state_->options.max_unrolling_bytes, stop);
+  if (!unrolled.ok() && !is_transient(unrolled.error())) state_->unrolling_result = unrolled;
+  return unrolled;
+}
+
+base::Status CircomProgram::make_uniform(const std::stop_token& stop) const {
+  const auto warning = [](const std::string& cause) {
+    return base::Error{base::ErrorCode::failed_precondition,
+                       "the time of the witness program can reveal its inputs even with the timing "
+                       "\"uniform\", because " +
+                           cause};
+  };
+  if (base::Status unrolled = unroll_for_uniform_time(true, stop); !unrolled.ok()) {
+    if (unrolled.error().code == base::ErrorCode::cancelled) return unrolled;
+    return warning("it cannot be unrolled: " + unrolled.error().message);
+  }
+  const auto steps = code().unrolled().steps;
+  if (!steps) return warning("its unrolled form gave a wrong witness");
+  if (steps->guesses_loops.value_or(true))
+    return warning("how often a loop runs depends on an input");
+  return {};
+}
+
+std::shared_ptr<const WireRanges> CircomProgram::ranges() const {
+  const auto steps = code().unrolled().steps;
+  return steps ? steps->ranges : nullptr;
+}
+
+base::Bytes CircomProgram::export_steps(std::uint64_t memory_bytes, Timing timing,
                                         const std::stop_token& stop) const {
+  // These caches need the ranges, which steps from another cache lack.
+  const bool is_foreign = code().unrolled().trust == circom::witness::Program::Trust::foreign;
+  if (timing != Timing::fastest && (is_foreign || mode() == Mode::interpreted) &&
+      !unroll_anew(memory_bytes, stop).ok()) {
+    return {};
+  }
   if (!inputs_are_wires() || !unroll(memory_bytes, stop).ok()) return {};
   const auto steps = code().unrolled().steps;
   if (!steps || 4 * steps->memory_bytes() > memory_bytes) return {};
   base::ArrayWriter arrays;
-  circom::witness::write_steps(*steps, arrays);
+  circom::witness::write_steps(*steps, arrays, timing);
   return std::move(arrays).to_bytes();
 }
 

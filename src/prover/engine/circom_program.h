@@ -32,14 +32,18 @@ class CircomProgram final : public WitnessProgram {
   base::Result<circom::Witness> interpret(const circom::Inputs& inputs,
                                           const circom::CalculateOptions& options) const override;
   void refute() const override { code().refute(); }
+  base::Status make_uniform(const std::stop_token& stop) const override;
+  [[nodiscard]] std::shared_ptr<const WireRanges> ranges() const override;
   [[nodiscard]] bool inputs_are_wires() const override { return code().image().inputs_are_wires; }
-  [[nodiscard]] base::Bytes export_steps(std::uint64_t memory_bytes,
+  [[nodiscard]] base::Bytes export_steps(std::uint64_t memory_bytes, Timing timing,
                                          const std::stop_token& stop) const override;
   bool import_steps(base::ByteView steps) const override;
 
  private:
   struct State;
   explicit CircomProgram(std::shared_ptr<State> state) : state_(std::move(state)) {}
+  base::Status unroll_anew(std::uint64_t memory_bytes, const std::stop_token& stop) const;
+  base::Status unroll_for_uniform_time(bool accepts_foreign, const std::stop_token& stop) const;
   void unroll_later(const circom::Inputs& inputs) const;
 
   std::shared_ptr<State> state_;

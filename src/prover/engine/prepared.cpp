@@ -19,10 +19,12 @@ using base::Result;
 
 constexpr std::array<char, 8> kCacheMagic = {'z', 'k', 'p', 'c', 'a', 'c', 'h', 'e'};
 // Increase the version whenever the layout or the meaning of anything in a cache changes.
-constexpr std::uint64_t kCacheVersion = 2, kOldestCacheVersion = 1;
+constexpr std::uint64_t kCacheVersion = 3, kOldestCacheVersion = 1;
+// Caches with the timing `fastest` need nothing of version 3, so older programs can use them too.
+constexpr std::uint64_t kFastestCacheVersion = 2;
 
 // The head of a cache. Arrays in the format of base/arrays.h follow. The first one holds the steps
-// of the program or is empty, and the others belong to the key.
+// of the program or is empty. In version 3, the second one has the timing. The others belong to the key.
 struct CacheHead {
   std::array<char, 8> magic;
   std::uint64_t version;
@@ -33,6 +35,13 @@ static_assert(sizeof(CacheHead) == base::kArrayAlignment);
 constexpr std::size_t kChecksumEnd = offsetof(CacheHead, key);
 
 CacheHead head_of(ByteView file) { return base::load_le<CacheHead>(file.data()); }
+
+// Returns a reader that has skipped the program's steps.
+base::ArrayReader arrays_after_program(ByteView file) {
+  base::ArrayReader arrays(file.subspan(sizeof(CacheHead)));
+  arrays.view<std::uint8_t>();
+  return arrays;
+}
 
 circom::Digest digest_on(unsigned threads, ByteView bytes, circom::Evict evict) {
   return math::parallel::run_on(threads, [=] { return circom::digest_of(bytes, evict); });
@@ -45,20 +54,24 @@ base::SharedBytes shared(base::Pages pages) {
 
 Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& preparation,
                             const Job& job) {
-  base::Bytes program = preparation.program != nullptr
-                            ? preparation.program->export_steps(preparation.memory_bytes, job.stop)
-                            : base::Bytes();
+  const Timing timing = preparation.timing;
+  base::Bytes program =
+      preparation.program != nullptr
+          ? preparation.program->export_steps(preparation.memory_bytes, timing, job.stop)
+          : base::Bytes();
   const std::uint64_t memory_bytes = preparation.memory_bytes - 2 * program.size();
   CacheHead head{.magic = kCacheMagic,
-                 .version = kCacheVersion,
+                 .version = timing == Timing::fastest ? kFastestCacheVersion : kCacheVersion,
                  .checksum = {},
                  .key = circom::digest_of(key.file()),
                  .program = program.empty() ? circom::Digest{} : preparation.program->digest()};
   base::ArrayWriter arrays;
   arrays.add(std::move(program));
-  ZKP_TRY(
-      const double saved,
-      key.prepare({preparation.constraints, preparation.references, memory_bytes}, job, arrays));
+  if (timing != Timing::fastest) arrays.add(std::vector{timing});
+  const auto ranges = preparation.program != nullptr ? preparation.program->ranges() : nullptr;
+  ZKP_TRY(const double saved, key.prepare({preparation.constraints, preparation.references,
+                                           memory_bytes, timing, ranges.get()},
+                                          job, arrays));
   if (job.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
 
   ZKP_TRY(auto pages, base::Pages::reserve(sizeof head + arrays.size_bytes(), "a prepared key"));
@@ -81,6 +94,7 @@ base::Status check_reference(const systems::LoadedKey& key, const circom::Witnes
 
 Result<NewCache> prepare(const systems::LoadedKey& key, const Preparation& preparation,
                          const Job& job) {
+  ZKP_CHECK(statement::check_references_allowed(preparation.timing, preparation.references.size()));
   if (preparation.program != nullptr) ZKP_CHECK(check_one_circuit(key, *preparation.program));
   for (const circom::Witness& reference : preparation.references) {
     ZKP_CHECK(check_reference(key, reference));
@@ -133,9 +147,15 @@ Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads,
   if (digest_on(threads, zkey, evict) != head_of(file_.bytes).key) {
     return Error{ErrorCode::data_loss, "it is of another key"};
   }
-  base::ArrayReader arrays(file_.bytes.subspan(sizeof(CacheHead)));
-  arrays.view<std::uint8_t>();  // The program's steps are skipped.
+  base::ArrayReader arrays = arrays_after_program(file_.bytes);
+  if (timing() != Timing::fastest) arrays.view<Timing>();
   return arrays;
+}
+
+Timing Cache::timing() const {
+  if (head_of(file_.bytes).version <= kFastestCacheVersion) return Timing::fastest;
+  const auto stored = arrays_after_program(file_.bytes).view<Timing>();
+  return stored.size() == 1 && stored[0] == Timing::standard ? Timing::standard : Timing::uniform;
 }
 
 base::Status Cache::use_for(const systems::LoadedKey& key, unsigned threads) const {

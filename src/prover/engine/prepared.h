@@ -24,6 +24,9 @@ struct Preparation {
   std::span<const circom::Witness> references = {};
   // The memory that prepare() may allocate. The cache takes at most half of this size.
   std::uint64_t memory_bytes = std::uint64_t{4} << 30;
+  // Only `fastest` allows references. A preparation that nobody has asked for must use `standard`.
+  // With `uniform`, all proofs of a key that is given the cache are uniform, whatever their jobs say.
+  Timing timing = Timing::fastest;
 };
 
 // Checks that a witness can be a reference for this key, as prepare() does. It need not satisfy the
@@ -40,7 +43,8 @@ struct NewCache {
 // result is a valid cache that changes nothing. Progress is reported many times a second with the
 // stage `key`. The callback may block, which pauses the work. The errors are:
 //   conflict            The constraint system, the program or a reference is of another circuit.
-//   invalid_argument    The constraint system or a reference is malformed.
+//   invalid_argument    The constraint system or a reference is malformed, or the timing allows no
+//                       references.
 //   resource_exhausted  This machine has less memory than `preparation` allows, or the references
 //                       need more than it allows.
 //   cancelled           A stop was requested.
@@ -64,6 +68,7 @@ class Cache {
 
   [[nodiscard]] base::ByteView bytes() const { return file_.bytes; }
   [[nodiscard]] const base::SharedBytes& file() const { return file_; }
+  [[nodiscard]] Timing timing() const;
   // Makes later proofs of `key` use this cache. If the cache is damaged or belongs to another key,
   // this fails with data_loss and leaves the key unchanged.
   base::Status use_for(const systems::LoadedKey& key, unsigned threads = 0) const;

@@ -18,7 +18,8 @@ Result<circom::Witness> calculate(const WitnessProgram& program, const circom::I
   return program.calculate(inputs, {.limits = {.time = job.witness_time},
                                     .stop = job.stop,
                                     .log = job.log,
-                                    .is_verified = is_verified});
+                                    .is_verified = is_verified,
+                                    .is_uniform = job.timing == Timing::uniform});
 }
 
 // Returns snarkjs' message for a witness of the wrong length. Applications' tests look for it.
@@ -79,17 +80,23 @@ Result<statement::Proof> full_prove(const systems::LoadedKey& key, const Witness
                                     const circom::Inputs& inputs, const Job& job) {
   // The sizes are compared first, because a wrong program may allocate a huge witness.
   ZKP_CHECK(check_one_circuit(key, program));
-  return full_prove([&] { return Result<const systems::LoadedKey*>(&key); }, program, inputs, job);
+  Job with_timing = job;
+  if (key.cache_timing() == Timing::uniform) with_timing.timing = Timing::uniform;
+  return full_prove([&] { return Result<const systems::LoadedKey*>(&key); }, program, inputs,
+                    with_timing);
 }
 
 Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
                                     const circom::Inputs& inputs, const Job& job) {
-  const bool was_unrolled = program.mode() == WitnessProgram::Mode::unrolled;
+  const bool is_uniform = job.timing == Timing::uniform;
+  const bool may_use_steps = is_uniform || program.mode() == WitnessProgram::Mode::unrolled;
   ZKP_TRY(const circom::Witness witness, calculate(program, inputs, job, true));
   ZKP_TRY(const systems::LoadedKey* key, await_key());
   ZKP_CHECK(check_one_circuit(*key, program));
-  auto proof = prove(*key, witness, job);
-  if (proof.ok() || proof.error().reason != base::Reason::unsatisfied || !was_unrolled) {
+  Job with_ranges = job;
+  if (is_uniform) with_ranges.ranges = program.ranges();
+  auto proof = prove(*key, witness, with_ranges);
+  if (proof.ok() || proof.error().reason != base::Reason::unsatisfied || !may_use_steps) {
     return proof;
   }
   // Only the interpreter can show that the steps are wrong. The key may be at fault instead, and

@@ -42,7 +42,8 @@ base::Result<statement::Proof> prove(const systems::LoadedKey& key, const circom
 base::Result<statement::Proof> full_prove(const systems::LoadedKey& key,
                                           const WitnessProgram& program,
                                           const circom::Inputs& inputs, const Job& job);
-// Does the same with a key that is still loading. It calls `await_key` once it has the witness.
+// Does the same with a key that is still loading. It calls `await_key` once it has the witness,
+// so the job must have the timing of a uniform cache.
 using AwaitKey = std::function<base::Result<const systems::LoadedKey*>()>;
 base::Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
                                           const circom::Inputs& inputs, const Job& job);

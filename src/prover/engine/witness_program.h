@@ -56,12 +56,20 @@ class WitnessProgram {
   // Drops the steps, and interprets from now on. Call it if a witness turns out to be wrong.
   virtual void refute() const = 0;
 
+  // Unrolls the program on this thread, as uniform timing needs it, unless that was tried before.
+  // Fails with failed_precondition and a warning for the user if its time can still depend on the
+  // inputs. The program then works all the same. The only other error is cancelled.
+  virtual base::Status make_uniform(const std::stop_token& stop) const = 0;
+  // Returns the ranges that the wires have for all inputs, or null. They are known only if this
+  // process has unrolled the program.
+  [[nodiscard]] virtual std::shared_ptr<const WireRanges> ranges() const = 0;
+
   // Returns whether each input is a wire. Only then may the steps come from a key's cache, because
   // forged steps could change an input that is not in the witness without anybody noticing.
   [[nodiscard]] virtual bool inputs_are_wires() const = 0;
   // Unrolls the program on this thread if necessary, and serializes the steps for a key's cache.
   // The result is empty if that is not possible within `memory_bytes`, or if !inputs_are_wires().
-  [[nodiscard]] virtual base::Bytes export_steps(std::uint64_t memory_bytes,
+  [[nodiscard]] virtual base::Bytes export_steps(std::uint64_t memory_bytes, Timing timing,
                                                  const std::stop_token& stop) const = 0;
   // Uses the result of export_steps() for witnesses whose proofs will be verified. The bytes need
   // not be trusted. Returns false if they cannot be used.

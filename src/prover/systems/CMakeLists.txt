@@ -6,7 +6,7 @@
 zkp_module(prover/systems DEPS statement prover/circom/formats prover/math/msm/runners)
 zkp_module(prover/systems/flaws PER_CURVE DEPS prover/systems prover/math/ntt prover/math/random)
 zkp_module(prover/systems/groth16 PER_CURVE EACH_CURVE verify_test
-  DEPS prover/circom/formats prover/math/ntt prover/math/msm/runners)
+  DEPS prover/circom/formats prover/math/ntt prover/math/msm/uniform)
 zkp_module(prover/systems/groth16/formats PER_CURVE DEPS prover/systems/groth16)
 zkp_module(prover/systems/groth16/private_proving PER_CURVE DEPS prover/systems prover/systems/groth16
   TEST_DEPS prover/systems/groth16/formats)
@@ -14,6 +14,6 @@ zkp_module(prover/systems/groth16/preparation PER_CURVE EACH_CURVE reference_tes
 zkp_module(prover/systems/groth16/system PER_CURVE
   DEPS prover/systems/flaws prover/systems/groth16/formats prover/systems/groth16/preparation
        prover/systems/groth16/private_proving)
-zkp_module(prover/systems/plonkish PER_CURVE DEPS prover/systems/flaws)
+zkp_module(prover/systems/plonkish PER_CURVE DEPS prover/systems/flaws prover/math/msm/uniform)
 zkp_module(prover/systems/plonk PER_CURVE DEPS prover/systems/plonkish)
 zkp_module(prover/systems/fflonk PER_CURVE DEPS prover/systems/plonkish TEST_DEPS prover/systems/plonk prover/systems/groth16)

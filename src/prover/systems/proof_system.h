@@ -35,6 +35,8 @@ struct KeyPreparation {
   std::optional<base::ByteView> constraints;
   std::span<const circom::Witness> references;
   std::uint64_t memory_bytes = 0;
+  Timing timing = Timing::fastest;
+  const WireRanges* ranges = nullptr;  // The ranges that the witness program shows, if any.
 };
 
 // A proving key that was checked, and is ready for proofs. It is thread-safe. Proofs run on the
@@ -73,6 +75,8 @@ class LoadedKey {
   // valid and zero-knowledge whatever it contains. Fails with data_loss if the part is malformed.
   virtual base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const = 0;
   [[nodiscard]] virtual CacheState cache_state() const = 0;
+  // Returns the timing of the last cache that the key was given, even if it has dropped that cache.
+  [[nodiscard]] virtual Timing cache_timing() const { return Timing::standard; }
 };
 
 // What a key says about its circuit.

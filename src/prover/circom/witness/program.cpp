@@ -120,7 +120,7 @@ bool is_well_formed(const Witness& witness) {
 
 // Runs the steps. They take the values in the order of the inputs that were passed to unroll().
 std::optional<Witness> run_steps(const Steps& steps, const DeclaredInputs& declared,
-                                 std::span<const Uint256> arranged) {
+                                 std::span<const Uint256> arranged, bool is_uniform) {
   base::SecretVector<Uint256> values(arranged.size());
   std::span<Uint256> rest = values.reveal_mutable();
   for (const Signal& signal : steps.inputs) {
@@ -131,7 +131,7 @@ std::optional<Witness> run_steps(const Steps& steps, const DeclaredInputs& decla
     rest = rest.subspan(input->size);
   }
   if (!rest.empty()) return std::nullopt;
-  return run(steps, values.reveal());
+  return run(steps, values.reveal(), is_uniform);
 }
 
 base::Result<Witness> run_machine(const Image& image, const Inputs& inputs,
@@ -216,13 +216,16 @@ base::Result<Witness> calculate(const Program& program, const Inputs& inputs,
   ZKP_TRY(const auto arranged, declared.arrange(inputs));
   const auto [steps, trust] = program.unrolled();
   const bool is_foreign = trust == Program::Trust::foreign;
-  if (!steps || (options.log && steps->omits_logs) || (is_foreign && !options.is_verified)) {
+  const bool needs_log = options.log && !options.is_uniform;
+  if (!steps || (needs_log && steps->omits_logs) || (is_foreign && !options.is_verified)) {
     return run_machine(program.image(), inputs, options);
   }
-  auto fast = run_steps(*steps, declared, arranged.reveal());
+  auto fast = run_steps(*steps, declared, arranged.reveal(), options.is_uniform);
   if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
-  if (fast && is_foreign) {
-    if (is_well_formed(*fast) && declared.matches_wires(fast->reveal(), arranged.reveal())) {
+  // A uniform calculation cannot test the steps, because the interpreter's time shows the inputs.
+  if (fast && (is_foreign || options.is_uniform)) {
+    if (is_well_formed(*fast) && (!program.image().inputs_are_wires ||
+                                  declared.matches_wires(fast->reveal(), arranged.reveal()))) {
       return *std::move(fast);
     }
     program.set_trust(steps, Program::Trust::refuted);

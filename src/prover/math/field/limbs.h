@@ -19,6 +19,24 @@ using Uint256 = Limbs<4>;
 
 __extension__ using Wide = unsigned __int128;
 
+// Returns the word, but hides its value from the optimizer, which could otherwise turn a selection
+// by a mask into a branch.
+[[gnu::always_inline]] constexpr std::uint64_t opaque(std::uint64_t word) {
+#if !defined(__wasm__)
+  if (!std::is_constant_evaluated()) __asm__("" : "+r"(word));
+#endif
+  return word;
+}
+
+// Returns `condition ? a : b` without a branch.
+template <std::size_t N>
+[[gnu::always_inline]] constexpr Limbs<N> select(bool condition, const Limbs<N>& a, Limbs<N> b) {
+  const std::uint64_t mask = opaque(std::uint64_t{0} - static_cast<std::uint64_t>(condition));
+#pragma GCC unroll 8
+  for (std::size_t i = 0; i < N; ++i) b[i] ^= (a[i] ^ b[i]) & mask;
+  return b;
+}
+
 // Returns a + b + carry. `carry` is 0 or 1, and becomes the carry out. Compilers turn this into
 // one adc instruction.
 [[gnu::always_inline]] constexpr std::uint64_t add_carry(std::uint64_t a, std::uint64_t b,
@@ -146,10 +164,7 @@ template <std::size_t N>
   std::uint64_t borrow = 0;
 #pragma GCC unroll 8
   for (std::size_t i = 0; i < N; ++i) reduced[i] = subtract_borrow(value[i], modulus[i], borrow);
-  std::uint64_t keep = std::uint64_t{0} - borrow;
-#if !defined(__wasm__)
-  if (!std::is_constant_evaluated()) __asm__("" : "+r"(keep));  // This prevents the branches.
-#endif
+  const std::uint64_t keep = opaque(std::uint64_t{0} - borrow);
 #pragma GCC unroll 8
   for (std::size_t i = 0; i < N; ++i) reduced[i] ^= (reduced[i] ^ value[i]) & keep;
   return reduced;

@@ -21,7 +21,8 @@ namespace zkp::prover::math {
 // Invariant: The stored integer is less than p, so equal elements have equal limbs.
 //
 // These functions work on one element and run on any CPU; kernels/tables.h has faster ones for
-// arrays. None of them runs in constant time.
+// arrays. Sums, differences, products and the conversions between the two forms run in constant
+// time. Comparisons, inverse() and random() do not, and the time of power() shows its exponent.
 template <class Params>
 struct PrimeField {
   static constexpr std::size_t kWords = std::size(Params::kModulus);
@@ -106,7 +107,7 @@ struct PrimeField {
     for (std::size_t i = 0; i < kWords; ++i) {
       difference[i] = subtract_borrow(a.limb[i], b.limb[i], borrow);
     }
-    const std::uint64_t mask = std::uint64_t{0} - borrow;
+    const std::uint64_t mask = opaque(std::uint64_t{0} - borrow);
     std::uint64_t carry = 0;
 #pragma GCC unroll 8
     for (std::size_t i = 0; i < kWords; ++i) {

@@ -21,7 +21,11 @@ base::Result<Proof> prove_at_once(const ProvingKeyView& key, const circom::Witne
   math::ThreadMsmRunner runner(job);
   ProofSums sums(key, job, runner);
   Stopwatch stopwatch(sums.timings.total);
-  ZKP_CHECK(add_up(sums, witness, Values::witness, variant.prepared));
+  if (variant.uniform != nullptr) {
+    ZKP_CHECK(variant.uniform->begin_proof(sums, witness));
+  } else {
+    ZKP_CHECK(add_up(sums, witness, Values::witness, variant.prepared));
+  }
   auto proof = finish_proof(sums, witness, variant.fixed_blinding);
   stopwatch.stop();
   if (variant.timings != nullptr) *variant.timings = sums.timings;

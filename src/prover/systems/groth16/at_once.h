@@ -1,6 +1,7 @@
 #pragma once
 
 #include "prover/systems/groth16/prepared_proof.h"
+#include "prover/systems/groth16/uniform_proof.h"
 
 // These functions run the steps of prove.h in one call, on the threads of the calling oneTBB arena.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -9,6 +10,7 @@ struct Variant {
   const PreparedKey* prepared = nullptr;
   const Blinding* fixed_blinding = nullptr;
   ProveTimings* timings = nullptr;
+  const UniformPlans* uniform = nullptr;  // These take the place of `prepared`.
 };
 
 // Makes a proof without verifying it, for benchmarks and tests.

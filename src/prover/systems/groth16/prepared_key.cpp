@@ -4,6 +4,7 @@
 
 // The arrays of a prepared key are, in this order:
 //   the head          quotient, max_long_products, the baseline's rows, and falls_back_to_coset
+//   the ranges        only if the head ends with a fifth number, a timing other than `fastest`
 //   linear_check
 //   the baseline     its values, and its constants. Without a baseline, both arrays are empty.
 //   the sums          a, b, c and without_baseline
@@ -87,6 +88,8 @@ bool is_well_formed(const PreparedKey& prepared, const ProvingKeyHeader& key) {
   return is_well_formed(prepared.a, key.wire_count) && is_well_formed(prepared.b, key.wire_count) &&
          is_well_formed(prepared.c, has_products ? numbers.end : numbers.products) &&
          is_well_formed(prepared.without_baseline, numbers.products) &&
+         (prepared.timing == Timing::fastest || !prepared.baseline) &&
+         (prepared.ranges.empty() || prepared.ranges.size() == key.wire_count) &&
          (prepared.linear_check.empty() || prepared.linear_check.size() == key.wire_count);
 }
 
@@ -107,9 +110,13 @@ base::Result<std::optional<Baseline>> read_baseline(base::ArrayReader& in, std::
 
 void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out) {
   Baseline baseline = std::move(prepared.baseline).value_or(Baseline{});
-  out.add(std::vector{static_cast<std::uint64_t>(prepared.quotient), prepared.max_long_products,
-                      static_cast<std::uint64_t>(baseline.rows),
-                      std::uint64_t{prepared.falls_back_to_coset}});
+  std::vector head{static_cast<std::uint64_t>(prepared.quotient), prepared.max_long_products,
+                   static_cast<std::uint64_t>(baseline.rows),
+                   std::uint64_t{prepared.falls_back_to_coset}};
+  const bool has_timing = prepared.timing != Timing::fastest;
+  if (has_timing) head.push_back(static_cast<std::uint64_t>(prepared.timing));
+  out.add(std::move(head));
+  if (has_timing) out.add(std::move(prepared.ranges));
   out.add(std::move(prepared.linear_check));
   const std::size_t baseline_count = baseline.values.empty() ? 0 : 1;
   out.add(std::move(baseline.values));
@@ -122,14 +129,19 @@ void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out) {
 
 base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const ProvingKeyHeader& key) {
   const auto head = in.copy<std::uint64_t>();
-  const bool is_version_1 = head.size() == 2;
-  if ((!is_version_1 && head.size() != 4) ||
+  const bool is_version_1 = head.size() == 2, has_timing = head.size() == 5;
+  if ((!is_version_1 && !has_timing && head.size() != 4) ||
       head[0] > static_cast<std::uint64_t>(Quotient::folded)) {
     return malformed_preparation();
   }
   PreparedKey prepared;
   prepared.quotient = static_cast<Quotient>(head[0]);
   prepared.max_long_products = head[1];
+  if (has_timing) {
+    if (head[4] > static_cast<std::uint64_t>(Timing::uniform)) return malformed_preparation();
+    prepared.timing = static_cast<Timing>(head[4]);
+    prepared.ranges = in.copy<ValueRange>();
+  }
   prepared.linear_check = in.view<Fr>();
   if (is_version_1) {
     ZKP_TRY(prepared.a, read_sum_of_version_1<G1Affine>(in));

@@ -81,6 +81,19 @@ struct BasicPreparedKey {
   // If this is set, without_baseline replaces all of c, with Quotient::coset. It then also takes
   // the place of the key's own points.
   bool falls_back_to_coset = false;
+  // Only Timing::fastest has a baseline. The others have a range for each wire, or no ranges.
+  Timing timing = Timing::fastest;
+  WireRanges ranges;
+
+  [[nodiscard]] bool serves(Timing wanted) const {
+    return wanted != Timing::uniform || timing != Timing::fastest;
+  }
+  // Returns whether uniform_proof.h makes this key's proofs even if their jobs do not ask for that.
+  // Faster sums would otherwise increase the share of the time that depends on the witness.
+  [[nodiscard]] bool needs_uniform_work() const {
+    return timing == Timing::uniform ||
+           (timing == Timing::standard && !(a.empty() && b.empty() && c.empty()));
+  }
 };
 
 template <class T>
@@ -93,7 +106,7 @@ using PreparedKey = BasicPreparedKey<ViewedList>;
 
 void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out);
 
-// Reads all remaining arrays, of this or the previous version of the cache. Returns data_loss if
+// Reads all remaining arrays, of any version of the cache. Returns data_loss if
 // their sizes or numbers are wrong. It does not check points: wrong points give an invalid proof.
 // REQUIRES: the arrays outlive the result.
 base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const ProvingKeyHeader& key);

@@ -50,14 +50,6 @@ std::size_t work_of(const Uint256& value) {
 }  // namespace
 
 Selection NumberedValues::select(std::span<const std::uint32_t> numbers) const {
-  static constexpr Uint256 kZero = {};
-  const auto at = [this](std::size_t number) -> const Uint256& {
-    const auto of = [number](std::span<const Uint256> list, std::size_t begin) -> const Uint256& {
-      return list.empty() ? kZero : list[number - begin];
-    };
-    if (number < first.quotient) return of(wires, 0);
-    return number < first.products ? of(quotient, first.quotient) : of(products, first.products);
-  };
   // Each task lists its columns without a branch, because bits are 0 at random.
   SecretVector<std::uint32_t> found(numbers.size());
   std::vector<std::size_t> starts((numbers.size() + kValuesPerTask - 1) / kValuesPerTask + 1);

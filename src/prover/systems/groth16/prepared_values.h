@@ -17,6 +17,15 @@ struct NumberedValues {
   ValueNumbers first;
   std::span<const math::Uint256> wires, quotient = {}, products = {};
 
+  [[nodiscard]] const math::Uint256& at(std::size_t number) const {
+    static constexpr math::Uint256 kZero = {};
+    const auto of = [number](std::span<const math::Uint256> list,
+                             std::size_t begin) -> const math::Uint256& {
+      return list.empty() ? kZero : list[number - begin];
+    };
+    if (number < first.quotient) return of(wires, 0);
+    return number < first.products ? of(quotient, first.quotient) : of(products, first.products);
+  }
   [[nodiscard]] Selection select(std::span<const std::uint32_t> numbers) const;
 };
 

@@ -49,7 +49,7 @@ base::Status ProofSums::add(Phase phase, math::Msm<Params> msm, double share) {
   const Account& account = kAccounts[static_cast<std::size_t>(phase)];
   const double work = share * (account.work_per_wire * key.wire_count +
                                account.work_per_row * double(key.domain_size()));
-  const Stopwatch stopwatch(timings.*account.seconds);
+  const Stopwatch stopwatch(seconds_of(phase));
   msm.on_progress = [this, work, &account](double fraction) {
     meter_.add(fraction * work, account.name);
   };
@@ -57,6 +57,10 @@ base::Status ProofSums::add(Phase phase, math::Msm<Params> msm, double share) {
 }
 template base::Status ProofSums::add(Phase, math::Msm<math::G1Params>, double);
 template base::Status ProofSums::add(Phase, math::Msm<math::G2Params>, double);
+
+double& ProofSums::seconds_of(Phase phase) {
+  return timings.*kAccounts[static_cast<std::size_t>(phase)].seconds;
+}
 
 base::Result<RowValues> ProofSums::rows(const RowFactors& factors) {
   runner_.start_early();

@@ -22,7 +22,7 @@ enum class Phase : std::uint8_t { a, b, c, h, c_and_h };
 
 // The points A, B and C of one proof while they are added up. This class passes the costly steps on
 // to the runner and to quotient.h, and accounts for their progress and time, so that the provers in
-// prove.h and prepared_proof.h contain only the formulas.
+// prove.h, prepared_proof.h and uniform_proof.h contain only the formulas.
 class ProofSums {
  public:
   // REQUIRES: the arguments outlive this object.
@@ -35,11 +35,13 @@ class ProofSums {
   base::Status add(Phase phase, math::Msm<Params> msm, double share = 1);
   base::Result<RowValues> rows(const RowFactors& factors);
   base::Result<std::shared_ptr<const QuotientValues>> quotient(RowValues rows, Quotient kind);
+  double& seconds_of(Phase phase);
 
   const ProvingKeyView& key;
   const Job& job;
   base::Secret<Unblinded> points;  // They are complete once the runner has finished the MSMs.
   ProveTimings timings;
+  bool is_uniform = false;  // Whether the first step was that of uniform_proof.h.
 
  private:
   math::MsmRunner& runner_;

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "prover/math/msm/runners/thread_runner.h"
+#include "prover/math/msm/uniform/uniform_msm.h"
 #include "prover/systems/groth16/stopwatch.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -9,6 +11,22 @@ namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 using math::G1Params;
 using math::G2Params;
 using math::Uint256;
+
+namespace {
+
+base::Result<math::G1> sum_of_b_in_g1(const ProofSums& sums, std::span<const Uint256> wires) {
+  const Job& job = sums.job;
+  if (!sums.is_uniform) return math::msm(sums.key.b1, wires, job.kernels, {.stop = job.stop});
+  ZKP_TRY(const auto plan, math::UniformMsm<G1Params>::plan(sums.key.b1, job));
+  const base::Secret<math::MaskSeed> seed(math::MaskSeed::random(job.random));
+  const auto scalar_of = [wires](std::size_t i) -> const Uint256& { return wires[i]; };
+  math::G1 sum = math::G1::infinity();
+  ZKP_TRY(const auto msm, plan.begin(sum, scalar_of, seed.reveal(), job));
+  ZKP_CHECK(math::ThreadMsmRunner(job).add(msm));
+  return sum;
+}
+
+}  // namespace
 
 // The comments use the paper's notation: a_i is the value of wire i, and u_i, v_i and w_i are the
 // polynomials of that wire in the matrices A, B and C. The key has them, evaluated at the secret x,
@@ -57,7 +75,7 @@ base::Result<Proof> finish_proof(ProofSums& sums, const circom::Witness& witness
   const base::Secret<Blinding> blinding(
       fixed != nullptr ? *fixed : Blinding{Fr::random(job.random), Fr::random(job.random)});
   const Stopwatch stopwatch(sums.timings.msm_b1);
-  ZKP_TRY(const math::G1 b1, math::msm(key.b1, witness.reveal(), job.kernels, {.stop = job.stop}));
+  ZKP_TRY(const math::G1 b1, sum_of_b_in_g1(sums, witness.reveal()));
   return blind(proof, b1 + key.beta1, key, blinding.reveal());
 }
 

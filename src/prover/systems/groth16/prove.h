@@ -5,7 +5,7 @@
 #include "prover/systems/groth16/setup.h"
 
 // The prover of Groth16 (Groth 2016, section 3.2). A proof takes two steps, between which the runner
-// finishes the MSMs. With a prepared key, prepared_proof.h has another first step. The constraints
+// finishes the MSMs. prepared_proof.h and uniform_proof.h have other first steps. The constraints
 // are not checked: the proof of a witness that violates them does not verify. The errors are:
 //   invalid_argument  the values are not a witness (or a share) of the key's size
 //   data_loss         the file of the key has changed since it was read

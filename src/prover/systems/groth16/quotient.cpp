@@ -37,6 +37,7 @@ class RowEvaluator {
                const math::Kernels& kernels)
       : terms_(terms),
         factors_{factors.a, factors.b},
+        keeps_zeros_(factors.skips_zeros ? 0 : 1),
         kernels_(kernels),
         coefficients_(kTerms),
         products_(kTerms) {}
@@ -61,8 +62,8 @@ class RowEvaluator {
         if (term.row < begin || term.matrix > 1 || term.wire >= wire_count) return false;
         const Uint256& value = factors_[term.matrix][term.wire];
         found[count] = {next, &value, &values[term.matrix][term.row - begin]};
-        count +=
-            Fr{value}.is_zero() ? 0U : 1U;  // There is no branch, because bits are 0 at random.
+        // There is no branch, because bits are 0 at random.
+        count += unsigned{!Fr{value}.is_zero()} | keeps_zeros_;
       }
       if (count == 0) return true;
       for (std::size_t i = 0; i < count; ++i) {
@@ -80,6 +81,7 @@ class RowEvaluator {
 
   base::UnalignedSpan<KeyTerm> terms_;
   std::span<const Uint256> factors_[2];
+  unsigned keeps_zeros_;
   const math::Kernels& kernels_;
   std::vector<Fr> coefficients_;
   base::SecretVector<Fr> products_;
@@ -132,15 +134,15 @@ base::Status quotient_on_coset(RowValues& rows, const math::Domain& domain,
   });
 }
 
-// A copy of the rows of one chunk in which a or b is not 0.
+// A copy of the rows of one chunk in which a or b is not 0, or of all its rows.
 class UsedRows {
  public:
   UsedRows() = default;
-  UsedRows(std::span<const Fr> a, std::span<const Fr> b) : rows_(a.size()) {
+  UsedRows(std::span<const Fr> a, std::span<const Fr> b, bool skips_zeros) : rows_(a.size()) {
     std::size_t count = 0;
     for (std::size_t row = 0; row < a.size(); ++row) {
       rows_.reveal_mutable()[count] = static_cast<std::uint16_t>(row);
-      count += unsigned{!a[row].is_zero()} | unsigned{!b[row].is_zero()};
+      count += unsigned{!a[row].is_zero()} | unsigned{!b[row].is_zero()} | unsigned{!skips_zeros};
     }
     count_ = count;
     a_ = gather(a);
@@ -191,7 +193,8 @@ base::Status derivative_of_product(RowValues& rows, bool wants_products, const m
   const std::span<Fr> b = rows.b.reveal_mutable();
   std::vector<UsedRows> used((a.size() + kChunk - 1) / kChunk);
   ZKP_CHECK(for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
-    used[begin / kChunk] = {a.subspan(begin, end - begin), b.subspan(begin, end - begin)};
+    used[begin / kChunk] = {a.subspan(begin, end - begin), b.subspan(begin, end - begin),
+                            rows.skips_zeros};
   }));
   for (const std::span<Fr> values : {a, b}) ZKP_CHECK(domain.to_derivative(values, stop));
   return for_rows(a.size(), stop, [&](std::size_t begin, std::size_t end) {
@@ -208,6 +211,7 @@ base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const RowFactor
   ZKP_ASSERT(factors.a.size() == key.wire_count && factors.b.size() == key.wire_count);
   const std::size_t size = key.domain_size();
   RowValues rows;
+  rows.skips_zeros = factors.skips_zeros;
   math::parallel::invoke([&] { rows.a = zero_rows(size); }, [&] { rows.b = zero_rows(size); });
   // After an exception in another part of the proof, oneTBB skips tasks.
   if (rows.a.size() != size || rows.b.size() != size) return cancelled();

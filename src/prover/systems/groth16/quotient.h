@@ -12,10 +12,13 @@ namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 // The vectors that the matrices A and B are multiplied by, with a value for each wire.
 struct RowFactors {
   std::span<const math::Uint256> a, b;
+  bool skips_zeros =
+      true;  // Without this, the rows and their quotient take the same time for all values.
 };
 // The products a and b of the matrices and these vectors, in every row of the domain.
 struct RowValues {
   base::SecretVector<Fr> a, b;
+  bool skips_zeros = true;
 };
 base::Result<RowValues> evaluate_rows(const ProvingKeyView& key, const RowFactors& factors,
                                       const math::Kernels& kernels, std::stop_token stop);

@@ -46,14 +46,37 @@ base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job)
   return is_tau_times(sum_of(without_last), sum_of(without_first), srs.tau);
 }
 
+base::Result<const UniformCommitments::Plan*> UniformCommitments::plan_for(
+    base::UnalignedSpan<G1Affine> powers, const Job& job) const {
+  std::unique_lock lock(mutex_);
+  if (const auto found = by_size_.find(powers.size()); found != by_size_.end())
+    return &found->second;
+  lock.unlock();
+  ZKP_TRY(Plan plan, Plan::plan(powers, job));
+  lock.lock();
+  return &by_size_.try_emplace(powers.size(), std::move(plan)).first->second;
+}
+
 base::Status Committer::commit(Interleaved parts, G1Affine& out) {
   const std::size_t size = size_of(parts);
-  const auto scalars = std::make_shared<base::LargeArray<math::Uint256>>(size);
+  auto scalars = std::make_shared<base::LargeArray<math::Uint256>>(size);
   write_scalars(parts, scalars->values());
   const auto report = [this, size](double fraction) {
     meter_.add(fraction * static_cast<double>(size), "commitments");
   };
-  return msms_.add({.sum = pending_.emplace_back(math::G1::infinity(), &out).first,
+  math::G1& sum = pending_.emplace_back(math::G1::infinity(), &out).first;
+  if (uniform_ != nullptr) {
+    ZKP_TRY(const auto* plan, uniform_->plan_for(srs_.powers.subspan(0, size), job_));
+    const base::Secret<math::MaskSeed> seed(math::MaskSeed::random(job_.random));
+    const auto scalar_of = [&](std::size_t i) -> const math::Uint256& {
+      return scalars->values()[i];
+    };
+    ZKP_TRY(auto masked, plan->begin(sum, scalar_of, seed.reveal(), job_));
+    scalars.reset();
+    masked.on_progress = report;
+    return msms_.add(masked);
+  }
+  return msms_.add({.sum = sum,
                     .points = srs_.powers.subspan(0, size),
                     .scalars = scalars->values(),
                     .on_progress = report,

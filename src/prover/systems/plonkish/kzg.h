@@ -1,9 +1,11 @@
 #pragma once
 
 #include <list>
+#include <map>
+#include <mutex>
 #include <span>
 
-#include "prover/math/msm/runners/runner.h"
+#include "prover/math/msm/uniform/uniform_msm.h"
 #include "prover/progress_meter.h"
 #include "prover/systems/plonkish/polynomial.h"
 
@@ -24,13 +26,32 @@ struct ReferenceString {
 // REQUIRES: the points are in their groups, and there are at least two powers.
 base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job);
 
+// Keeps a key's plans for commitments with Timing::uniform. The blinding changes only a few
+// coefficients, so without masks a column of zeros would take almost no time. It is thread-safe.
+class UniformCommitments {
+ public:
+  using Plan = math::UniformMsm<math::G1Params>;
+
+  // Returns the plan for these first powers of the key. The only error is `cancelled`.
+  base::Result<const Plan*> plan_for(base::UnalignedSpan<G1Affine> powers, const Job& job) const;
+
+ private:
+  mutable std::mutex mutex_;
+  mutable std::map<std::size_t, Plan> by_size_;
+};
+
 // Makes the commitments of a job, and reports them as its progress. It is not thread-safe.
 class Committer {
  public:
   // `total` is the number of coefficients in all commitments, for the progress.
-  // REQUIRES: `job` and `msms` outlive the committer.
-  Committer(const ReferenceString& srs, const Job& job, std::size_t total, math::MsmRunner& msms)
-      : srs_(srs), msms_(msms), meter_(job.progress, static_cast<double>(total)) {}
+  // REQUIRES: `job`, `msms` and the optional `uniform` outlive the committer.
+  Committer(const ReferenceString& srs, const Job& job, std::size_t total, math::MsmRunner& msms,
+            const UniformCommitments* uniform = nullptr)
+      : srs_(srs),
+        job_(job),
+        msms_(msms),
+        uniform_(uniform),
+        meter_(job.progress, static_cast<double>(total)) {}
 
   // Gives the MSM of a commitment to the runner. collect() sets `out`. The only error is
   // `cancelled`. REQUIRES: the reference string has a power for each coefficient.
@@ -43,7 +64,9 @@ class Committer {
 
  private:
   ReferenceString srs_;
+  const Job& job_;
   math::MsmRunner& msms_;
+  const UniformCommitments* uniform_;
   ProgressMeter meter_;
   // Each entry has the sum of an MSM, and the place for it in affine form.
   std::list<std::pair<math::G1, G1Affine*>> pending_;

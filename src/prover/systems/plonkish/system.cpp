@@ -26,8 +26,8 @@ statement::Proof texts_of(const Proof& proof, std::span<const Fr> public_signals
 class RoundByRound final : public ProofInProgress {
  public:
   RoundByRound(const System& system, const Key& key, const circom::Witness& witness, const Job& job,
-               math::MsmRunner& msms)
-      : system_(system), key_(key), witness_(witness), job_(job), msms_(msms) {}
+               math::MsmRunner& msms, const UniformCommitments* uniform)
+      : system_(system), key_(key), witness_(witness), job_(job), msms_(msms), uniform_(uniform) {}
 
   // The witness has passed all gates, so only the key can be at fault for an invalid proof.
   Result<std::optional<statement::Proof>> resume() override {
@@ -47,7 +47,7 @@ class RoundByRound final : public ProofInProgress {
     ZKP_TRY(Assignment assignment, assign(key_, witness_, job_));
     signals_ = assignment.public_signals;
     rounds_ = system_.rounds(key_, std::move(assignment), job_);
-    committer_.emplace(key_.srs(), job_, rounds_->committed_count(), msms_);
+    committer_.emplace(key_.srs(), job_, rounds_->committed_count(), msms_, uniform_);
     return {};
   }
 
@@ -56,6 +56,7 @@ class RoundByRound final : public ProofInProgress {
   const circom::Witness& witness_;
   const Job& job_;
   math::MsmRunner& msms_;
+  const UniformCommitments* uniform_;
   std::vector<Fr> signals_;
   std::unique_ptr<Rounds> rounds_;
   std::optional<Committer> committer_;
@@ -77,7 +78,8 @@ class PlonkishKey final : public StepwiseKey {
 
   std::unique_ptr<ProofInProgress> begin_proof(const circom::Witness& witness, const Job& job,
                                                math::MsmRunner& msms) const override {
-    return std::make_unique<RoundByRound>(system_, key_, witness, job, msms);
+    return std::make_unique<RoundByRound>(system_, key_, witness, job, msms,
+                                          job.timing == Timing::uniform ? &uniform_ : nullptr);
   }
 
   base::Result<double> prepare(const KeyPreparation& /*preparation*/, const Job& /*job*/,
@@ -95,6 +97,7 @@ class PlonkishKey final : public StepwiseKey {
   const System& system_;
   Key key_;
   base::ByteView file_;
+  UniformCommitments uniform_;
 };
 
 class PlonkishVerifier final : public ProofVerifier {

@@ -74,7 +74,7 @@ base::Result<Report> measure_msm(const Affine& generator, const Options& options
       });
     });
   };
-  const Timing timing = run(0);
+  const Measurement timing = run(0);
   const math::MsmPlan plan = math::plan_msm(scalars);
   Report report;
   report["group"] = options.group;
@@ -125,7 +125,7 @@ base::Result<Report> ThisCurveBenchmarks::ntt(const Options& options, const Job&
   std::vector<Fr> values = random_elements<Fr>(domain.size(), job.random);
   base::Status status;
   tbb::task_arena arena(options.threads);
-  const Timing timing = measure(
+  const Measurement timing = measure(
       options.runs, [&] { arena.execute([&] { status = domain.forward(values, job.stop); }); });
   if (!status.ok()) return status.error();
   Report report;

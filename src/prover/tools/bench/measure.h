@@ -11,13 +11,13 @@ namespace zkp::prover::tools::inline ZKP_CURVE {
 double peak_memory_mb();
 void reset_peak_memory();
 
-struct Timing {
+struct Measurement {
   double seconds;  // The time is the median of all runs.
   double spread;   // The range of the times, divided by their median, shows the noise.
 };
 
 template <class Work>
-Timing measure(int runs, const Work& work) {
+Measurement measure(int runs, const Work& work) {
   std::vector<double> seconds;
   for (int i = 0; i < runs; ++i) {
     const auto begin = std::chrono::steady_clock::now();

@@ -50,12 +50,17 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
     ZKP_TRY(prepared, about(base::Subject::cache, groth16::read_prepared_key(*cache, proving_key)));
   }
   ZKP_TRY(const auto signals, groth16::public_signals_of(proving_key, witness));
+  if (prepared && !prepared->serves(job.timing)) prepared.reset();
+  const groth16::UniformPlans plans(proving_key, prepared ? &*prepared : nullptr);
+  const bool is_uniform =
+      job.timing == Timing::uniform || (prepared && prepared->needs_uniform_work());
   const Job quiet = job.unwatched();
   groth16::ProveTimings phases;
   const auto prove = [&](groth16::ProveTimings* phase_timings) {
-    return groth16::prove_at_once(
-        proving_key, witness, quiet,
-        {.prepared = prepared ? &*prepared : nullptr, .timings = phase_timings});
+    return groth16::prove_at_once(proving_key, witness, quiet,
+                                  {.prepared = prepared ? &*prepared : nullptr,
+                                   .timings = phase_timings,
+                                   .uniform = is_uniform ? &plans : nullptr});
   };
   const auto thread_count = static_cast<unsigned>(options.threads);
   const auto prove_in_parallel = [&](groth16::ProveTimings* phase_timings) {
@@ -63,7 +68,7 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
   };
   std::vector<base::Result<groth16::Proof>> proofs;
   reset_peak_memory();
-  const Timing timing = measure(options.runs, [&] {
+  const Measurement timing = measure(options.runs, [&] {
     std::vector<std::future<base::Result<groth16::Proof>>> others;
     for (int i = 1; i < options.at_once; ++i) {
       others.push_back(std::async(std::launch::async, prove_in_parallel, nullptr));
@@ -84,6 +89,9 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(
   Report report;
   report["wires"] = proving_key.wire_count;
   report["domain_size"] = proving_key.domain_size();
+  report["timing"] = name_of(job.timing == Timing::uniform ? job.timing
+                             : prepared                    ? prepared->timing
+                                                           : Timing::standard);
   report["seconds"] = timing.seconds;
   report["spread"] = timing.spread;
   if (options.at_once > 1) {

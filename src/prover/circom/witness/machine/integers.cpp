@@ -102,8 +102,8 @@ Division divide_long(const Uint256& a, const Uint256& b) {
 bool is_negative(const Uint256& a) { return math::less_than(kHalf, a); }
 
 bool less_signed(const Uint256& a, const Uint256& b) {
-  if (is_negative(a) != is_negative(b)) return is_negative(a);
-  return math::less_than(a, b);
+  // Different signs reverse the order of the unsigned numbers.
+  return math::less_than(a, b) != (is_negative(a) != is_negative(b));
 }
 
 Division divide(const Uint256& a, const Uint256& b) {
@@ -127,6 +127,10 @@ Uint256 bit_not(const Uint256& a) {
 }
 
 Uint256 shift_left(const Uint256& a, unsigned count) {
+  return mask_and_reduce(shift_left_unreduced(a, count));
+}
+
+Uint256 shift_left_unreduced(const Uint256& a, unsigned count) {
   const std::size_t limbs = count / 64;
   const unsigned bits = count % 64;
   Uint256 result{};
@@ -134,7 +138,7 @@ Uint256 shift_left(const Uint256& a, unsigned count) {
     result[i] = a[i - limbs] << bits;
     if (bits != 0 && i > limbs) result[i] |= a[i - limbs - 1] >> (64 - bits);
   }
-  return mask_and_reduce(result);
+  return result;
 }
 
 Uint256 shift_right(const Uint256& a, unsigned count) {
@@ -156,14 +160,6 @@ Uint256 shift(const Uint256& a, const Uint256& count) {
   return to_right ? shift_right(a, number) : shift_left(a, number);
 }
 
-Uint256 negative_of(const Uint256& a) {
-  if (a == Uint256{}) return a;
-  Uint256 result{};
-  std::uint64_t borrow = 0;
-  for (std::size_t i = 0; i < 4; ++i) {
-    result[i] = math::subtract_borrow(Fr::kModulus[i], a[i], borrow);
-  }
-  return result;
-}
+Uint256 negative_of(const Uint256& a) { return (-Fr{a}).limb; }
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

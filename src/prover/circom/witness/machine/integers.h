@@ -28,6 +28,8 @@ Uint256 bit_and(const Uint256& a, const Uint256& b);
 // REQUIRES: `count` is less than kFieldBits.
 Uint256 shift_left(const Uint256& a, unsigned count);
 Uint256 shift_right(const Uint256& a, unsigned count);
+// Keeps the lower 256 bits.
+Uint256 shift_left_unreduced(const Uint256& a, unsigned count);
 // Shifts to the left, or to the right if is_negative(count). A shift by kFieldBits or more gives 0.
 Uint256 shift(const Uint256& a, const Uint256& count);
 // Returns -a modulo r.

@@ -1,8 +1,9 @@
 #include <algorithm>
-#include <limits>
 
 #include "prover/circom/witness/machine/integers.h"
 #include "prover/circom/witness/unrolled/steps.h"
+#include "prover/circom/witness/unrolled/uniform_operators.h"
+#include "prover/math/field/constant_time_inverse.h"
 
 // Implements run() of steps.h, which executes the steps of an unrolled program.
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
@@ -15,9 +16,31 @@ constexpr unsigned kShiftMask = 63;
 std::int64_t as_signed(std::uint64_t value) { return static_cast<std::int64_t>(value); }
 std::uint64_t as_unsigned(std::int64_t value) { return static_cast<std::uint64_t>(value); }
 
-// Only forged steps can make a division overflow.
-bool can_divide(std::int64_t a, std::int64_t b) {
-  return b != 0 && a != std::numeric_limits<std::int64_t>::min();
+// The next functions have no branches, so that the time of their steps does not show the values.
+std::int64_t choose(bool condition, std::int64_t a, std::int64_t b) {
+  return as_signed(math::select<1>(condition, {as_unsigned(a)}, {as_unsigned(b)})[0]);
+}
+
+// Works like from_signed().
+Uint256 widened(std::int64_t value) {
+  const std::uint64_t sign = math::opaque(as_unsigned(value >> 63));
+  const std::uint64_t low = Fr::kModulus[0] & sign, sum = low + as_unsigned(value);
+  static_assert(Fr::kModulus[1] != 0, "the borrow must end in the second limb");
+  return {sum, (Fr::kModulus[1] - std::uint64_t{sum > low}) & sign, Fr::kModulus[2] & sign,
+          Fr::kModulus[3] & sign};
+}
+
+bool have_equal_limbs(const Uint256& a, const Uint256& b) {
+  return math::opaque((a[0] ^ b[0]) | (a[1] ^ b[1]) | (a[2] ^ b[2]) | (a[3] ^ b[3])) == 0;
+}
+
+// Only forged steps divide negative numbers, so any result will do for those.
+std::int64_t quotient_of(std::int64_t a, std::int64_t b) {
+  return choose(b > 0, a, 0) / choose(b > 0, b, 1);
+}
+
+Division divide_or_zero(const Uint256& a, const Uint256& b) {
+  return b == Uint256{} ? Division{} : divide(a, b);
 }
 
 std::uint64_t bits(const Uint256& value, unsigned count, unsigned shift) {
@@ -30,7 +53,7 @@ std::uint64_t bits(const Uint256& value, unsigned count, unsigned shift) {
 
 }  // namespace
 
-std::optional<Witness> run(const Steps& program, std::span<const Uint256> values) {
+std::optional<Witness> run(const Steps& program, std::span<const Uint256> values, bool is_uniform) {
   Witness witness(program.witness_size);
   base::SecretVector<std::int64_t> small_places(program.small_places);
   base::SecretVector<Uint256> wide_places(program.wide_places);
@@ -41,6 +64,10 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
   std::ranges::copy(program.wide_constants, std::ranges::copy(values, wide).out);
 
   const auto fr = [&](std::uint32_t place) { return Fr{wide[place]}; };
+  const auto is_constant = [&](std::uint32_t place) {
+    return place - values.size() < program.wide_constants.size();
+  };
+  const auto divided = is_uniform ? uniform_divide : divide_or_zero;
   for (const Step& step : program.steps) {
     const std::uint32_t a = step.a;
     const std::uint32_t b = step.b;
@@ -55,10 +82,10 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
         small[step.to] = as_signed(as_unsigned(small[a]) * as_unsigned(small[b]));
         break;
       case StepKind::divide:
-        small[step.to] = can_divide(small[a], small[b]) ? small[a] / small[b] : 0;
+        small[step.to] = quotient_of(small[a], small[b]);
         break;
       case StepKind::remainder:
-        small[step.to] = can_divide(small[a], small[b]) ? small[a] % small[b] : 0;
+        small[step.to] = small[a] % choose(small[b] > 0, small[b], 1);
         break;
       case StepKind::bit_and:
         small[step.to] = small[a] & small[b];
@@ -85,7 +112,7 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
         small[step.to] = small[a] <= small[b] ? 1 : 0;
         break;
       case StepKind::select:
-        small[step.to] = small[step.c] != 0 ? small[a] : small[b];
+        small[step.to] = choose(small[step.c] != 0, small[a], small[b]);
         break;
       case StepKind::wide_add:
         wide[step.to] = (fr(a) + fr(b)).limb;
@@ -97,16 +124,17 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
         wide[step.to] = inline_product(fr(a), fr(b)).limb;
         break;
       case StepKind::wide_invert:
-        wide[step.to] = fr(a).inverse().limb;
+        wide[step.to] = (is_uniform ? math::constant_time_inverse(fr(a)) : fr(a).inverse()).limb;
         break;
       case StepKind::wide_power:
-        wide[step.to] = fr(a).power(wide[b]).limb;
+        wide[step.to] = is_uniform && !is_constant(b) ? uniform_power(fr(a), wide[b]).limb
+                                                      : fr(a).power(wide[b]).limb;
         break;
       case StepKind::wide_divide:
-        wide[step.to] = wide[b] == Uint256{} ? Uint256{} : divide(wide[a], wide[b]).quotient;
+        wide[step.to] = divided(wide[a], wide[b]).quotient;
         break;
       case StepKind::wide_remainder:
-        wide[step.to] = wide[b] == Uint256{} ? Uint256{} : divide(wide[a], wide[b]).remainder;
+        wide[step.to] = divided(wide[a], wide[b]).remainder;
         break;
       case StepKind::wide_and:
         wide[step.to] = bit_and(wide[a], wide[b]);
@@ -127,13 +155,13 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
         wide[step.to] = shift_right(wide[a], static_cast<unsigned>(small[b]) % 256);
         break;
       case StepKind::wide_shift:
-        wide[step.to] = shift(wide[a], wide[b]);
+        wide[step.to] = is_uniform ? uniform_shift(wide[a], wide[b]) : shift(wide[a], wide[b]);
         break;
       case StepKind::wide_select:
-        wide[step.to] = small[step.c] != 0 ? wide[a] : wide[b];
+        wide[step.to] = math::select(small[step.c] != 0, wide[a], wide[b]);
         break;
       case StepKind::wide_equal:
-        small[step.to] = wide[a] == wide[b] ? 1 : 0;
+        small[step.to] = have_equal_limbs(wide[a], wide[b]) ? 1 : 0;
         break;
       case StepKind::wide_less:
         small[step.to] = less_signed(wide[a], wide[b]) ? 1 : 0;
@@ -148,16 +176,16 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
         wide[step.to] = fr(a).to_standard();
         break;
       case StepKind::small_to_standard:
-        wide[step.to] = from_signed(small[a]);
+        wide[step.to] = widened(small[a]);
         break;
       case StepKind::small_to_montgomery:
-        wide[step.to] = Fr::from_standard(from_signed(small[a])).limb;
+        wide[step.to] = Fr::from_standard(widened(small[a])).limb;
         break;
       case StepKind::standard_to_small:
         small[step.to] = as_signed(wide[a][0]);
         break;
       case StepKind::write_small:
-        wires[step.to] = from_signed(small[a]);
+        wires[step.to] = widened(small[a]);
         break;
       case StepKind::write_standard:
         wires[step.to] = wide[a];

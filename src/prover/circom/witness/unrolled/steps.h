@@ -81,10 +81,15 @@ struct Steps {
   std::uint32_t small_places = 0, wide_places = 0;  // The lengths of the two arrays.
   std::vector<Step> steps;
   bool omits_logs = true;  // Whether the program may call log(), which steps cannot do.
+  // See Unrolled. This is unknown for steps from a cache with the timing `fastest`.
+  std::optional<bool> guesses_loops;
+  // The ranges of the wires are null for steps from a cache, and if the steps guess loops.
+  std::shared_ptr<const WireRanges> ranges;
 
   [[nodiscard]] std::uint64_t memory_bytes() const {
     return steps.size() * sizeof(Step) + small_constants.size() * sizeof(std::int64_t) +
-           wide_constants.size() * sizeof(Uint256);
+           wide_constants.size() * sizeof(Uint256) +
+           (ranges ? ranges->size() * sizeof(ValueRange) : 0);
   }
   // Returns whether every place that a step names exists, so that run() stays within its memory.
   [[nodiscard]] bool is_valid() const;
@@ -94,8 +99,10 @@ struct Steps {
 base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> inputs);
 
 // Calculates the witness from the values of all inputs, in the order of steps.inputs. Returns
-// nothing if a check fails, in which case the caller must interpret the program.
+// nothing if a check fails, in which case the caller must interpret the program. If `is_uniform`
+// is set, each step takes the same time for all values.
 // REQUIRES: steps.is_valid() is true.
-std::optional<Witness> run(const Steps& steps, std::span<const Uint256> values);
+std::optional<Witness> run(const Steps& steps, std::span<const Uint256> values,
+                           bool is_uniform = false);
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

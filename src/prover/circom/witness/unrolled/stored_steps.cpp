@@ -14,13 +14,17 @@ struct StepsHead {
 
 }  // namespace
 
-void write_steps(const Steps& steps, base::ArrayWriter& out) {
+void write_steps(const Steps& steps, base::ArrayWriter& out, Timing timing) {
   out.add(std::vector<StepsHead>{{kStepsVersion, steps.witness_size, steps.small_places,
                                   steps.wide_places, steps.omits_logs ? 1U : 0U}});
   out.add(steps.inputs);
   out.add(steps.small_constants);
   out.add(steps.wide_constants);
   out.add(steps.steps);
+  // Caches for Timing::fastest have version 2, which lacks this array.
+  if (timing != Timing::fastest && steps.guesses_loops) {
+    out.add(std::vector<std::uint8_t>{*steps.guesses_loops});
+  }
 }
 
 std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
@@ -33,6 +37,11 @@ std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
   steps->steps.reserve(stored.size());
   base::ask_for_large_pages(steps->steps.data(), stored.size_bytes());
   steps->steps.assign(stored.begin(), stored.end());
+  if (!in.is_complete()) {
+    const auto guesses = in.view<std::uint8_t>();
+    if (guesses.size() != 1) return nullptr;
+    steps->guesses_loops = guesses[0] != 0;
+  }
   if (head.size() != 1 || head[0].version != kStepsVersion) return nullptr;
   steps->witness_size = head[0].witness_size;
   steps->small_places = head[0].small_places;

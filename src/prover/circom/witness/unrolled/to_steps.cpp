@@ -2,6 +2,7 @@
 #include <limits>
 #include <map>
 
+#include "prover/circom/witness/unrolled/graph_ranges.h"
 #include "prover/circom/witness/unrolled/steps.h"
 
 // Compiles the graph of an unrolled program into steps (see steps.h), and validates steps.
@@ -528,6 +529,10 @@ bool Steps::is_valid() const {
 base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> inputs) {
   ZKP_TRY(Steps steps, Emitter(unrolled, inputs).run());
   steps.omits_logs = unrolled.logs;
+  steps.guesses_loops = unrolled.guesses_loops;
+  if (!unrolled.guesses_loops) {
+    steps.ranges = std::make_shared<const WireRanges>(ranges_of_wires(unrolled));
+  }
   return steps;
 }
 

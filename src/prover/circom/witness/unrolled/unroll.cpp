@@ -72,6 +72,7 @@ class Unroller {
     ZKP_CHECK(check_limits());
     unrolled.checks = std::move(checks_);
     unrolled.logs = logs_;
+    unrolled.guesses_loops = guesses_loops_;
     unrolled.graph = std::move(graph_);
     return unrolled;
   }
@@ -236,6 +237,7 @@ class Unroller {
     if (leaves_loop(target)) {
       const std::optional<bool> guess = likely_value(node);
       if (!guess) return cannot_unroll("how often a loop runs depends on an input");
+      guesses_loops_ = true;
       const bool leaves = *guess == if_true;
       ZKP_CHECK(exclude(leaves ? without : with));
       path_ = paths_.simplified(path_);
@@ -701,7 +703,7 @@ class Unroller {
   Versions<Integer> integers_{paths_};
   Versions<NodeId> elements_{paths_};
   std::vector<Choice> choices_;
-  bool logs_ = false;
+  bool logs_ = false, guesses_loops_ = false;
   FailedChecks failed_checks_;
 
   std::vector<Frame> frames_;

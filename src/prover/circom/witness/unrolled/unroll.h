@@ -25,7 +25,8 @@ struct Unrolled {
   // Nodes that must not be 0. If one is 0, an assertion of the circuit fails, or the program takes
   // a path that is not in the graph. Only the interpreter can handle such inputs.
   std::vector<NodeId> checks;
-  bool logs = false;  // Whether the program calls log() for some inputs.
+  bool logs = false;           // Whether the program calls log() for some inputs.
+  bool guesses_loops = false;  // Whether a check can fail for inputs that the program accepts.
 };
 
 struct UnrollLimits {

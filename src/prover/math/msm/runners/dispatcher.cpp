@@ -131,7 +131,8 @@ base::Status MsmDispatcher::enqueue(const Msm<Params>& msm) {
   using Points = typename Msm<Params>::Points;
   const auto* const table = std::get_if<PointTable<Params>>(&msm.points);
   const Points points = table != nullptr ? Points(table->points) : std::get<Points>(msm.points);
-  ZKP_ASSERT(msm.scalars.size() == (table != nullptr ? msm.columns.size() : points.size()));
+  ZKP_ASSERT(msm.scalars.size() ==
+             (table != nullptr || !msm.columns.empty() ? msm.columns.size() : points.size()));
   pending.points = points.bytes();
   const std::size_t rows = table != nullptr ? table_rows(table->row_bits) : 1;
   if (rows > 1 &&

@@ -25,8 +25,8 @@ struct Msm {
   std::function<void(double fraction)> on_progress;
   // If the scalars were made only for this MSM, this owns them until it is done.
   std::shared_ptr<const void> scalars_owner = {};
-  // With a table, these are the columns that the scalars multiply, in ascending order. They have
-  // the same owner.
+  // The columns or points that the scalars multiply, in ascending order. They stay valid as long as
+  // the scalars. Without a table, an empty list stands for all points.
   std::span<const std::uint32_t> columns = {};
   // Says that most proofs use few of the table's columns.
   bool is_rarely_used = false;

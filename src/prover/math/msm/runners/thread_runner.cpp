@@ -12,7 +12,8 @@ base::Status ThreadMsmRunner::compute(const Msm<Params>& msm) {
     remaining -= fraction;
     msm.on_progress(fraction);
   };
-  const MsmOptions options{.stop = stop_.get_token(), .buffers = &buffers_, .progress = report};
+  const MsmOptions options{
+      .stop = stop_.get_token(), .buffers = &buffers_, .progress = report, .indices = msm.columns};
   const auto* const table = std::get_if<PointTable<Params>>(&msm.points);
   ZKP_TRY(const auto result,
           table != nullptr ? table_msm(*table, msm.columns, msm.scalars, kernels_, options)

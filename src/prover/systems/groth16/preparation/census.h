@@ -49,6 +49,7 @@ struct Census {
   std::size_t wire_count = 0, domain_size = 0;
   std::size_t terms_of_a = 0, terms_of_b = 0;
   bool has_references = false;
+  Timing timing = Timing::fastest;
   struct MatrixC {
     PointCounts remaining_wires;  // The points of wires_of_c that the elimination leaves.
     std::size_t term_count;

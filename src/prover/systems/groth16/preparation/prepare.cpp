@@ -232,10 +232,36 @@ base::Result<double> cost_without_references(const ProvingKeyView& key,
   return cost_of_proof(choose_plan(preparer.census(), memory_bytes), preparer.census());
 }
 
+base::Result<NewPreparedKey> points_for_uniform_work(const ProvingKeyView& key,
+                                                     const PrepareOptions& options,
+                                                     const Job& job) {
+  // The model leaves out the masks, and the additions for bits that are 0.
+  constexpr double kOverhead = 1.05;
+  const std::uint64_t analysis_bytes = analysis_bytes_of(key, options.c, 0);
+  if (analysis_bytes > options.memory_bytes) return NewPreparedKey{};
+  ZKP_TRY(Structure structure, structure_of(key, options.c));
+  const double unprepared_cost = cost_of_proof({}, take_census(key, structure, nullptr, {}));
+  assume_uniform_work(structure, options.ranges, options.timing);
+  Preparer preparer(key, options.c, structure);
+  const Plan plan = choose_plan(preparer.census(), options.memory_bytes - analysis_bytes);
+  if (options.timing == Timing::standard &&
+      kOverhead * cost_of_proof(plan, preparer.census()) > unprepared_cost) {
+    return NewPreparedKey{};
+  }
+  return std::move(preparer).run(plan, job);
+}
+
 }  // namespace
 
 base::Result<Prepared> prepare(const ProvingKeyView& key, const PrepareOptions& options,
                                const Job& job) {
+  if (options.timing != Timing::fastest) {
+    ZKP_TRY(NewPreparedKey prepared, points_for_uniform_work(key, options, job));
+    prepared.timing = options.timing;
+    if (2 * std::span(options.ranges).size_bytes() <= options.memory_bytes)
+      prepared.ranges = options.ranges;
+    return Prepared{std::move(prepared)};
+  }
   const std::uint64_t analysis_bytes = analysis_bytes_of(key, options.c, options.references.size());
   if (analysis_bytes > options.memory_bytes) {
     if (options.references.empty()) return Prepared{};

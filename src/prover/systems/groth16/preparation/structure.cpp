@@ -168,4 +168,13 @@ base::Result<Structure> structure_of(const ProvingKeyView& key, const circom::Sp
   return structure;
 }
 
+void assume_uniform_work(Structure& structure, const WireRanges& ranges, Timing timing) {
+  structure.timing = timing;
+  for (std::size_t wire = 0; wire < structure.is_long.size(); ++wire) {
+    structure.is_long[wire] = ranges.empty() || !ranges[wire].is_known();
+    structure.changes[wire] = Change::full;
+  }
+  for (Structure::Row& row : structure.rows) row.has_long = true;
+}
+
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

@@ -1,5 +1,6 @@
 #include "prover/systems/groth16/system/groth16_key.h"
 
+#include "prover/circom/constraints/wire_ranges.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/systems/groth16/at_once.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
@@ -47,7 +48,8 @@ Proof without_small_orders(const Proof& proof) {
 std::uint64_t Groth16Key::memory_bytes() const {
   const std::size_t copied = key_.sorted_terms ? key_.terms.bytes().size() : 0;
   const auto cache = cached();
-  return file_.size() + copied + (cache ? cache->file.bytes.size() : 0) + sizeof(*this);
+  return file_.size() + copied + uniform_.memory_bytes() +
+         (cache ? cache->file.bytes.size() + cache->uniform.memory_bytes() : 0) + sizeof(*this);
 }
 
 std::string Groth16Key::verification_key_json() const {
@@ -76,7 +78,14 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
  public:
   VerifiedProof(const Groth16Key& key, const circom::Witness& witness, const Job& job,
                 math::MsmRunner& msms)
-      : key_(key), witness_(witness), job_(job), msms_(msms), cache_(key.cached()) {}
+      : key_(key),
+        witness_(witness),
+        job_(job),
+        msms_(msms),
+        cache_(key.cached()),
+        is_uniform_(job.timing == Timing::uniform || key.cache_timing() == Timing::uniform) {
+    if (is_uniform_ && cache_ && !cache_->prepared.serves(Timing::uniform)) cache_ = nullptr;
+  }
 
   base::Result<std::optional<statement::Proof>> resume() override {
     if (!sums_) {
@@ -101,11 +110,18 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
   }
 
  private:
+  base::Status begin_uniformly(const UniformPlans& plans, const Job& job) {
+    ZKP_TRY(uniform_plan_, plans.begin_proof(sums_.emplace(key_.key_, job, msms_), witness_));
+    return {};
+  }
   base::Status begin_without_cache(const Job& job) {
+    if (is_uniform_) return begin_uniformly(key_.uniform_, job);
     return groth16::begin_proof(sums_.emplace(key_.key_, job, msms_), witness_, Values::witness);
   }
   base::Status begin_with_cache() {
     msms_.use_tables_of(cache_);
+    if (is_uniform_ || cache_->prepared.needs_uniform_work())
+      return begin_uniformly(cache_->uniform, job_);
     ZKP_TRY(auto plan, plan_proof(key_.key_, cache_->prepared, witness_, Values::witness, job_));
     plan_.emplace(std::move(plan));
     return groth16::begin_proof(sums_.emplace(key_.key_, job_, msms_), *plan_);
@@ -115,7 +131,9 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
   const circom::Witness& witness_;
   const Job& job_;
   math::MsmRunner& msms_;
-  const std::shared_ptr<const Cached> cache_;
+  std::shared_ptr<const Cached> cache_;
+  const bool is_uniform_;
+  std::shared_ptr<const UniformPlan> uniform_plan_;
   std::optional<Job> second_attempt_;
   std::optional<ProofPlan> plan_;
   std::optional<ProofSums> sums_;
@@ -138,27 +156,37 @@ base::Result<base::SecretBytes> Groth16Key::prove_share(base::ByteView share,
 
 base::Result<double> Groth16Key::prepare(const KeyPreparation& preparation, const Job& job,
                                          base::ArrayWriter& out) const {
-  const auto& [constraints, references, memory_bytes] = preparation;
+  const auto& [constraints, references, memory_bytes, timing, ranges_of_program] = preparation;
   for (const circom::Witness& reference : references) {  // Each value must be less than r.
     ZKP_CHECK(about(base::Subject::wtns, public_signals_of(key_, reference)));
   }
   if constexpr (math::G1Params::kHasCofactor) ZKP_CHECK(check_subgroups());
   std::optional<circom::SparseMatrix> c;
+  WireRanges ranges;
+  if (timing != Timing::fastest && ranges_of_program != nullptr) ranges = *ranges_of_program;
   if (constraints) ZKP_CHECK(check_constraints(*constraints, file_, job));
   // Reading the matrix and deriving data from it can take three times the size of the file.
   if (constraints && 3 * constraints->size() <= memory_bytes) {
-    ZKP_TRY(c, circom::read_r1cs_matrix_c(*constraints));
+    if (timing == Timing::fastest) {
+      ZKP_TRY(c, circom::read_r1cs_matrix_c(*constraints));
+    } else {
+      ZKP_TRY(auto system, circom::read_r1cs(*constraints));
+      circom::narrow(ranges, circom::prove_ranges(system, job.stop));
+      c = std::move(system.c);
+    }
   }
   ZKP_TRY(auto prepared,
-          groth16::prepare(key_, {c ? &*c : nullptr, references, memory_bytes}, job));
+          groth16::prepare(
+              key_, {c ? &*c : nullptr, references, memory_bytes, timing, std::move(ranges)}, job));
   write_prepared_key(std::move(prepared.key), out);
   return prepared.saved_by_references;
 }
 
 base::Status Groth16Key::use_cache(base::ArrayReader part, base::SharedBytes cache) const {
   ZKP_TRY(PreparedKey prepared, read_prepared_key(part, key_));
-  auto next = std::make_shared<const Cached>(Cached{std::move(cache), std::move(prepared)});
+  auto next = std::make_shared<const Cached>(std::move(cache), std::move(prepared), key_);
   const std::scoped_lock lock(cache_mutex_);
+  cache_timing_ = next->prepared.timing;
   cached_.swap(next);
   cache_state_ = CacheState::in_use;
   return {};

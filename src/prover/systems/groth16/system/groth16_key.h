@@ -4,7 +4,7 @@
 #include <mutex>
 #include <optional>
 
-#include "prover/systems/groth16/prove.h"
+#include "prover/systems/groth16/uniform_proof.h"
 #include "prover/systems/groth16/verify.h"
 #include "prover/systems/stepwise.h"
 
@@ -29,12 +29,17 @@ class Groth16Key final : public StepwiseKey {
                                base::ArrayWriter& out) const override;
   base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const override;
   [[nodiscard]] CacheState cache_state() const override;
+  [[nodiscard]] Timing cache_timing() const override { return cache_timing_; }
 
  private:
   class VerifiedProof;
   struct Cached {
+    Cached(base::SharedBytes new_file, PreparedKey new_prepared, const ProvingKeyView& key)
+        : file(std::move(new_file)), prepared(std::move(new_prepared)), uniform(key, &prepared) {}
+
     base::SharedBytes file;
     PreparedKey prepared;
+    UniformPlans uniform;
   };
   [[nodiscard]] std::shared_ptr<const Cached> cached() const;
   void discard_cache(const std::shared_ptr<const Cached>& wrong) const;
@@ -44,6 +49,8 @@ class Groth16Key final : public StepwiseKey {
   const ProvingKeyView key_;
   const base::ByteView file_;
   const bool is_in_subgroups_;  // Whether that was checked for all points of the key.
+  const UniformPlans uniform_{key_};
+  mutable std::atomic<Timing> cache_timing_ = Timing::standard;
   mutable std::mutex cache_mutex_;
   mutable std::shared_ptr<const Cached> cached_;
   mutable CacheState cache_state_ = CacheState::none;

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "base/function_ref.h"
+#include "prover/job.h"
+#include "prover/math/msm/runners/runner.h"
+
+// MSMs whose work does not depend on their scalars. A scalar with a known range is added bit by bit
+// (bit_sums.h), and any other is masked (masks.h), so that the bucket method sees random numbers.
+// This hides the scalars from a clock, but not from a process that watches the CPU's caches.
+namespace zkp::prover::math::inline ZKP_CURVE {
+
+// The random numbers for one MSM.
+struct MaskSeed {
+  Fr factor;
+  std::uint64_t start = 0;
+
+  static MaskSeed random(base::Random& random) { return {Fr::random(random), random.next_u64()}; }
+};
+
+// Returns whether each value is in its range, in a time that does not depend on the values.
+// REQUIRES: each range has a value, which is less than r.
+bool are_in_ranges(std::span<const Uint256> values, std::span<const ValueRange> ranges);
+
+// How each point of a list or each column of a table is treated. It is decided before any scalar is
+// known, and holds no secret. The class is immutable and thread-safe. The only error is `cancelled`.
+template <class Params>
+class UniformMsm {
+ public:
+  using Points = decltype(Msm<Params>::points);
+
+  // Takes about a tenth of the time of the MSM. REQUIRES: the points outlive the result.
+  static base::Result<UniformMsm> plan(const Points& points,
+                                       base::FunctionRef<ValueRange(std::size_t)> range_of,
+                                       const Job& job);
+  static base::Result<UniformMsm> plan(const Points& points, const Job& job) {
+    return plan(points, [](std::size_t) { return ValueRange{}; }, job);
+  }
+
+  // Adds a part of the result to `sum`, and returns the MSM that adds the rest. For points outside
+  // of G1 or G2, only the result's component in the group is right.
+  // REQUIRES: each scalar is less than r, and in its range. This object outlives the result.
+  base::Result<Msm<Params>> begin(JacobianPoint<Params>& sum,
+                                  base::FunctionRef<const Uint256&(std::size_t)> scalar_of,
+                                  const MaskSeed& seed, const Job& job) const;
+
+  [[nodiscard]] std::size_t memory_bytes() const {
+    return (masked_.size() + short_.size()) * sizeof(std::uint32_t) +
+           minimums_.size() * sizeof(std::int16_t);
+  }
+
+ private:
+  [[nodiscard]] base::UnalignedSpan<AffinePoint<Params>> first_row() const;
+
+  Points points_;
+  // Points that are infinity are in neither list. The short terms with the most bits come first.
+  std::vector<std::uint32_t> masked_, short_;
+  std::vector<std::int16_t> minimums_;  // Each short term has the lower end of its range here.
+  std::vector<std::size_t> counts_;     // See ShortTerms.
+  JacobianPoint<Params> sum_of_pattern_, sum_of_minimums_;
+};
+
+extern template class UniformMsm<G1Params>;
+extern template class UniformMsm<G2Params>;
+
+}  // namespace zkp::prover::math::inline ZKP_CURVE
