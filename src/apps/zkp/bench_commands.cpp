@@ -5,6 +5,7 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
+#include "apps/zkp/time_leaks.h"
 #include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
 #include "base/os/new_file.h"
@@ -32,6 +33,7 @@ struct BenchOptions : tools::Benchmarks::Options {
 
   std::size_t constraints = 65'520;
   std::string zkey, witness, request, wasm, input, save, cache;
+  LeakFiles leak_files;
   Timing timing = Timing::standard;
   cli::AnswerFormat format;
   const prover::engine::Curve* curve = &prover::engine::default_curve();
@@ -171,10 +173,18 @@ base::Result<cli::Json> bench_groth16(const BenchOptions& options, const prover:
                       measure(zkey.bytes(), witness, part));
 }
 
+base::Result<cli::Json> bench_timing(const BenchOptions& options, prover::Job job) {
+  cli::keep_memory_for_proofs();
+  job.threads = static_cast<unsigned>(options.threads);
+  return measure_time_leaks(options.leak_files, options.runs, job);
+}
+
 void declare_runs(CLI::App& command, BenchOptions& options) {
   command.add_option("--threads", options.threads, "Threads (default: all cores)")
       ->check(CLI::Range(1, 1024));
-  command.add_option("--runs", options.runs, "Number of runs; prints the median (default 5)")
+  command
+      .add_option("--runs", options.runs,
+                  fmt::format("Number of runs; prints the median (default {})", options.runs))
       ->check(CLI::Range(1, 1000));
   cli::add_answer_format(command, options.format);
 }
@@ -188,6 +198,17 @@ CLI::Option* declare_curve(CLI::App& command, BenchOptions& options) {
   };
   return command.add_option_function<std::string>("--curve", choose, "bn128 (default) or bls12381")
       ->check(check);
+}
+
+void declare_timing(CLI::App& command, BenchOptions& options) {
+  options.runs = 50;
+  declare_runs(command, options);
+  LeakFiles& files = options.leak_files;
+  command.add_option("zkey", files.zkey, "Proving key (.zkey)")->required();
+  command.add_option("wasm", files.wasm, "Witness program (.wasm)")->required();
+  command.add_option("inputs", files.inputs, "Inputs to compare (JSON)")->required();
+  command.add_option("--cache", files.cache, "Use this result of `zkp zkey prepare`");
+  add_timing_option(command, options.timing, "uniform: do the same work for every witness");
 }
 
 }  // namespace
@@ -263,6 +284,9 @@ void add_bench_commands(CLI::App& app, cli::Chosen& chosen) {
         command.add_option("input", options.input, "Inputs (JSON)")->required();
       },
       printing("witness", bench_witness));
+  cli::add_command<BenchOptions>(*group, chosen, "timing",
+                                 "Test whether the time of a proof tells different inputs apart",
+                                 declare_timing, printing("timing", bench_timing));
 }
 
 }  // namespace zkp::apps

@@ -99,9 +99,11 @@ prover::Job logging_job(const cli::Environment& environment) {
 
 base::Result<prover::circom::Witness> calculate_witness(const ProgramAndInputs& read,
                                                         const WitnessFiles& files,
-                                                        const cli::Environment& environment) {
-  auto witness =
-      prover::engine::calculate_witness(*read.program, read.inputs, logging_job(environment));
+                                                        const cli::Environment& environment,
+                                                        prover::Timing timing) {
+  prover::Job job = logging_job(environment);
+  job.timing = timing;
+  auto witness = prover::engine::calculate_witness(*read.program, read.inputs, job);
   if (witness.ok()) return witness;
   return files.add_culprit(std::move(witness).error());
 }

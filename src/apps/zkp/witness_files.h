@@ -35,8 +35,8 @@ base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files,
 // Returns a job with which the circuit's log() goes to standard error.
 prover::Job logging_job(const cli::Environment& environment);
 
-base::Result<prover::circom::Witness> calculate_witness(const ProgramAndInputs& read,
-                                                        const WitnessFiles& files,
-                                                        const cli::Environment& environment);
+base::Result<prover::circom::Witness> calculate_witness(
+    const ProgramAndInputs& read, const WitnessFiles& files, const cli::Environment& environment,
+    prover::Timing timing = prover::Timing::standard);
 
 }  // namespace zkp::apps

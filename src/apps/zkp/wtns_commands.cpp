@@ -4,6 +4,7 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
+#include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
 #include "apps/zkp/witness_sources.h"
 
@@ -27,6 +28,7 @@ void show_explanation(const tools::ExplanationTexts& explanation, std::FILE* str
 
 struct CalculateArguments {
   WitnessFiles files;
+  Timing timing = Timing::standard;
   std::string witness = "witness.wtns";
 };
 
@@ -49,7 +51,11 @@ base::Status calculate(const CalculateArguments& arguments, const cli::Environme
           cli::OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
                                  {arguments.files.wasm, arguments.files.input}, environment.stop));
   ZKP_TRY(const auto read, read_witness_files(arguments.files));
-  ZKP_TRY(const auto witness, calculate_witness(read, arguments.files, environment));
+  if (arguments.timing == Timing::uniform) {
+    ZKP_CHECK(make_uniform_or_warn(*read.program, arguments.files.wasm, environment.stop));
+  }
+  ZKP_TRY(const auto witness,
+          calculate_witness(read, arguments.files, environment, arguments.timing));
   return save_witness(out, *read.program, witness);
 }
 
@@ -249,7 +255,11 @@ void add_wtns_commands(CLI::App& app, cli::Chosen& chosen) {
       *group, chosen, "calculate",
       "Calculate a witness with circom's program; the circuit's log() output goes to standard "
       "error",
-      declare_calculation, calculate);
+      [](CLI::App& command, CalculateArguments& arguments) {
+        declare_calculation(command, arguments);
+        add_timing_option(command, arguments.timing, "uniform: do the same work for all inputs");
+      },
+      calculate);
   cli::add_command<DebugArguments>(
       *group, chosen, "debug",
       "Calculate a witness; explain a failure with signals, also private ones",

@@ -19,10 +19,11 @@ class DispatchedProofs : public testing::Test {
   base::Result<statement::Proof> prove_with(math::LocalExecutors* local) {
     base::SeededRandom random(1);
     progress_ = 0;
-    const Job job{kernels_, random, {}, [this](double fraction, const char*) {
-                    EXPECT_GE(fraction, progress_);
-                    progress_ = fraction;
-                  }};
+    Job job{kernels_, random, {}, [this](double fraction, const char*) {
+              EXPECT_GE(fraction, progress_);
+              progress_ = fraction;
+            }};
+    job.timing = timing_;
     if (local == nullptr) return key_->prove(witness_, job);
     const auto proving = dynamic_cast<const systems::StepwiseKey&>(*key_).begin_proof(
         witness_, job, local->dispatcher);
@@ -60,6 +61,7 @@ class DispatchedProofs : public testing::Test {
   const base::Bytes r1cs_ = circom::test_file("product.r1cs");
   base::Bytes zkey_;
   std::unique_ptr<const systems::LoadedKey> key_;
+  Timing timing_ = Timing::standard;
   double progress_ = 0;
 };
 
@@ -67,7 +69,10 @@ TEST_F(DispatchedProofs, AreThoseOfOneProcessInEachSystem) {
   for (const char* name : {"product.zkey", "product_plonk.zkey", "product_fflonk.zkey"}) {
     SCOPED_TRACE(name);
     load(name);
-    expect_same_proof();
+    for (const Timing timing : {Timing::uniform, Timing::standard}) {
+      timing_ = timing;
+      expect_same_proof();
+    }
     witness_.reveal_mutable()[1][0] ^= 1;
     EXPECT_EQ(prove_with(&local_).error().code, base::ErrorCode::failed_precondition);
     witness_.reveal_mutable()[1][0] ^= 1;

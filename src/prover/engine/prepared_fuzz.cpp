@@ -1,5 +1,6 @@
 // Fuzzes the cache of a prepared key. Each group of three input bytes is a position and a new byte,
-// and the checksum is then corrected. Every accepted cache must give a proof of the right signals.
+// and the checksum is then corrected. The number of further bytes selects the timing.
+// Every accepted cache must give a proof of the right signals.
 #include "base/os/file.h"
 #include "base/test_source_path.h"
 #include "prover/engine/circom_program.h"
@@ -30,10 +31,17 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const auto program = CircomProgram::read(kWasm.bytes(), {}).value();
   static const auto kExpected = full_prove(*kKey, program, kInputs, job).value();
   // The cache is kept small, so that many changes hit the program's steps.
-  static const auto kCache =
-      prepare(*kKey, {.program = &program, .memory_bytes = 40'000}, job).value().file;
+  const auto cache_for = [&](prover::Timing timing) {
+    return prepare(*kKey, {.program = &program, .memory_bytes = 40'000, .timing = timing}, job)
+        .value()
+        .file;
+  };
+  static const std::array kCaches = {cache_for(prover::Timing::fastest),
+                                     cache_for(prover::Timing::standard),
+                                     cache_for(prover::Timing::uniform)};
+  const base::ByteView original = kCaches[size % kCaches.size()].bytes;
 
-  const auto file = std::make_shared<base::Bytes>(kCache.bytes.begin(), kCache.bytes.end());
+  const auto file = std::make_shared<base::Bytes>(original.begin(), original.end());
   for (std::size_t i = 0; i + 3 <= size; i += 3) {
     (*file)[base::load_le<std::uint16_t>(data + i) % file->size()] = data[i + 2];
   }

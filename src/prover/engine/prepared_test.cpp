@@ -93,6 +93,22 @@ TEST_F(PreparedKeys, ACacheHasTheKeysPointsAndTheUnrolledProgram) {
   EXPECT_FALSE(fresh.code().unrolled().steps->omits_logs);
 }
 
+TEST_F(PreparedKeys, ACacheKeepsItsTimingAndOnlyTheFastestHasTheOldVersion) {
+  for (const Timing timing : {Timing::fastest, Timing::standard, Timing::uniform}) {
+    const Bytes file = cache_of({.constraints = r1cs_, .timing = timing});
+    EXPECT_EQ(file[kVersionAt], timing == Timing::fastest ? 2 : 3);
+    EXPECT_EQ(read(file)->timing(), timing);
+    ASSERT_TRUE(read(file)->use_for(*key_).ok());
+    EXPECT_EQ(key_->cache_timing(), timing);
+    const CircomProgram fresh = program();
+    expect_right_proof(fresh);
+    EXPECT_EQ(key_->cache_state(), systems::CacheState::in_use);
+    // A uniform proof unrolls the program first, and never compares it with the interpreter.
+    EXPECT_EQ(fresh.ranges() != nullptr, timing == Timing::uniform);
+    EXPECT_EQ(fresh.code().unrolled().trust, Trust::untested);
+  }
+}
+
 TEST_F(PreparedKeys, ACacheIsOnlyForItsOwnFiles) {
   const CircomProgram unrolled = program();
   const Cache cache = read(cache_of({.program = &unrolled})).value();
@@ -118,8 +134,8 @@ TEST_F(PreparedKeys, AnyDamageIsNoticed) {
     EXPECT_EQ(read(changed).error().code, ErrorCode::data_loss) << i;
   }
   Bytes later = file;
-  later[kVersionAt] = 3;
-  EXPECT_EQ(read(later).error().message, "it has the version 3, want 2");
+  later[kVersionAt] = 4;
+  EXPECT_EQ(read(later).error().message, "it has the version 4, want 3");
   EXPECT_EQ(read(zkey_).error().message, "it is not the cache of a prepared key");
 }
 

@@ -12,7 +12,7 @@
 zkp_module(prover/math/curves DEPS base)
 list(JOIN ZKP_CURVES , curve_list)
 target_compile_definitions(zkp_prover_math_curves INTERFACE ZKP_CURVE_LIST=${curve_list})
-zkp_module(prover/math/field PER_CURVE DEPS base/os prover/math/curves)
+zkp_module(prover/math/field PER_CURVE EACH_CURVE constant_time_inverse_test DEPS base/os prover/math/curves)
 zkp_module(prover/math/kernels PER_CURVE EACH_CURVE kernels_test kernels_fuzz DEPS prover/math/field)
 include(kernels/instruction_sets.cmake)
 zkp_module(prover/math/parallel DEPS base/os TBB::tbb)

@@ -10,7 +10,7 @@ zkp_module(prover/systems/groth16 PER_CURVE EACH_CURVE verify_test
 zkp_module(prover/systems/groth16/formats PER_CURVE DEPS prover/systems/groth16)
 zkp_module(prover/systems/groth16/private_proving PER_CURVE DEPS prover/systems prover/systems/groth16
   TEST_DEPS prover/systems/groth16/formats)
-zkp_module(prover/systems/groth16/preparation PER_CURVE EACH_CURVE reference_test DEPS prover/systems/groth16)
+zkp_module(prover/systems/groth16/preparation PER_CURVE EACH_CURVE reference_test uniform_test DEPS prover/systems/groth16)
 zkp_module(prover/systems/groth16/system PER_CURVE
   DEPS prover/systems/flaws prover/systems/groth16/formats prover/systems/groth16/preparation
        prover/systems/groth16/private_proving)

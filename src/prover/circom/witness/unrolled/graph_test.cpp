@@ -64,10 +64,15 @@ class Expressions {
     const std::vector<Signal> signals = {{.name_hash = 1, .size = inputs_.size()}};
     const Steps steps = to_steps(unrolled_, signals).value();
     ASSERT_TRUE(steps.is_valid());
-    const auto witness = run(steps, inputs_);
-    ASSERT_TRUE(witness.has_value());
+    const auto witness = run(steps, inputs_), uniform = run(steps, inputs_, true);
+    ASSERT_TRUE(witness.has_value() && uniform.has_value());
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
       ASSERT_EQ(witness->reveal()[i], values_[i].standard()) << "expression " << i;
+      ASSERT_EQ(uniform->reveal()[i], values_[i].standard()) << "expression " << i;
+      const auto [min, max] = (*steps.ranges)[i];
+      if (min > max) continue;
+      ASSERT_FALSE(less_signed(values_[i].standard(), from_signed(min)) ||
+                   less_signed(from_signed(max), values_[i].standard()));
     }
   }
 
@@ -92,6 +97,23 @@ TEST(Graph, SimplifiedExpressionsHaveTheSameValues) {
     expressions.expect_same_values();
     if (HasFatalFailure()) FAIL() << "seed " << seed;
   }
+}
+
+TEST(Graph, AssertionsGiveInputsTheirRanges) {
+  using enum FieldOperator;
+  Unrolled unrolled;
+  Graph& graph = unrolled.graph;
+  unrolled.wires = {graph.input(0), graph.input(1), graph.input(2)};
+  const auto assert_roots = [&](NodeId x, std::uint64_t root) {
+    const NodeId product =
+        graph.operation(multiply, x, graph.operation(subtract, x, graph.constant(root)));
+    return graph.operation(equal, product, graph.constant(0));
+  };
+  const NodeId low_byte = graph.operation(bit_and, graph.input(2), graph.constant(255));
+  unrolled.checks = {assert_roots(graph.input(0), 1), assert_roots(graph.input(1), 2),
+                     graph.operation(equal, low_byte, graph.input(2))};
+  const Signal signal{.name_hash = 1, .size = 3};
+  EXPECT_EQ(*to_steps(unrolled, {&signal, 1}).value().ranges, (WireRanges{{0, 1}, {}, {0, 255}}));
 }
 
 TEST(Paths, JoiningAllHalvesGivesTheParent) {

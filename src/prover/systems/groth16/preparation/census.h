@@ -49,12 +49,12 @@ struct Census {
   std::size_t wire_count = 0, domain_size = 0;
   std::size_t terms_of_a = 0, terms_of_b = 0;
   bool has_references = false;
-  Timing timing = Timing::fastest;
   struct MatrixC {
     PointCounts remaining_wires;  // The points of wires_of_c that the elimination leaves.
     std::size_t term_count;
   };
   std::optional<MatrixC> c;  // This is set if the matrix C is known.
+  Timing timing = Timing::fastest;
 
   [[nodiscard]] const Rows& rows_with(BaselineRows baseline) const {
     return rows[static_cast<std::size_t>(baseline)];

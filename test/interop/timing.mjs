@@ -1,0 +1,128 @@
+// The option --timing of the commands for files. Work is compared by counts of instructions, and never by times.
+import { strict as assert } from "node:assert";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import * as snarkjs from "snarkjs";
+import { countInstructions, spreadInPercent } from "../harness/instructions.mjs";
+import { check, circuitPath, compileCircuit, file, readJson, runChecks, zkp, zkpJson, zkpOk, zkpProgram } from "./tools.mjs";
+
+const uniform = ["--timing", "uniform"];
+const outputs = () => [file("proof.json"), file("public.json")];
+
+function writeBallots(count) {
+  const list = (value) => Array.from({ length: count }, (_, i) => value(i));
+  const full = { choices: list(() => 2), weights: list(() => 255), tokens: list((i) => String(3n ** BigInt(200 + i) % 2n ** 253n)) };
+  writeFileSync(file("empty.json"), JSON.stringify({ choices: list(() => 0), weights: list(() => 0), tokens: list(() => 0) }));
+  writeFileSync(file("full.json"), JSON.stringify(full));
+  writeFileSync(file("wrong.json"), JSON.stringify({ ...full, weights: list(() => 256) }));
+  return [file("empty.json"), file("full.json")];
+}
+
+function compile(name, source, ...options) {
+  writeFileSync(file(`${name}.circom`), source);
+  compileCircuit(file(`${name}.circom`), "--O1", ...options);
+  return [`${name}.r1cs`, `${name}_js/${name}.wasm`, `${name}.zkey`].map(file);
+}
+
+async function expectProof(system, zkey, ...args) {
+  const { status, stderr } = zkp(system, ...args);
+  assert.equal(status, 0, stderr);
+  const key = await snarkjs.zKey.exportVerificationKey(zkey);
+  assert.ok(await snarkjs[system].verify(key, readJson("public.json"), readJson("proof.json")));
+  rmSync(file("proof.json"));
+  return stderr;
+}
+
+async function checkGroth16(source) {
+  const [r1cs, wasm, zkey] = compile("ballots", source);
+  const inputs = writeBallots(32);
+  zkpOk("groth16", "setup", r1cs, zkey);
+  const prepare = (...options) => zkpOk("zkey", "prepare", zkey, "--r1cs", r1cs, "--wasm", wasm, ...options);
+  const cache = ["--cache", `${zkey}.prepared`];
+  const spread = (...options) => spreadInPercent(countInstructions(zkpProgram, zkey, wasm, inputs, options));
+  // The masks are random, which moves the counts of so small a circuit by about 0.2 %.
+  const expectSameWork = (percent) => assert.ok(percent < 1.5, `the counts differ by ${percent} %`);
+
+  await check("the fastest timing says what it reveals, and its counts of instructions tell empty ballots from full ones", () => {
+    assert.match(prepare(), /the time of a single proof can reveal private inputs/);
+    assert.ok(spread(...cache) > 50);
+  });
+  await check("uniform proofs do the same work, even beside such a cache", () => expectSameWork(spread(...cache, ...uniform)));
+  await check("a cache with the default timing is faster only by sums that do the same work", () => {
+    assert.doesNotMatch(prepare("--timing", "default"), /reveal/);
+    expectSameWork(spread(...cache));
+  });
+  await check("a uniform cache needs no option, and holds nothing random", () => {
+    prepare(...uniform);
+    const first = readFileSync(cache[1]);
+    expectSameWork(spread(...cache));
+    prepare(...uniform);
+    assert.deepEqual(readFileSync(cache[1]), first);
+  });
+  await check("snarkjs accepts uniform proofs, and wrong inputs get the usual error", async () => {
+    for (const input of inputs) {
+      zkpOk("wtns", "calculate", wasm, input, file("ours.wtns"), ...uniform);
+      await snarkjs.wtns.calculate(JSON.parse(readFileSync(input, "utf8")), wasm, file("theirs.wtns"));
+      assert.deepEqual(readFileSync(file("ours.wtns")), readFileSync(file("theirs.wtns")));
+      assert.equal(await expectProof("groth16", zkey, "prove", ...uniform, zkey, file("ours.wtns"), ...outputs()), "");
+      assert.equal(await expectProof("groth16", zkey, "fullprove", input, wasm, zkey, ...outputs(), ...uniform), "");
+      rmSync(cache[1], { force: true });
+    }
+    assert.equal(zkpJson("bench", "groth16", zkey, file("ours.wtns"), "--runs", "1", ...uniform).timing, "uniform");
+    assert.match(zkp("groth16", "fullprove", file("wrong.json"), wasm, zkey, ...outputs(), ...uniform).stderr, /Assert Failed/);
+  });
+  await check("a misspelt timing, and references without the fastest one, are refused", () => {
+    assert.match(
+      zkp("zkey", "prepare", zkey, "--wasm", wasm, "--reference", inputs[0], ...uniform).stderr,
+      /references need the timing "fastest"/,
+    );
+    process.env.ZKP_TIMING = "unifrom";
+    const { stderr } = zkp("groth16", "fullprove", inputs[0], wasm, zkey, ...outputs());
+    delete process.env.ZKP_TIMING;
+    assert.match(stderr, /ZKP_TIMING: want the timing/);
+    assert.ok(!existsSync(cache[1]) && !existsSync(outputs()[0]));
+  });
+}
+
+// Most columns of this circuit's table are 0 if its inputs are.
+async function checkPlonkAndFflonk() {
+  const body = "signal input x[60]; signal y[60]; signal output z; z <== 0; for (var i = 0; i < 60; i++) y[i] <== x[i] * x[i];";
+  const [r1cs, wasm, zkey] = compile("squares", `pragma circom 2.0.0; template T() { ${body} } component main = T();`);
+  const inputs = [0, 1].map((factor) => {
+    writeFileSync(file(`${factor}.json`), JSON.stringify({ x: Array.from({ length: 60 }, (_, i) => factor * i) }));
+    return file(`${factor}.json`);
+  });
+  zkpOk("powersoftau", "new", "bn128", "10", file("0.ptau"));
+  zkpOk("powersoftau", "contribute", file("0.ptau"), file("1.ptau"), "-e=text");
+  for (const system of ["fflonk", "plonk"]) {
+    await check(`snarkjs accepts uniform proofs of ${system}`, async () => {
+      rmSync(zkey, { force: true });
+      zkpOk(system, "setup", r1cs, file("1.ptau"), zkey);
+      await expectProof(system, zkey, "fullprove", inputs[0], wasm, zkey, ...outputs(), ...uniform);
+    });
+  }
+  // FFLONK blinds whole columns, so its work is the same anyway.
+  await check("PLONK does the same work only with uniform timing", () => {
+    const [usual, masked] = [[], uniform].map((options) => spreadInPercent(countInstructions(zkpProgram, zkey, wasm, inputs, options)));
+    assert.ok(usual > 10 && masked < 1.5, `the counts differ by ${usual} % and ${masked} %`);
+  });
+}
+
+async function checkProgramWith(condition) {
+  const count = `function count(x) { var n = 0; while (${condition}) n++; return n; }`;
+  const template = "template T() { signal input x; signal output y; y <-- count(x); y * y === y; }";
+  const [r1cs, wasm, zkey] = compile("loop", `pragma circom 2.0.0; ${count} ${template} component main = T();`);
+  writeFileSync(file("x.json"), '{"x": 0}');
+  zkpOk("groth16", "setup", r1cs, zkey);
+  const warning = /loop\.wasm: the time of the witness program can reveal its inputs.*loop/;
+  assert.match(zkp("zkey", "prepare", zkey, "--wasm", wasm, ...uniform).stderr, warning);
+  assert.match(await expectProof("groth16", zkey, "fullprove", file("x.json"), wasm, zkey, ...outputs()), warning);
+  rmSync(zkey);
+}
+
+await runChecks("timing", async () => {
+  await checkGroth16(readFileSync(circuitPath("ballots"), "utf8"));
+  await checkPlonkAndFflonk();
+  for (const condition of ["n < x", "n == x"]) {
+    await check(`a program that loops while ${condition} works, with a warning`, () => checkProgramWith(condition));
+  }
+});
