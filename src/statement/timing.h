@@ -25,7 +25,7 @@ base::Status check_references_allowed(Timing timing, std::size_t reference_count
 // Whoever asks for Timing::fastest is told this once.
 inline constexpr const char* kFastestTimingNotice =
     "With the timing \"fastest\", the time of a single proof can reveal private inputs, such as "
-    "the "
-    "length of a message, to whoever sees how long it took. The timing \"uniform\" prevents that";
+    "the length of a message, to whoever sees how long it took. The timing \"uniform\" prevents "
+    "that";
 
 }  // namespace zkp::statement

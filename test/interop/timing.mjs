@@ -119,10 +119,21 @@ async function checkProgramWith(condition) {
   rmSync(zkey);
 }
 
+async function checkCacheOfOtherProgram() {
+  const source = (hint) => `pragma circom 2.0.0; template T() { signal input x; signal h <-- ${hint}; signal output y <== h * x; } component main = T();`;
+  const [r1cs, withBit, zkey] = compile("bit", source("x & 1"));
+  const [, withByte] = compile("byte", source("x & 255"));
+  writeFileSync(file("x.json"), '{"x": 7}');
+  zkpOk("groth16", "setup", r1cs, zkey);
+  zkpOk("zkey", "prepare", zkey, "--wasm", withBit, ...uniform);
+  assert.match(await expectProof("groth16", zkey, "fullprove", file("x.json"), withByte, zkey, ...outputs()), /is not used.*\.wasm/);
+}
+
 await runChecks("timing", async () => {
   await checkGroth16(readFileSync(circuitPath("ballots"), "utf8"));
   await checkPlonkAndFflonk();
-  for (const condition of ["n < x", "n == x"]) {
+  await check("a cache whose ranges a valid witness breaks is dropped, with a warning", checkCacheOfOtherProgram);
+  for (const condition of ["n < x", "n == x", "n != x"]) {
     await check(`a program that loops while ${condition} works, with a warning`, () => checkProgramWith(condition));
   }
 });

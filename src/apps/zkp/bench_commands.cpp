@@ -284,9 +284,10 @@ void add_bench_commands(CLI::App& app, cli::Chosen& chosen) {
         command.add_option("input", options.input, "Inputs (JSON)")->required();
       },
       printing("witness", bench_witness));
-  cli::add_command<BenchOptions>(*group, chosen, "timing",
-                                 "Test whether the time of a proof tells different inputs apart",
-                                 declare_timing, printing("timing", bench_timing));
+  cli::add_command<BenchOptions>(
+      *group, chosen, "timing",
+      "Test whether the time of a loaded circuit's proofs tells inputs apart", declare_timing,
+      printing("timing", bench_timing));
 }
 
 }  // namespace zkp::apps

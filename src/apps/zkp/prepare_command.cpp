@@ -171,9 +171,10 @@ void add_prepare_command(CLI::App& zkey, cli::Chosen& chosen) {
                         "Made-up or public inputs (JSON) or a witness, which the cache reveals: "
                         "proofs pay only for what differs. Can be repeated")
             ->allow_extra_args(false);
-        add_timing_option(command, arguments.timing,
-                          "What the time of a proof reveals about its witness. fastest, unless "
-                          "set: much; default: no more than without a cache; uniform: nothing");
+        add_timing_option(
+            command, arguments.timing,
+            "fastest (if not set): the time of a proof reveals much of its witness. default: no "
+            "more than without a cache. uniform: the same work for every witness");
         command.add_option("-o,--output", arguments.out, "Write the cache to this file instead");
         command
             .add_option(

@@ -106,8 +106,10 @@ base::Result<cli::Json> measure_time_leaks(const LeakFiles& files, int runs,
   }
   // With any timing, a process that makes many proofs unrolls its program.
   const Timing timing = job.timing == Timing::uniform ? job.timing : key->cache_timing();
-  if (timing == Timing::uniform || program->mode() == engine::WitnessProgram::Mode::interpreted) {
+  if (timing == Timing::uniform) {
     ZKP_CHECK(make_uniform_or_warn(*program, files.wasm, job.stop));
+  } else if (program->mode() == engine::WitnessProgram::Mode::interpreted) {
+    (void)program->make_uniform(job.stop);
   }
   const double load_seconds = seconds_since(start);
   const auto time_of = [&](std::size_t i) -> base::Result<double> {

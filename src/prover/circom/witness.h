@@ -65,8 +65,10 @@ struct CalculateOptions {
   // Whether the caller will verify the witness's proof, and call the program's refute() if it is
   // invalid. Only then may the program use unrolled steps that come from an untrusted source.
   bool is_verified = false;
-  // Whether unrolled steps must take the same time for all inputs. They then drop the log's lines.
+  // Whether to avoid the interpreter, whose time depends on the inputs, wherever that is possible.
   bool is_uniform = false;
+  // Whether unrolled steps use their uniform operators even without that.
+  bool prefers_uniform_steps = false;
 };
 
 }  // namespace zkp::prover::circom

@@ -31,8 +31,9 @@ base::Result<std::unique_ptr<const systems::LoadedKey>> CacheBesideKey::load_key
 
 std::optional<base::Error> CacheBesideKey::why_unused(const systems::LoadedKey& key) const {
   if (key.cache_state() != systems::CacheState::refuted) return problem_;
-  return base::Error{base::ErrorCode::data_loss,
-                     "it gave an invalid proof, perhaps because it was made with another .r1cs"};
+  return base::Error{
+      base::ErrorCode::data_loss,
+      "it gave an invalid proof, perhaps because it was made with another .r1cs or .wasm"};
 }
 
 }  // namespace zkp::prover::engine

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <map>
 #include <mutex>
+#include <thread>
 
 #include "base/size.h"
 #include "prover/circom/witness/unrolled/stored_steps.h"
@@ -133,13 +134,19 @@ base::Status CircomProgram::unroll_anew(std::uint64_t memory_bytes,
 base::Status CircomProgram::unroll_for_uniform_time(bool accepts_foreign,
                                                     const std::stop_token& stop) const {
   using Trust = circom::witness::Program::Trust;
-  const std::scoped_lock lock(state_->unrolling_mutex);
+  std::unique_lock lock(state_->unrolling_mutex, std::defer_lock);
+  while (!lock.try_lock()) {
+    if (stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
   const auto [steps, trust] = code().unrolled();
   if (trust == Trust::refuted) return {};
-  if (steps && steps->guesses_loops.has_value() && (accepts_foreign || trust != Trust::foreign))
+  if (steps && steps->guesses_paths.has_value() && (accepts_foreign || trust != Trust::foreign))
     return {};
   ZKP_CHECK(state_->unrolling_result);
-  base::Status unrolled = unroll_anew(state_->options.max_unrolling_bytes, stop);
+  const Options& options = state_->options;
+  base::Status unrolled =
+      unroll_anew(std::min(options.max_unrolling_bytes, options.limits.memory_bytes), stop);
   if (!unrolled.ok() && !is_transient(unrolled.error())) state_->unrolling_result = unrolled;
   return unrolled;
 }
@@ -157,8 +164,8 @@ base::Status CircomProgram::make_uniform(const std::stop_token& stop) const {
   }
   const auto steps = code().unrolled().steps;
   if (!steps) return warning("its unrolled form gave a wrong witness");
-  if (steps->guesses_loops.value_or(true))
-    return warning("how often a loop runs depends on an input");
+  if (steps->guesses_paths.value_or(true))
+    return warning("an input decides how often a loop runs, or whether it logs");
   return {};
 }
 

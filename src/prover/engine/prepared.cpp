@@ -59,7 +59,7 @@ Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& pr
       preparation.program != nullptr
           ? preparation.program->export_steps(preparation.memory_bytes, timing, job.stop)
           : base::Bytes();
-  const std::uint64_t memory_bytes = preparation.memory_bytes - 2 * program.size();
+  std::uint64_t memory_bytes = preparation.memory_bytes - 2 * program.size();
   CacheHead head{.magic = kCacheMagic,
                  .version = timing == Timing::fastest ? kFastestCacheVersion : kCacheVersion,
                  .checksum = {},
@@ -69,6 +69,9 @@ Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& pr
   arrays.add(std::move(program));
   if (timing != Timing::fastest) arrays.add(std::vector{timing});
   const auto ranges = preparation.program != nullptr ? preparation.program->ranges() : nullptr;
+  // A program without ranges takes a time that depends on its inputs. Faster sums would make that
+  // stand out more, so the default timing gets no points.
+  if (timing == Timing::standard && preparation.program != nullptr && !ranges) memory_bytes = 0;
   ZKP_TRY(const double saved, key.prepare({preparation.constraints, preparation.references,
                                            memory_bytes, timing, ranges.get()},
                                           job, arrays));

@@ -13,19 +13,49 @@ using base::ErrorCode;
 using base::Result;
 
 Result<circom::Witness> calculate(const WitnessProgram& program, const circom::Inputs& inputs,
-                                  const Job& job, bool is_verified) {
+                                  const Job& job, circom::CalculateOptions options) {
   ZKP_CHECK(job.enter(Stage::witness));
-  return program.calculate(inputs, {.limits = {.time = job.witness_time},
-                                    .stop = job.stop,
-                                    .log = job.log,
-                                    .is_verified = is_verified,
-                                    .is_uniform = job.timing == Timing::uniform});
+  options.limits.time = job.witness_time;
+  options.stop = job.stop;
+  options.is_uniform = job.timing == Timing::uniform;
+  if (!options.is_uniform) options.log = job.log;
+  return program.calculate(inputs, options);
 }
 
 // Returns snarkjs' message for a witness of the wrong length. Applications' tests look for it.
 std::string words_for_length(const systems::LoadedKey& key, std::size_t values) {
   return fmt::format("(Invalid witness length. Circuit: {}, witness: {})", key.wire_count(),
                      values);
+}
+
+Result<statement::Proof> calculate_and_prove(const AwaitKey& await_key,
+                                             const WitnessProgram& program,
+                                             const circom::Inputs& inputs, const Job& job,
+                                             bool prefers_uniform_steps) {
+  const bool is_uniform = job.timing == Timing::uniform;
+  const bool may_use_steps = is_uniform || program.mode() == WitnessProgram::Mode::unrolled;
+  ZKP_TRY(const circom::Witness witness,
+          calculate(program, inputs, job,
+                    {.is_verified = true, .prefers_uniform_steps = prefers_uniform_steps}));
+  ZKP_TRY(const systems::LoadedKey* key, await_key());
+  ZKP_CHECK(check_one_circuit(*key, program));
+  Job with_ranges = job;
+  if (is_uniform) with_ranges.ranges = program.ranges();
+  auto proof = prove(*key, witness, with_ranges);
+  if (proof.ok() || proof.error().reason != base::Reason::unsatisfied || !may_use_steps) {
+    return proof;
+  }
+  // Only the interpreter can show that the steps are wrong. The key may be at fault instead, and
+  // callers with other keys share the program.
+  const auto interpreted =
+      program.interpret(inputs, {.limits = {.time = job.witness_time}, .stop = job.stop});
+  if (!interpreted.ok()) {
+    if (interpreted.error().reason == base::Reason::unsatisfied) program.refute();
+    return interpreted.error();
+  }
+  if (std::ranges::equal(interpreted->reveal(), witness.reveal())) return proof;
+  program.refute();
+  return prove(*key, *interpreted, job.unwatched());
 }
 
 }  // namespace
@@ -66,7 +96,7 @@ Result<std::unique_ptr<const systems::LoadedKey>> load_key(base::ByteView zkey, 
 
 Result<circom::Witness> calculate_witness(const WitnessProgram& program,
                                           const circom::Inputs& inputs, const Job& job) {
-  return calculate(program, inputs, job, false);
+  return calculate(program, inputs, job, {});
 }
 
 Result<statement::Proof> prove(const systems::LoadedKey& key, const circom::Witness& witness,
@@ -82,34 +112,16 @@ Result<statement::Proof> full_prove(const systems::LoadedKey& key, const Witness
   ZKP_CHECK(check_one_circuit(key, program));
   Job with_timing = job;
   if (key.cache_timing() == Timing::uniform) with_timing.timing = Timing::uniform;
-  return full_prove([&] { return Result<const systems::LoadedKey*>(&key); }, program, inputs,
-                    with_timing);
+  // With faster sums, the same differences in the program's time would be a larger share of it.
+  const bool prefers_uniform_steps =
+      key.cache_timing() == Timing::standard && key.cache_state() == systems::CacheState::in_use;
+  return calculate_and_prove([&] { return Result<const systems::LoadedKey*>(&key); }, program,
+                             inputs, with_timing, prefers_uniform_steps);
 }
 
 Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
                                     const circom::Inputs& inputs, const Job& job) {
-  const bool is_uniform = job.timing == Timing::uniform;
-  const bool may_use_steps = is_uniform || program.mode() == WitnessProgram::Mode::unrolled;
-  ZKP_TRY(const circom::Witness witness, calculate(program, inputs, job, true));
-  ZKP_TRY(const systems::LoadedKey* key, await_key());
-  ZKP_CHECK(check_one_circuit(*key, program));
-  Job with_ranges = job;
-  if (is_uniform) with_ranges.ranges = program.ranges();
-  auto proof = prove(*key, witness, with_ranges);
-  if (proof.ok() || proof.error().reason != base::Reason::unsatisfied || !may_use_steps) {
-    return proof;
-  }
-  // Only the interpreter can show that the steps are wrong. The key may be at fault instead, and
-  // callers with other keys share the program.
-  const auto interpreted =
-      program.interpret(inputs, {.limits = {.time = job.witness_time}, .stop = job.stop});
-  if (!interpreted.ok()) {
-    if (interpreted.error().reason == base::Reason::unsatisfied) program.refute();
-    return interpreted.error();
-  }
-  if (std::ranges::equal(interpreted->reveal(), witness.reveal())) return proof;
-  program.refute();
-  return prove(*key, *interpreted, job.unwatched());
+  return calculate_and_prove(await_key, program, inputs, job, false);
 }
 
 Result<statement::Proof> for_caller_with_inputs(Result<statement::Proof> proof) {

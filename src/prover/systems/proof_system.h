@@ -25,7 +25,7 @@ namespace zkp::prover::systems {
 enum class CacheState : std::uint8_t {
   none,
   in_use,
-  // A proof with the cache was invalid, and the caller got a valid one that was made without it.
+  // The cache gave an invalid proof, or had wrong ranges. The caller got a proof made without it.
   // The key has dropped the cache, and the caller should delete the stored copy.
   refuted,
 };
@@ -76,6 +76,7 @@ class LoadedKey {
   virtual base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const = 0;
   [[nodiscard]] virtual CacheState cache_state() const = 0;
   // Returns the timing of the last cache that the key was given, even if it has dropped that cache.
+  // A cache with Timing::standard leaves a uniform key uniform.
   [[nodiscard]] virtual Timing cache_timing() const { return Timing::standard; }
 };
 

@@ -3,7 +3,7 @@ pragma circom 2.0.0;
 include "circomlib/circuits/bitify.circom";
 include "circomlib/circuits/comparators.circom";
 
-// Counts private ballots. Empty ones make nearly all wires 0, and skip the inversions and divisions.
+// Counts private ballots. Empty ones make nearly all wires 0, and skip the inversions, divisions and powers.
 template Ballots(n) {
     signal input choices[n], weights[n], tokens[n];
     signal output valid;
@@ -19,7 +19,7 @@ template Ballots(n) {
         is_blank[i] = IsZero();
         is_blank[i].in <== tokens[i];
         squares[i] <== tokens[i] * tokens[i];
-        thirds[i] <-- tokens[i] \ 3;
+        thirds[i] <-- (tokens[i] \ 3) ** tokens[i];
         rests[i] <== tokens[i] - 3 * thirds[i];
     }
     valid <== 1;

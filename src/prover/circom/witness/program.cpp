@@ -216,11 +216,13 @@ base::Result<Witness> calculate(const Program& program, const Inputs& inputs,
   ZKP_TRY(const auto arranged, declared.arrange(inputs));
   const auto [steps, trust] = program.unrolled();
   const bool is_foreign = trust == Program::Trust::foreign;
-  const bool needs_log = options.log && !options.is_uniform;
-  if (!steps || (needs_log && steps->omits_logs) || (is_foreign && !options.is_verified)) {
+  if (!steps || (options.log && steps->omits_logs) || (is_foreign && !options.is_verified)) {
     return run_machine(program.image(), inputs, options);
   }
-  auto fast = run_steps(*steps, declared, arranged.reveal(), options.is_uniform);
+  // Foreign steps know whether they guess only if their cache is for uniform sums.
+  const bool is_uniform = options.is_uniform || ((options.prefers_uniform_steps || is_foreign) &&
+                                                 !steps->guesses_paths.value_or(true));
+  auto fast = run_steps(*steps, declared, arranged.reveal(), is_uniform);
   if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
   // A uniform calculation cannot test the steps, because the interpreter's time shows the inputs.
   if (fast && (is_foreign || options.is_uniform)) {

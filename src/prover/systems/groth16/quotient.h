@@ -12,8 +12,8 @@ namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 // The vectors that the matrices A and B are multiplied by, with a value for each wire.
 struct RowFactors {
   std::span<const math::Uint256> a, b;
-  bool skips_zeros =
-      true;  // Without this, the rows and their quotient take the same time for all values.
+  // Without this, the rows and their quotient take the same time for all values.
+  bool skips_zeros = true;
 };
 // The products a and b of the matrices and these vectors, in every row of the domain.
 struct RowValues {

@@ -4,6 +4,7 @@
 #include <atomic>
 
 #include "prover/circom/constraints/wire_ranges.h"
+#include "prover/math/parallel/loops.h"
 #include "prover/systems/groth16/stopwatch.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -35,12 +36,21 @@ base::Result<UniformPlan> UniformPlan::make(const ProvingKeyView& key, const Pre
                                             WireRanges ranges, const Job& job) {
   ZKP_ASSERT(!prepared.baseline && ranges.size() <= key.wire_count);
   UniformPlan plan(prepared, std::move(ranges));
-  ZKP_TRY(plan.a_, plan.plan_sum(prepared.a, key.a, 0, job));
-  ZKP_TRY(plan.b_, plan.plan_sum(prepared.b, key.b2, 0, job));
-  ZKP_TRY(plan.c_, plan.plan_sum(prepared.c, key.c, key.public_count + 1, job));
-  if (prepared.c.empty()) {
-    ZKP_TRY(plan.h_, plan.plan_sum(prepared.c, key.h, ValueNumbers(key).quotient, job));
-  }
+  std::array<base::Status, 4> results;
+  const auto fill = [&](auto& sum, const auto& tables, auto own_points,
+                        std::size_t first_number) -> base::Status {
+    ZKP_TRY(sum, plan.plan_sum(tables, own_points, first_number, job));
+    return {};
+  };
+  math::parallel::invoke(
+      [&] { results[0] = fill(plan.b_, prepared.b, key.b2, 0); },
+      [&] { results[1] = fill(plan.c_, prepared.c, key.c, key.public_count + 1); },
+      [&] {
+        if (prepared.c.empty())
+          results[2] = fill(plan.h_, prepared.c, key.h, ValueNumbers(key).quotient);
+      },
+      [&] { results[3] = fill(plan.a_, prepared.a, key.a, 0); });
+  for (const base::Status& result : results) ZKP_CHECK(result);
   return plan;
 }
 

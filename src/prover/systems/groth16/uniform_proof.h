@@ -19,6 +19,7 @@ class UniformPlan {
 
   // Returns whether the witness keeps the ranges and the linear constraints that this plan relies on.
   [[nodiscard]] bool suits(const circom::Witness& witness, const math::Kernels& kernels) const;
+  [[nodiscard]] bool uses(const PreparedKey& prepared) const { return &prepared == prepared_; }
   // REQUIRES: suits(witness). This object stays until the runner has finished.
   base::Status begin_proof(ProofSums& sums, const circom::Witness& witness) const;
 

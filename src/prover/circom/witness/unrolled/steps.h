@@ -82,8 +82,8 @@ struct Steps {
   std::vector<Step> steps;
   bool omits_logs = true;  // Whether the program may call log(), which steps cannot do.
   // See Unrolled. This is unknown for steps from a cache with the timing `fastest`.
-  std::optional<bool> guesses_loops;
-  // The ranges of the wires are null for steps from a cache, and if the steps guess loops.
+  std::optional<bool> guesses_paths;
+  // The ranges of the wires are null for steps from a cache, and if the steps guess.
   std::shared_ptr<const WireRanges> ranges;
 
   [[nodiscard]] std::uint64_t memory_bytes() const {
@@ -100,7 +100,7 @@ base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> i
 
 // Calculates the witness from the values of all inputs, in the order of steps.inputs. Returns
 // nothing if a check fails, in which case the caller must interpret the program. If `is_uniform`
-// is set, each step takes the same time for all values.
+// is set, no step branches on its values.
 // REQUIRES: steps.is_valid() is true.
 std::optional<Witness> run(const Steps& steps, std::span<const Uint256> values,
                            bool is_uniform = false);

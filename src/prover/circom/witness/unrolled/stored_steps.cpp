@@ -22,8 +22,8 @@ void write_steps(const Steps& steps, base::ArrayWriter& out, Timing timing) {
   out.add(steps.wide_constants);
   out.add(steps.steps);
   // Caches for Timing::fastest have version 2, which lacks this array.
-  if (timing != Timing::fastest && steps.guesses_loops) {
-    out.add(std::vector<std::uint8_t>{*steps.guesses_loops});
+  if (timing != Timing::fastest && steps.guesses_paths) {
+    out.add(std::vector<std::uint8_t>{*steps.guesses_paths});
   }
 }
 
@@ -40,7 +40,7 @@ std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
   if (!in.is_complete()) {
     const auto guesses = in.view<std::uint8_t>();
     if (guesses.size() != 1) return nullptr;
-    steps->guesses_loops = guesses[0] != 0;
+    steps->guesses_paths = guesses[0] != 0;
   }
   if (head.size() != 1 || head[0].version != kStepsVersion) return nullptr;
   steps->witness_size = head[0].witness_size;

@@ -529,8 +529,8 @@ bool Steps::is_valid() const {
 base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> inputs) {
   ZKP_TRY(Steps steps, Emitter(unrolled, inputs).run());
   steps.omits_logs = unrolled.logs;
-  steps.guesses_loops = unrolled.guesses_loops;
-  if (!unrolled.guesses_loops) {
+  steps.guesses_paths = unrolled.guesses_paths;
+  if (!unrolled.guesses_paths) {
     steps.ranges = std::make_shared<const WireRanges>(ranges_of_wires(unrolled));
   }
   return steps;

@@ -19,6 +19,7 @@ constexpr std::uint64_t kInstructionsBetweenChecks = 1 << 14;
 constexpr std::uint64_t kMaxMemoryBytes = std::uint64_t{1} << 30;
 constexpr std::size_t kMaxVersions = 10'000'000;  // A version takes 24 or 32 bytes.
 constexpr std::uint32_t kMaxAlternatives = 256;   // The maximum size of a Choice.
+constexpr std::size_t kMaxGuessedTurns = 10'000;  // A wrong guess can keep a loop running forever.
 constexpr std::size_t kWordBytes = 4;
 
 Error cannot_unroll(std::string_view reason) {
@@ -26,6 +27,11 @@ Error cannot_unroll(std::string_view reason) {
 }
 Error out_of_bounds() { return cannot_unroll("a memory access is out of bounds"); }
 Error unknown_index() { return cannot_unroll("an index or a size depends on an input"); }
+
+bool writes_text(const Instruction& i) {
+  return i.kind == Kind::call_import &&
+         static_cast<Import>(i.detail) == Import::write_buffer_message;
+}
 
 // A field element that a program reads or writes. It is either a known value or a node.
 struct Operand {
@@ -72,7 +78,10 @@ class Unroller {
     ZKP_CHECK(check_limits());
     unrolled.checks = std::move(checks_);
     unrolled.logs = logs_;
-    unrolled.guesses_loops = guesses_loops_;
+    // A message that was taken for that of an assertion may be the text of a log().
+    unrolled.guesses_paths =
+        guesses_paths_ ||
+        (has_met_message_ && std::ranges::any_of(code_.instructions, writes_text));
     unrolled.graph = std::move(graph_);
     return unrolled;
   }
@@ -236,8 +245,10 @@ class Unroller {
     if (target < next_) return cannot_unroll("the end of a loop depends on an input");
     if (leaves_loop(target)) {
       const std::optional<bool> guess = likely_value(node);
-      if (!guess) return cannot_unroll("how often a loop runs depends on an input");
-      guesses_loops_ = true;
+      if (!guess || (*guess != if_true && ++guessed_turns_ > kMaxGuessedTurns)) {
+        return cannot_unroll("how often a loop runs depends on an input");
+      }
+      guesses_paths_ = true;
       const bool leaves = *guess == if_true;
       ZKP_CHECK(exclude(leaves ? without : with));
       path_ = paths_.simplified(path_);
@@ -443,7 +454,10 @@ class Unroller {
     }
     if (size != kWordBytes || address % kWordBytes != 0) {
       // In a program without function names, such a store begins a failed assertion's message.
-      if (known && size == 1) return abandon_path();
+      if (known && size == 1) {
+        has_met_message_ = true;
+        return abandon_path();
+      }
       return cannot_unroll("it stores a part of a number that depends on an input");
     }
     const Integer word{.kind = value.kind,
@@ -703,7 +717,9 @@ class Unroller {
   Versions<Integer> integers_{paths_};
   Versions<NodeId> elements_{paths_};
   std::vector<Choice> choices_;
-  bool logs_ = false, guesses_loops_ = false;
+  bool logs_ = false, guesses_paths_ = false;
+  bool has_met_message_ = false;
+  std::size_t guessed_turns_ = 0;
   FailedChecks failed_checks_;
 
   std::vector<Frame> frames_;

@@ -26,7 +26,7 @@ struct Unrolled {
   // a path that is not in the graph. Only the interpreter can handle such inputs.
   std::vector<NodeId> checks;
   bool logs = false;           // Whether the program calls log() for some inputs.
-  bool guesses_loops = false;  // Whether a check can fail for inputs that the program accepts.
+  bool guesses_paths = false;  // Whether a check can fail for inputs that the program accepts.
 };
 
 struct UnrollLimits {

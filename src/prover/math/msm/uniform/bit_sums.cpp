@@ -96,9 +96,10 @@ base::Status add_bit_by_bit(JacobianPoint<Params>& sum,
         tasks[i], std::span(starts).first(tasks[i].width()), points, terms, job.kernels);
   });
   if (job.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "msm: cancelled"};
-  // The total contains `start` this many times.
-  std::uint64_t excess = std::uint64_t{1} << tasks.back().bit;
-  JacobianPoint<Params> total = start;
+  // The total contains `start` this many times, which no single task reaches.
+  constexpr std::uint64_t kFirst = kMaxPartialSums * kMaxPartialSums;
+  std::uint64_t excess = kFirst << tasks.back().bit;
+  JacobianPoint<Params> total = start.times_words({&kFirst, 1});
   for (std::size_t i = tasks.size(); i-- > 0;) {
     const BitTask& task = tasks[i];
     total = total + parts.reveal()[i];

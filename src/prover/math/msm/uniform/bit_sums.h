@@ -14,8 +14,8 @@ struct ShortTerms {
 };
 
 // Adds the terms to `sum`, on the threads of the calling oneTBB arena. All partial sums begin at
-// points that are derived from the random `seed`. So whatever the scalars are, no addition meets
-// infinity or equal points, which would take another time. The only error is `cancelled`.
+// points that are derived from the random `seed`. So whatever the scalars are, only the last addition
+// can meet infinity or equal points, which take another time. The only error is `cancelled`.
 template <class Params>
 base::Status add_bit_by_bit(JacobianPoint<Params>& sum,
                             base::UnalignedSpan<AffinePoint<Params>> points,

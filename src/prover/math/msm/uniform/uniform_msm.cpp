@@ -10,7 +10,7 @@
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
 
-constexpr std::size_t kMaskedPerTask = 4096;
+constexpr std::size_t kTermsPerTask = 4096;
 
 // Returns value - min modulo r, in standard form. Its time depends only on `min`.
 Uint256 above(std::int32_t min, const Uint256& value) {
@@ -93,7 +93,7 @@ base::Result<Msm<Params>> UniformMsm<Params>::begin(
   };
   const auto mask_scalars = [&] {
     const Masks masks(masked_.size(), seed.factor);
-    parallel::for_chunks(masked_.size(), kMaskedPerTask, [&](std::size_t begin, std::size_t end) {
+    parallel::for_chunks(masked_.size(), kTermsPerTask, [&](std::size_t begin, std::size_t end) {
       for (std::size_t i = begin; i < end; ++i) {
         scalars->reveal_mutable()[i] = masks.applied(i, scalar_of(masked_[i]));
       }
@@ -102,10 +102,12 @@ base::Result<Msm<Params>> UniformMsm<Params>::begin(
   base::Status added;
   const auto add_short_terms = [&] {
     base::SecretVector<std::uint16_t> offsets(short_.size());
-    for (std::size_t i = 0; i < short_.size(); ++i) {
-      offsets.reveal_mutable()[i] =
-          static_cast<std::uint16_t>(above(minimums_[i], scalar_of(short_[i]))[0]);
-    }
+    parallel::for_chunks(short_.size(), kTermsPerTask, [&](std::size_t begin, std::size_t end) {
+      for (std::size_t i = begin; i < end; ++i) {
+        offsets.reveal_mutable()[i] =
+            static_cast<std::uint16_t>(above(minimums_[i], scalar_of(short_[i]))[0]);
+      }
+    });
     added = add_bit_by_bit(sum, first_row(), {short_, offsets.reveal(), counts_}, seed.start, job);
   };
   parallel::invoke(add_short_terms, multiply_pattern, mask_scalars);

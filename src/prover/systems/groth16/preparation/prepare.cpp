@@ -1,6 +1,7 @@
 #include "prover/systems/groth16/preparation/prepare.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include <fmt/format.h>
@@ -235,7 +236,7 @@ base::Result<double> cost_without_references(const ProvingKeyView& key,
 base::Result<NewPreparedKey> points_for_uniform_work(const ProvingKeyView& key,
                                                      const PrepareOptions& options,
                                                      const Job& job) {
-  // The model leaves out the masks, and the additions for bits that are 0.
+  // The model leaves out the masks, the additions for bits that are 0, and all bits but the first.
   constexpr double kOverhead = 1.05;
   const std::uint64_t analysis_bytes = analysis_bytes_of(key, options.c, 0);
   if (analysis_bytes > options.memory_bytes) return NewPreparedKey{};
@@ -244,8 +245,13 @@ base::Result<NewPreparedKey> points_for_uniform_work(const ProvingKeyView& key,
   assume_uniform_work(structure, options.ranges, options.timing);
   Preparer preparer(key, options.c, structure);
   const Plan plan = choose_plan(preparer.census(), options.memory_bytes - analysis_bytes);
+  double further_bits = 0;
+  for (const ValueRange& range : options.ranges) {
+    if (range.is_known())
+      further_bits += std::bit_width(static_cast<unsigned>(range.max - range.min) / 2);
+  }
   if (options.timing == Timing::standard &&
-      kOverhead * cost_of_proof(plan, preparer.census()) > unprepared_cost) {
+      kOverhead * cost_of_proof(plan, preparer.census()) + further_bits > unprepared_cost) {
     return NewPreparedKey{};
   }
   return std::move(preparer).run(plan, job);

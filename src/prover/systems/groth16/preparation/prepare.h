@@ -15,7 +15,8 @@ struct PrepareOptions {
   std::span<const circom::Witness> references = {};
   std::uint64_t memory_bytes = ~std::uint64_t{0};
   // The other timings prepare for uniform_proof.h, with a range for each wire or with none.
-  // Timing::standard makes no points if the unprepared key would be faster.
+  // Timing::standard makes no points if the unprepared key would be faster for a witness whose
+  // long values are not 0.
   // REQUIRES: only Timing::fastest has references.
   Timing timing = Timing::fastest;
   WireRanges ranges = {};

@@ -96,7 +96,10 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
     const Proof proof = key_.is_in_subgroups_ ? sums : without_small_orders(sums);
     ZKP_TRY(const auto signals, public_signals_of(key_.key_, witness_));
     if (key_.is_valid(signals, proof)) {
-      if (second_attempt_) key_.discard_cache(cache_);
+      // A cache whose ranges do not hold for a valid witness would make such witnesses stand out.
+      const bool has_wrong_ranges =
+          cache_ && uniform_plan_ && !uniform_plan_->uses(cache_->prepared);
+      if (second_attempt_ || has_wrong_ranges) key_.discard_cache(cache_);
       return {statement::Proof{.proof_json = write_proof_json(proof),
                                .public_signals_json = write_public_json(signals)}};
     }
@@ -186,7 +189,10 @@ base::Status Groth16Key::use_cache(base::ArrayReader part, base::SharedBytes cac
   ZKP_TRY(PreparedKey prepared, read_prepared_key(part, key_));
   auto next = std::make_shared<const Cached>(std::move(cache), std::move(prepared), key_);
   const std::scoped_lock lock(cache_mutex_);
-  cache_timing_ = next->prepared.timing;
+  // Nobody has asked for a default cache, so it must not end a uniform timing.
+  if (cache_timing_ != Timing::uniform || next->prepared.timing != Timing::standard) {
+    cache_timing_ = next->prepared.timing;
+  }
   cached_.swap(next);
   cache_state_ = CacheState::in_use;
   return {};
