@@ -52,7 +52,8 @@ typedef enum zkp_code {
   ZKP_OUT_OF_MEMORY = 8,    /* Memory or threads have run out. */
   ZKP_INTERNAL = 9,         /* The witness program trapped, or the library has a bug. */
   ZKP_UNSAFE_KEY = 10,      /* Anyone can forge proofs, or proofs reveal private values. */
-  ZKP_DEVELOPMENT_KEY = 11  /* The key had no ceremony, so its creator can forge proofs. */
+  ZKP_DEVELOPMENT_KEY = 11, /* The key had no ceremony, so its creator can forge proofs. */
+  ZKP_VARIABLE_TIME = 12    /* The time of a witness program can reveal its inputs. */
 } zkp_code;
 
 typedef struct zkp_error zkp_error;
@@ -105,7 +106,8 @@ ZKP_API void zkp_job_set_progress(zkp_job* job, zkp_progress_callback callback, 
 /* Without this callback, log lines are dropped. */
 ZKP_API void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* context);
 /* Gets a line for each of the first inputs that may not be what was meant, such as one that is
- * reduced modulo r. The line names the input, but not its value. By default, they are dropped. */
+ * reduced modulo r. The line names the input, but not its value. It also gets the warnings that
+ * the section "timing" describes. By default, all are dropped. */
 ZKP_API void zkp_job_set_warning(zkp_job* job, zkp_log_callback callback, void* context);
 /* Limits the time for calculating one witness. The default, 0, means ten minutes. */
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
@@ -158,6 +160,30 @@ ZKP_API uint64_t zkp_program_memory_bytes(const zkp_program* program);
 /* Stops a running translation and waits for it, before it frees the program. */
 ZKP_API void zkp_program_free(zkp_program* program);
 
+/* --- timing ---------------------------------------------------------------------------------- */
+
+/* The time of a proof can reveal private inputs (docs/SECURITY.md). With the timing "uniform", the
+ * work for a witness and its proof is the same for all inputs, and log lines may be lost. "default"
+ * and "fastest" differ only in the cache that zkp_key_prepare() makes.
+ *
+ * A call is uniform if its job, its key or its program is. A key or program becomes uniform if the
+ * job that loads it is, and a key also if it gets a uniform cache. It then stays so until it is
+ * freed. The variable ZKP_TIMING, which is read once, applies to null and to jobs without a timing.
+ * If it names no timing, calls fail.
+ *
+ * The job's warning callback is told what the time reveals when a key is prepared with "fastest".
+ * It also gets the message of ZKP_VARIABLE_TIME, once for each program. */
+
+/* Takes "default", "fastest" or "uniform". Anything else gives ZKP_INVALID_ARGUMENT. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_job_set_timing(zkp_job* job, const char* timing);
+/* Returns "uniform" for a uniform key, "fastest" if its last cache was of that kind, and otherwise
+ * "default". The string is valid forever. It is "" for null. */
+ZKP_API const char* zkp_key_timing(const zkp_key* key);
+ZKP_API void zkp_key_make_uniform(zkp_key* key);
+/* Makes the program uniform, and translates it now unless that is done. ZKP_VARIABLE_TIME is a
+ * warning to show: the program works, but its time can still depend on its inputs. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_program_make_uniform(zkp_program* program, const zkp_job* job);
+
 /* --- prepared keys --------------------------------------------------------------------------- */
 
 /* A prepared key has a cache of precomputed data that speeds up proofs (docs/PREPARED_KEYS.md). A
@@ -170,7 +196,10 @@ ZKP_API void zkp_program_free(zkp_program* program);
 
 /* Makes a cache and uses it, which takes as long as 10 to 300 proofs. `r1cs` and `program` may be
  * null, but most keys gain more with the .r1cs. To pause the call, block in its progress callback.
- * Keys for other proof systems than Groth16 give ZKP_INVALID_ARGUMENT. */
+ * Keys for other proof systems than Groth16 give ZKP_INVALID_ARGUMENT.
+ *
+ * The cache has the job's timing. Without one, it is "uniform" if the key or the program is, and
+ * otherwise that of ZKP_TIMING or "fastest", with which the time of a proof reveals the most. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
                                                const zkp_program* program, const zkp_job* job);
 
@@ -182,7 +211,8 @@ typedef struct zkp_reference {
 
 /* Works like zkp_key_prepare(), and later proofs pay only for the values in which their witnesses
  * differ from the references. The cache reveals the references, so they must be made-up or public
- * data. The time of a proof shows roughly how much its witness differs from them.
+ * data. The time of a proof shows roughly how much its witness differs from them, so they need the
+ * timing "fastest".
  *
  * References that are inputs need `program`. All references are checked before the long work, with
  * the errors of zkp_calculate_witness() and zkp_prove(), except that a .wtns need not satisfy the
@@ -195,7 +225,8 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare_with_references(
     const zkp_reference* references, size_t reference_count, const zkp_job* job, double* saving);
 
 /* Returns the number of proofs with one key after which the application should prepare that key.
- * The library never prepares a key by itself. */
+ * The library never prepares a key by itself. Unless your user has asked for the preparation, give
+ * its job the timing "default". */
 ZKP_API unsigned zkp_proofs_before_preparing(void);
 
 /* These functions make the key use an existing cache. Both copy the cache into memory. */
@@ -292,7 +323,8 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_export_for(const char* target, const char* ke
 /* These functions do the costly steps of Groth16 for another prover, such as gnark. They read the
  * caller's arrays in place, at any alignment. `curve` is "bn254" or "bls12-381". A job limits their
  * threads and cancels them. After an error, the output is unchanged. The limit of `count` and of
- * `size` is 2^28.
+ * `size` is 2^28. Their time depends on the scalars, so the timing "uniform" gives
+ * ZKP_INVALID_ARGUMENT.
  *
  * A number modulo p is stored in Montgomery form, as in gnark and in a .zkey: the little-endian
  * integer value * 2^(8 n) mod p of n bytes. A scalar has 32 bytes, and a coordinate 32 on BN254 and

@@ -1,5 +1,7 @@
 #include "bindings/host_boundary.h"
 
+#include <cstdlib>
+
 #include <fmt/format.h>
 
 #include "base/os/system_random.h"
@@ -11,6 +13,19 @@ base::Status require(const void* pointer, const char* name) {
   if (pointer != nullptr) return {};
   return base::Error{base::ErrorCode::invalid_argument, fmt::format("{} is null", name)}.with(
       base::Reason::wrong_arguments);
+}
+
+base::Result<std::optional<prover::Timing>> timing_of_environment() {
+  // The variable is read once, because getenv() is not safe while another thread sets any variable.
+  static const std::string& name = *[] {
+    const char* const value = std::getenv("ZKP_TIMING");
+    return new std::string(value == nullptr ? "" : value);
+  }();
+  if (name.empty()) return {std::nullopt};
+  const auto timing = statement::timing_named(name);
+  if (timing.ok()) return {*timing};
+  return base::Error{base::ErrorCode::invalid_argument, "ZKP_TIMING: " + timing.error().message}
+      .with(base::Reason::wrong_arguments);
 }
 
 base::Result<prover::Job> default_job() {
@@ -27,7 +42,9 @@ base::Result<prover::Job> default_job() {
 #endif
     return base::Error{base::ErrorCode::unavailable, kMessage};
   }
-  return prover::Job{.kernels = **kernels, .random = random};
+  ZKP_TRY(const auto timing, timing_of_environment());
+  return prover::Job{
+      .kernels = **kernels, .random = random, .timing = timing.value_or(prover::Timing::standard)};
 }
 
 base::Result<HeldKey> HeldKey::load(files::HeldFile file, unsigned threads) {

@@ -2,6 +2,7 @@
 
 #include <memory>
 #include <new>
+#include <optional>
 #include <stdexcept>
 #include <string>
 
@@ -33,8 +34,13 @@ base::Status without_exceptions(const Work& work) {
 // Returns invalid_argument if the pointer is null.
 base::Status require(const void* pointer, const char* name);
 
-// Returns a job with the kernels for this CPU and the system's random number generator. Fails
-// with invalid_argument if the variable ZKP_KERNELS is wrong, or unavailable without a generator.
+// Returns the timing that the variable ZKP_TIMING had at the first call, unless that was empty.
+// Fails with invalid_argument for an unknown name.
+base::Result<std::optional<prover::Timing>> timing_of_environment();
+
+// Returns a job with the kernels for this CPU, the system's random number generator, and the timing
+// of the environment. Fails with invalid_argument if the variable ZKP_KERNELS or ZKP_TIMING is
+// wrong, or unavailable without a generator.
 base::Result<prover::Job> default_job();
 
 // A loaded proving key, together with its file, its cache and the flaws that make it unsafe.

@@ -146,6 +146,16 @@ TEST(Quotient, RefusesWrongArguments) {
   EXPECT_EQ(run(ones, root, std::size_t{1} << 29), ZKP_LIMIT_EXCEEDED);
 }
 
+TEST(Arithmetic, RefusesAUniformJob) {
+  const auto job = new_job();
+  ASSERT_EQ(finish(zkp_job_set_timing(job, "uniform")), ZKP_OK);
+  Fr one = Fr::one();
+  math::G1Affine sum{};
+  EXPECT_EQ(finish(zkp_msm_g1(kCurve, &math::g1_generator(), &one, 1, job, &sum)),
+            ZKP_INVALID_ARGUMENT);
+  EXPECT_EQ(finish(zkp_quotient(kCurve, &one, &one, 1, &one, 1, job, &one)), ZKP_INVALID_ARGUMENT);
+}
+
 TEST(Arithmetic, EndsWithACancelledJob) {
   const auto job = new_job();
   zkp_job_cancel(job);

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "bindings/c/handles.h"
+#include "bindings/c/timing.h"
 #include "files/about_file.h"
 
 namespace zkp::bindings {
@@ -17,15 +18,20 @@ using Loaded = base::Result<std::unique_ptr<Handle>>;
 template <class Handle>
 using Load = Loaded<Handle> (*)(HeldFile, const zkp_job*);
 
+std::unique_ptr<zkp_key> key_handle_of(HeldKey held, const prover::Job& options) {
+  if (options.timing == prover::Timing::uniform) held.cache->make_uniform();
+  return std::make_unique<zkp_key>(zkp_key{std::move(held)});
+}
+
 Loaded<zkp_key> load_key(HeldFile file, const zkp_job* job) {
   ZKP_TRY(const auto options, job_of(job));
   ZKP_TRY(HeldKey held, HeldKey::load(std::move(file), options.threads));
-  return std::make_unique<zkp_key>(zkp_key{std::move(held)});
+  return key_handle_of(std::move(held), options);
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a Load
 Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
-  ZKP_CHECK(job_of(job));
+  ZKP_TRY(const auto options, job_of(job));
   auto background = std::make_unique<base::BackgroundThread>();
   // Unrolling starts with the second witness, because a caller that needs only one gains nothing.
   ZKP_TRY(auto program,
@@ -33,7 +39,12 @@ Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
               file.bytes(), {.limits = job == nullptr ? prover::circom::Limits{} : job->limits,
                              .background = background.get(),
                              .unroll_after = 2}));
-  return std::make_unique<zkp_program>(zkp_program{std::move(background), std::move(program)});
+  auto handle = std::make_unique<zkp_program>();
+  handle->background = std::move(background);
+  handle->program = std::move(program);
+  handle->is_uniform = options.timing == prover::Timing::uniform;
+  ZKP_CHECK(with_timing_of(nullptr, handle.get(), job, options));
+  return handle;
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a Load
@@ -116,7 +127,7 @@ zkp_error* zkp_key_open(const char* path, const zkp_job* job, zkp_key** key) {
     ZKP_CHECK(require(path, "path"));
     ZKP_TRY(const auto options, job_of(job));
     ZKP_TRY(HeldKey held, HeldKey::open(path, options));
-    *key = new zkp_key{std::move(held)};
+    *key = key_handle_of(std::move(held), options).release();
     return {};
   };
   return call(ZKP_INVALID_ARGUMENT, work, key);

@@ -66,6 +66,17 @@ Text list_flaws(const prover::systems::Evidence& evidence) {
 
 using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
 
+zkp_error* zkp_js_timing_warning(const zkp_program* program, const zkp_job* job,
+                                 zkp_buffer** warning) {
+  return call_for_text(warning, [&]() -> Text {
+    ZKP_TRY(const auto context, job_of(job));
+    const zkp::base::Status uniform = program->program->make_uniform(context.stop);
+    if (uniform.ok()) return std::string();
+    if (uniform.error().code == zkp::base::ErrorCode::cancelled) return uniform.error();
+    return uniform.error().message;
+  });
+}
+
 zkp_error* zkp_js_verification_key(const void* excerpt, size_t size, zkp_buffer** key_json) {
   return call_for_text(key_json, [&]() -> Text {
     const auto zkey = byte_view(excerpt, size);

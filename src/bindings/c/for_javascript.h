@@ -4,7 +4,7 @@
 
 // Functions that the JavaScript client needs in addition to zkp.h, whose rules for errors and
 // buffers apply. They are in Node's addon and in WebAssembly but not in libzkp.so, so they may
-// change. Each takes byte ranges and returns one buffer, so the client calls all in the same way.
+// change. Most take byte ranges and return one buffer, so the client calls them in the same way.
 
 #ifdef __wasm__
 #define ZKP_FOR_JAVASCRIPT(name) __attribute__((export_name(#name)))
@@ -13,6 +13,12 @@
 #endif
 
 extern "C" {
+
+// Outputs the warning of zkp_program_make_uniform(), or nothing. The program does not become
+// uniform, because calls with different timings share it.
+ZKP_FOR_JAVASCRIPT(zkp_js_timing_warning)
+zkp_error* zkp_js_timing_warning(const zkp_program* program, const zkp_job* job,
+                                 zkp_buffer** warning);
 
 // Outputs the verification key of a .zkey. The excerpt may omit the sections that are not needed.
 ZKP_FOR_JAVASCRIPT(zkp_js_verification_key)

@@ -96,6 +96,7 @@ base::Result<prover::Job> job_of(const zkp_job* job) {
   context.threads = job->threads;
   context.stop = job->stop.get_token();
   context.witness_time = job->limits.time;
+  context.timing = job->timing.value_or(context.timing);
   if (job->log != nullptr) {
     context.log = [job](std::string_view line) {
       job->log(job->log_context, zkp_buffer_data(buffer_of(base::as_bytes(line)).get()),
@@ -103,6 +104,11 @@ base::Result<prover::Job> job_of(const zkp_job* job) {
     };
   }
   return context;
+}
+
+void warn(const zkp_job* job, const std::string& line) {
+  if (job != nullptr && job->warning != nullptr)
+    job->warning(job->warning_context, line.c_str(), line.size());
 }
 
 zkp_stage stage_of(prover::Stage stage) {

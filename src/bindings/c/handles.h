@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <optional>
 #include <string>
 #include <zkp.h>
@@ -23,6 +24,7 @@ struct zkp_job {
   unsigned threads = 0;
   zkp::prover::circom::Limits limits = {};
   std::uint64_t preparation_memory_bytes = 0;  // Zero selects the default.
+  std::optional<zkp::prover::Timing> timing = {};
   zkp_progress_callback progress = nullptr;
   void* progress_context = nullptr;
   zkp_log_callback log = nullptr;
@@ -39,6 +41,9 @@ struct zkp_key {
 struct zkp_program {
   std::unique_ptr<zkp::base::BackgroundThread> background;
   std::unique_ptr<const zkp::prover::engine::WitnessProgram> program;
+  std::atomic<bool> is_uniform = false;
+  // This is set once a caller has learnt that the program's time can depend on its inputs.
+  mutable std::atomic<bool> has_warned = false;
 };
 
 struct zkp_verifier {
@@ -89,6 +94,9 @@ base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
 // Returns the Job for a zkp_job, or the default for null. Fails with cancelled after
 // zkp_job_cancel().
 base::Result<prover::Job> job_of(const zkp_job* job);
+
+// Passes a line to the job's callback for warnings, if there is one.
+void warn(const zkp_job* job, const std::string& line);
 
 zkp_stage stage_of(prover::Stage stage);
 

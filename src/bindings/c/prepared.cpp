@@ -7,6 +7,7 @@
 
 #include "base/os/new_file.h"
 #include "bindings/c/handles.h"
+#include "bindings/c/timing.h"
 #include "files/about_file.h"
 #include "files/unpack.h"
 
@@ -89,6 +90,7 @@ base::Result<double> give_new_cache(zkp_key& key, const engine::Preparation& pre
   return run_job(job, [&](const prover::Job& context) -> base::Result<double> {
     ZKP_TRY(auto cache, engine::prepare(*key.held.key, preparation, context));
     ZKP_CHECK(key.held.cache->use(std::move(cache.file), kCacheInMemory, context));
+    if (preparation.timing == prover::Timing::fastest) warn(job, statement::kFastestTimingNotice);
     return cache.saved_by_references;
   });
 }
@@ -115,6 +117,8 @@ zkp_error* zkp_key_prepare_with_references(zkp_key* key, const void* r1cs, size_
     ZKP_CHECK(require(key, "key"));
     if (reference_count != 0) ZKP_CHECK(require(references, "references"));
     engine::Preparation preparation;
+    ZKP_TRY(preparation.timing, timing_of_preparation(key, program, job));
+    ZKP_CHECK(zkp::statement::check_references_allowed(preparation.timing, reference_count));
     std::optional<zkp::files::HeldFile> constraints;
     if (r1cs != nullptr || r1cs_size != 0) {
       ZKP_TRY(constraints, borrow(r1cs, r1cs_size, zkp::files::Kind::r1cs, "r1cs"));
@@ -128,6 +132,7 @@ zkp_error* zkp_key_prepare_with_references(zkp_key* key, const void* r1cs, size_
                                                   preparation.program, context));
     preparation.references = witnesses;
     precondition_code = ZKP_INVALID_ARGUMENT;
+    ZKP_CHECK(with_timing_of(key, program, job, context));
     ZKP_TRY(const double saved, give_new_cache(*key, preparation, job));
     if (saving != nullptr) *saving = saved;
     return {};

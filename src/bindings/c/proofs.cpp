@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "bindings/c/handles.h"
+#include "bindings/c/timing.h"
 #include "statement/canonical_signals.h"
 
 namespace zkp::bindings {
@@ -15,11 +16,7 @@ base::Result<prover::circom::Inputs> read_inputs(const zkp_program& program, con
   const bool is_heard = job != nullptr && job->warning != nullptr;
   std::vector<base::ErrorDetail> warnings;
   auto inputs = program.program->curve().read_inputs(file.text(), is_heard ? &warnings : nullptr);
-  if (!is_heard) return inputs;
-  for (const auto& [pointer, detail] : warnings) {
-    const std::string line = fmt::format("{}: {}", pointer, detail);
-    job->warning(job->warning_context, line.c_str(), line.size());
-  }
+  for (const auto& [pointer, detail] : warnings) warn(job, fmt::format("{}: {}", pointer, detail));
   return inputs;
 }
 
@@ -39,8 +36,10 @@ zkp_error* zkp_calculate_witness(const zkp_program* program, const char* inputs_
   const auto work = [&]() -> zkp::base::Status {
     ZKP_CHECK(require(program, "program"));
     ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size, job));
-    const auto step = [&](const zkp::prover::Job& context) {
-      return engine::calculate_witness(*program->program, inputs, context);
+    const auto step =
+        [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::prover::circom::Witness> {
+      ZKP_TRY(const auto timed, with_timing_of(nullptr, program, job, context));
+      return engine::calculate_witness(*program->program, inputs, timed);
     };
     ZKP_TRY(const auto witness, run_job(job, step));
     *wtns = buffer_of(program->program->curve().write_witness(witness).reveal()).release();
@@ -55,8 +54,10 @@ zkp_error* zkp_prove(const zkp_key* key, const void* wtns, size_t wtns_size, con
     ZKP_CHECK(require(key, "key"));
     ZKP_TRY(const auto file, borrow(wtns, wtns_size, zkp::files::Kind::wtns, "wtns"));
     ZKP_TRY(const auto witness, engine::read_witness(*key->held.key, file.bytes()));
-    const auto step = [&](const zkp::prover::Job& context) {
-      return engine::prove(*key->held.key, witness, context);
+    const auto step =
+        [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::Proof> {
+      ZKP_TRY(const auto timed, with_timing_of(key, nullptr, job, context));
+      return engine::prove(*key->held.key, witness, timed);
     };
     ZKP_TRY(const auto proof, run_job(job, step));
     return deliver(proof, proof_json, public_json);
@@ -71,10 +72,13 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
     ZKP_CHECK(require(key, "key"));
     ZKP_CHECK(require(program, "program"));
     ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size, job));
-    const auto step = [&](const zkp::prover::Job& context) {
+    const auto step =
+        [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::Proof> {
+      ZKP_CHECK(engine::check_one_circuit(*key->held.key, *program->program));
       offer_cache(*key, *program->program);
+      ZKP_TRY(const auto timed, with_timing_of(key, program, job, context));
       return engine::for_caller_with_inputs(
-          engine::full_prove(*key->held.key, *program->program, inputs, context));
+          engine::full_prove(*key->held.key, *program->program, inputs, timed));
     };
     ZKP_TRY(const auto proof, run_job(job, step));
     return deliver(proof, proof_json, public_json);

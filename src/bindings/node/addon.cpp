@@ -18,7 +18,7 @@ namespace zkp::bindings::node {
 namespace {
 
 // Increment this when the functions change: the addon and its client are in different packages.
-constexpr std::uint32_t kInterfaceVersion = 7;
+constexpr std::uint32_t kInterfaceVersion = 8;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
@@ -56,7 +56,12 @@ Outcome make_proof(const auto& make) {
 }
 
 napi_value start(const Arguments& arguments, Work work, const CallOptions& options = {}) {
-  return arguments.ok() ? Runner::for_env(arguments.env()).run(std::move(work), options) : nullptr;
+  if (!arguments.ok()) return nullptr;
+  auto timed = [work = std::move(work), timing = options.timing](zkp_job* job) -> Outcome {
+    if (zkp_error* error = zkp_job_set_timing(job, timing.c_str())) return failure_of(error);
+    return work(job);
+  };
+  return Runner::for_env(arguments.env()).run(std::move(timed), options);
 }
 
 // --- memory ---
@@ -198,12 +203,14 @@ napi_value start_preparation(Arguments& arguments, std::vector<std::shared_ptr<B
 
 napi_value prepare(Arguments& arguments) {
   return start_preparation(arguments, arguments.resources<Bytes>(5),
-                           {.listener = arguments.function(6), .listens_to_progress = true});
+                           {.listener = arguments.function(6),
+                            .listens_to_progress = true,
+                            .timing = arguments.timing(7)});
 }
 
-// A cache reveals its references, so a preparation that nobody has asked for has none.
+// A preparation that nobody has asked for must reveal nothing, by references or by the time of proofs.
 napi_value prepare_in_idle_time(Arguments& arguments) {
-  return start_preparation(arguments, {}, {.in_idle_time = true});
+  return start_preparation(arguments, {}, {.in_idle_time = true, .timing = "default"});
 }
 
 napi_value use_cache(Arguments& arguments) {
@@ -244,6 +251,26 @@ napi_value save_cache(Arguments& arguments) {
                });
 }
 
+// --- timing ---
+
+napi_value timing_of(Arguments& arguments) {
+  const auto key = arguments.resource<zkp_key>(0);
+  if (!arguments.ok()) return nullptr;
+  napi_value name = nullptr;
+  napi_create_string_utf8(arguments.env(), zkp_key_timing(key.get()), NAPI_AUTO_LENGTH, &name);
+  return name;
+}
+
+napi_value timing_warning(Arguments& arguments) {
+  auto work = [program = arguments.resource<zkp_program>(0)](const zkp_job* job) -> Outcome {
+    zkp_buffer* text = nullptr;
+    if (zkp_error* error = zkp_js_timing_warning(program.get(), job, &text))
+      return failure_of(error);
+    return Resource(std::make_shared<Bytes>(view_of(Buffer(text, zkp_buffer_free))));
+  };
+  return start(arguments, std::move(work));
+}
+
 // --- proofs ---
 
 napi_value calculate_witness(Arguments& arguments) {
@@ -256,16 +283,18 @@ napi_value calculate_witness(Arguments& arguments) {
     }
     return Resource(std::make_shared<Bytes>(view_of(Buffer(wtns, zkp_buffer_free))));
   };
-  return start(arguments, std::move(work), {.listener = arguments.function(2)});
+  return start(arguments, std::move(work),
+               {.listener = arguments.function(2), .timing = arguments.timing(3)});
 }
 
 napi_value prove(Arguments& arguments) {
-  return start(arguments, [key = arguments.resource<zkp_key>(0),
-                           wtns = arguments.resource<Bytes>(1)](const zkp_job* job) {
+  auto work = [key = arguments.resource<zkp_key>(0),
+               wtns = arguments.resource<Bytes>(1)](const zkp_job* job) {
     return make_proof([&](zkp_buffer** proof, zkp_buffer** signals) {
       return zkp_prove(key.get(), wtns->data(), wtns->size(), job, proof, signals);
     });
-  });
+  };
+  return start(arguments, std::move(work), {.timing = arguments.timing(2)});
 }
 
 napi_value full_prove(Arguments& arguments) {
@@ -276,7 +305,8 @@ napi_value full_prove(Arguments& arguments) {
                             signals);
     });
   };
-  return start(arguments, std::move(work), {.listener = arguments.function(3)});
+  return start(arguments, std::move(work),
+               {.listener = arguments.function(3), .timing = arguments.timing(4)});
 }
 
 napi_value verify(Arguments& arguments) {
@@ -358,6 +388,8 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<check_cache>("checkCache"),
       method<check_safety>("checkSafety"),
       method<save_cache>("saveCache"),
+      method<timing_of>("timingOf"),
+      method<timing_warning>("timingWarning"),
       method<calculate_witness>("calculateWitness"),
       method<prove>("prove"),
       method<full_prove>("fullProve"),

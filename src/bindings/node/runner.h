@@ -6,6 +6,7 @@
 #include <memory>
 #include <node_api.h>
 #include <stop_token>
+#include <string>
 #include <vector>
 #include <zkp.h>
 
@@ -25,6 +26,8 @@ struct CallOptions {
   std::stop_source stop = {};
   // If set, the call runs on one low-priority thread, and pauses during other calls (idle_time.h).
   bool in_idle_time = false;
+  // Each job has a timing, so ZKP_TIMING makes no shared key uniform. JavaScript reads that variable.
+  std::string timing = "default";
 };
 
 // Each Node environment (the main thread or a worker thread) has one Runner, which is not

@@ -51,6 +51,10 @@ class Arguments {
   bool is_text(std::size_t index) const;
   std::shared_ptr<Bytes> text(std::size_t index);
   std::string path(std::size_t index);
+  // Returns "default" if the argument is `undefined`.
+  std::string timing(std::size_t index) {
+    return has_type(index, napi_undefined) ? "default" : path(index);
+  }
   std::size_t size(std::size_t index);
   napi_value function(std::size_t index);
   // Returns the bytes of a Uint8Array, which stay valid only until JavaScript runs again.
@@ -88,7 +92,7 @@ class Arguments {
   }
 
   napi_env env_;
-  std::array<napi_value, 7> values_ = {};
+  std::array<napi_value, 8> values_ = {};
   bool ok_ = true;
 };
 

@@ -44,6 +44,12 @@ zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* wtns, std::size_
 zkp_error* zkp_wasm_take_answer(unsigned executor, const void* answer, std::size_t size,
                                 zkp_buffer** proof_json, zkp_buffer** public_json);
 
+// Works like zkp_wasm_begin_proof(), which refuses uniform keys, with the timing "uniform". If
+// `program` has calculated the witness, its ranges make the proof faster. It may be null.
+zkp_error* zkp_wasm_begin_uniform_proof(const zkp_key* key, const zkp_program* program,
+                                        const void* wtns, std::size_t size, unsigned executors,
+                                        zkp_buffer** proof_json, zkp_buffer** public_json);
+
 // Computes a request's MSM on an executor. Frees the request, which zkp_wasm_allocate() returned.
 zkp_error* zkp_wasm_help(void* request, std::size_t size, zkp_buffer** answer);
 }

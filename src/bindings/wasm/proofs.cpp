@@ -16,9 +16,8 @@ namespace {
 class ProofDriver {
  public:
   base::Status begin(const prover::systems::LoadedKey& key, base::ByteView wtns,
-                     std::size_t executors) {
+                     std::size_t executors, prover::Job job) {
     end();
-    ZKP_TRY(auto job, default_job());
     job_.emplace(std::move(job));
     ZKP_TRY(witness_, prover::engine::read_witness(key, wtns));
     ZKP_CHECK(prover::engine::check_size(key, witness_));
@@ -96,7 +95,27 @@ zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* wtns, std::size_
   const auto begin = [&](ProofDriver& driver) -> zkp::base::Status {
     ZKP_CHECK(require(key, "key"));
     ZKP_TRY(const auto file, borrow(wtns, size, zkp::files::Kind::wtns, "wtns"));
-    return driver.begin(*key->held.key, file.bytes(), executors);
+    // Only a site's old copy of the web worker does this, and its witness was not uniform.
+    if (key->held.cache->timing() == zkp::prover::Timing::uniform) {
+      return zkp::base::Error{zkp::base::ErrorCode::invalid_argument,
+                              "zkp-worker.js is too old for a uniform cache"};
+    }
+    ZKP_TRY(auto job, default_job());
+    return driver.begin(*key->held.key, file.bytes(), executors, std::move(job));
+  };
+  return drive(begin, proof_json, public_json);
+}
+
+zkp_error* zkp_wasm_begin_uniform_proof(const zkp_key* key, const zkp_program* program,
+                                        const void* wtns, std::size_t size, unsigned executors,
+                                        zkp_buffer** proof_json, zkp_buffer** public_json) {
+  const auto begin = [&](ProofDriver& driver) -> zkp::base::Status {
+    ZKP_CHECK(require(key, "key"));
+    ZKP_TRY(const auto file, borrow(wtns, size, zkp::files::Kind::wtns, "wtns"));
+    ZKP_TRY(auto job, default_job());
+    job.timing = zkp::prover::Timing::uniform;
+    if (program != nullptr) job.ranges = program->program->ranges();
+    return driver.begin(*key->held.key, file.bytes(), executors, std::move(job));
   };
   return drive(begin, proof_json, public_json);
 }
