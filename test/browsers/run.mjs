@@ -13,10 +13,11 @@ import { install } from "./project.mjs";
 import { testProofs, testSystems, testWorkers } from "./proofs.mjs";
 import { testRefusals } from "./refusals.mjs";
 import { testSemaphore } from "./semaphore.mjs";
+import { testTiming } from "./timing.mjs";
 
 const { values: options } = parseArgs({ options: { all: { type: "boolean" }, browser: { type: "string" }, only: { type: "string" } } });
 const PATIENCE_MS = 300_000;
-const ALL = [testKernels, testProofs, testRefusals, testSemaphore, testBundlers, testExtensions, testDocumentation];
+const ALL = [testKernels, testProofs, testRefusals, testTiming, testSemaphore, testBundlers, testExtensions, testDocumentation];
 
 install();
 for (const kind of options.browser ? [options.browser] : ["chromium", "firefox"]) {

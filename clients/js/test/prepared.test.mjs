@@ -33,8 +33,8 @@ function start(limits = {}, changes = {}) {
       Object.assign(last, { key, program });
       return addon.fullProve(key, program, ...rest);
     },
-    prepareInIdleTime(key, stop, memoryBytes) {
-      const ended = (changes.prepareInIdleTime ?? addon.prepareInIdleTime)(key, stop, memoryBytes);
+    prepareInIdleTime(key, stop, memoryBytes, ...files) {
+      const ended = (changes.prepareInIdleTime ?? addon.prepareInIdleTime)(key, stop, memoryBytes, ...files);
       idle.push({ stop, memoryBytes, ended });
       return ended;
     },
@@ -152,7 +152,7 @@ test("a cache from idle time has nothing of any witness that was proved", withAd
   await endOf(idle[0]);
   const cache = await cacheIn(last.key);
   assert.equal(reveals(cache, SECRET), false);
-  assert.ok(cache.equals(await cacheOf(zkey)));
+  assert.ok(cache.equals(await cacheOf(zkey, { wasm, timing: "default" })));
 });
 
 test("a cache with references wins over one from idle time, in any order", withAddon, async () => {
@@ -256,7 +256,9 @@ test("prepareKey() saves a cache, unless it is aborted", inProcess, () => {
     console.log(await prepare({ onProgress() { throw new Error("thrown"); } }), await prepare({ memoryBytes: 0.5 }));
     console.log(await prepare({ saveTo: require("url").pathToFileURL(${text(`${key}.prepared`)}) }));`;
   const stdout = "enough enough\nthrown memoryBytes is 0.5, want a whole number of at least 1\ntrue\n";
-  assert.deepEqual(runScript(script), { status: 0, stdout, stderr: "" });
+  const { stderr, ...ended } = runScript(script);
+  assert.deepEqual(ended, { status: 0, stdout });
+  assert.match(stderr, /^zkp-network: With the timing "fastest".*\n$/);
   assert.deepEqual(readdirSync(dirname(key)), ["circuit.zkey", "circuit.zkey.prepared"]);
 });
 

@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { bn254 } from "@noble/curves/bn254.js";
 
 import { provePrivately, ZkpError } from "../dist/node.js";
+import { testdata } from "./native.mjs";
 import { snarkjs, useOperators } from "./operator.mjs";
 import { modulo, numbersOf, product, toBytes, toNumber, witnessOf } from "./product.mjs";
 import { sealAnswer } from "./receiver.mjs";
@@ -39,6 +40,14 @@ test("makes a proof that snarkjs accepts, from shares on a line", async () => {
     assert.equal(requests.length, 1);
     assert.match(requests[0].body, new RegExp(`"circuit_type":"${config.circuits.product.zkey}"`));
   }
+});
+
+test("with the timing uniform, the library calculates the witness, and warns of a loop", async (context) => {
+  const warn = context.mock.method(console, "warn", () => {});
+  const circuits = { product: { ...config.circuits.product, wasm: testdata("../../src/bindings/c/testdata/skip.wasm") } };
+  const { proof, publicSignals } = await provePrivately({ ...config, circuits }, "product", inputs, { timing: "uniform" });
+  assert.ok(await snarkjs.groth16.verify(key, publicSignals, proof));
+  assert.match(warn.mock.calls[0].arguments[0], /can reveal its inputs/);
 });
 
 test("a receipt may follow the points of an answer", async () => {

@@ -1,5 +1,5 @@
 // How an application reaches a network, and what it gets from there.
-import type { ProofResult } from "./types.js";
+import type { ProofResult, Timing } from "./types.js";
 
 export interface Connection {
   /** The gateway's URL, such as `https://proofs.example`. */
@@ -20,6 +20,8 @@ export interface Settings extends Partial<Connection> {
   cacheKeys?: boolean;
   /** The URL of dist/zkp-worker.js, for pages whose Content-Security-Policy forbids web workers from blobs. */
   workerUrl?: string | URL;
+  /** The timing of all calls that choose none, also of those that libraries make. */
+  timing?: Timing;
 }
 
 /** A proof, and the circuit whose key it was made with, such as `vote@2`. */

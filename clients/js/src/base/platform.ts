@@ -3,7 +3,7 @@ import type { CurveParameters } from "./curves.js";
 import { ZkpError, type Blame, type Reason } from "./errors.js";
 import type { Log } from "./log.js";
 import type { System } from "./systems.js";
-import type { ProverOptions } from "./types.js";
+import type { ProverOptions, Timing } from "./types.js";
 
 /** A path, or the bytes of a file. Either may be compressed. */
 export type NativeFile = string | Uint8Array;
@@ -26,6 +26,8 @@ export interface NativePreparation {
   cache?: NativeFile;
   saveTo?: string;
   memoryBytes?: number;
+  /** Without it, a new cache is "uniform" for a uniform key, and otherwise "fastest". */
+  timing?: Timing;
   signal?: AbortSignal;
   onProgress?: (progress: number) => void;
 }
@@ -50,7 +52,7 @@ export interface NativeProver {
   ): Promise<NativeProof>;
   prove(witness: Uint8Array, zkey: NativeFile, system: System, options?: ProverOptions): Promise<NativeProof>;
   /** Only in process. Returns a .wtns file. */
-  calculateWitness?(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array>;
+  calculateWitness?(inputs: string, wasm: NativeFile, log: Log, timing?: Timing): Promise<Uint8Array>;
   /** Only in process. Returns what the references save, if it has made a cache. */
   prepare?(zkey: NativeFile, preparation: NativePreparation): Promise<number | undefined>;
   /** Frees what is cached. Calls under way finish, and later ones work. */
@@ -133,11 +135,13 @@ export interface Memory {
 /** What Node and browsers do differently. */
 export interface Platform {
   /** Settings from the environment. */
-  setting(name: "ZKP_URL" | "ZKP_API_KEY" | "ZKP_ALLOW_HTTP"): string | undefined;
+  setting(name: "ZKP_URL" | "ZKP_API_KEY" | "ZKP_ALLOW_HTTP" | "ZKP_TIMING"): string | undefined;
   /** Gives the settings to the threads that this one has started or will start. */
   shareSettings?(settings: Settings): void;
   /** What the nearest thread above this one has shared. */
   inheritedSettings?(): Settings | undefined;
+  /** The timing in those settings, even if they were too large to be shared. */
+  inheritedTiming?(): Timing | undefined;
   /** The string that stands for a URL object in the functions below. */
   pathOf(url: string): string;
   /** The file as a blob, which need not be in memory. A string is a path in Node, and a URL in browsers. */

@@ -91,8 +91,19 @@ export interface UploadOptions {
   onUpload?: (progress: UploadProgress) => void;
 }
 
+/**
+ * What the time of a proof may reveal about private inputs. With "uniform", the work is the same for all inputs. "default"
+ * and "fastest" differ only in how a key is prepared.
+ */
+export type Timing = "default" | "fastest" | "uniform";
+
+export interface TimingOptions {
+  /** The default is the timing of configure(), or else that of the variable ZKP_TIMING. */
+  timing?: Timing;
+}
+
 /** The last argument of prove() and fullProve(). */
-export interface ProverOptions extends UploadOptions {
+export interface ProverOptions extends UploadOptions, TimingOptions {
   /** WebAssembly and snarkjs then use one core. */
   singleThread?: boolean;
   /** Gets growing numbers from 0 to 1. */

@@ -3,9 +3,9 @@ import { workerScript } from "#dist/built.js";
 
 import { BN254, type CurveParameters } from "../base/curves.js";
 import { ZkpError } from "../base/errors.js";
+import { currentSettings } from "../base/settings.js";
 import { WorkerRefused, type StartWorker } from "../provers/wasm/host.js";
 import { notLoaded, whyNoModule, type ModuleHost } from "../provers/wasm/module.js";
-import { currentSettings } from "../snarkjs/place.js";
 import { download, storeCache, openCache, openStoredKey } from "./downloads.js";
 
 /** These apply if the browser does not report its hardware. */

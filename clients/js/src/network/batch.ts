@@ -5,6 +5,7 @@ import type { NetworkProof } from "../base/connection.js";
 import { ZkpError } from "../base/errors.js";
 import { platform } from "../base/platform.js";
 import { forEach } from "../base/queue.js";
+import { chosenTiming } from "../base/timing.js";
 import type { CircuitInputs } from "../base/types.js";
 import { JSON_HEADERS, problemToError, withJson, type Gateway, type Problem } from "./gateway.js";
 import { inputsForTask } from "./inputs.js";
@@ -20,6 +21,7 @@ import {
   type Task,
   type TaskOptions,
 } from "./tasks.js";
+import { circuitForTask } from "./timing.js";
 
 const MAX_TASKS = 1000;
 const TARGET_REQUEST_BYTES = 2 ** 20;
@@ -185,8 +187,16 @@ function forOneTask(problem: Problem): Problem {
   return { ...problem, detail: shorter(problem.detail), errors };
 }
 
+/** Throws unless all circuits are uniform. */
+async function withUniformVersions(gateway: Gateway, requests: ProofRequest[], options: BatchOptions): Promise<ProofRequest[]> {
+  const versions = new Map<string, string>();
+  for (const name of new Set(requests.map(({ circuit }) => circuit))) versions.set(name, await circuitForTask(gateway, name, options));
+  return requests.map((request) => ({ ...request, circuit: versions.get(request.circuit)! }));
+}
+
 export async function proveMany(gateway: Gateway, requests: ProofRequest[], options: BatchOptions): Promise<Outcome[]> {
-  const items = Array.from(requests, (request, index) => makeItem(request, index, options));
+  const checked = chosenTiming(options.timing) === "uniform" ? await withUniformVersions(gateway, [...requests], options) : requests;
+  const items = Array.from(checked, (request, index) => makeItem(request, index, options));
   const { idempotencyKey, signal } = options;
   const identity = [gateway.url, "many", ...items.map(({ json }) => `${json}\n`)];
   const pending = idempotencyKey === undefined ? await PendingTask.find(identity) : undefined;

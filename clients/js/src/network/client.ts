@@ -3,7 +3,8 @@ import type { Connection, NetworkProof } from "../base/connection.js";
 import { reading, type Subject } from "../base/errors.js";
 import { warnOnce } from "../base/log.js";
 import { platform, type Content } from "../base/platform.js";
-import type { CircuitInputs, InputFile, UploadOptions } from "../base/types.js";
+import { chosenTiming } from "../base/timing.js";
+import type { CircuitInputs, InputFile, Timing, UploadOptions } from "../base/types.js";
 import { contentOf, toBlob } from "../formats/artifact.js";
 import { toDecimals } from "../formats/inputs.js";
 import { proveMany, type BatchOptions, type Outcome, type ProofRequest } from "./batch.js";
@@ -11,6 +12,7 @@ import { Gateway, withJson } from "./gateway.js";
 import { inputsForTask } from "./inputs.js";
 import { openResults, type FinishedTask, type ResultsOptions } from "./results.js";
 import { optionsAndLabels, proofOf, runTask, type ProveOptions, type Task, type Until } from "./tasks.js";
+import { circuitForTask, circuitPath, expectUniform, type TimedCircuit } from "./timing.js";
 import { MAX_INLINE_BYTES, withUploads, type FileToUpload } from "./uploads.js";
 import { readUsage, type Usage, type UsageOptions } from "./usage.js";
 
@@ -24,6 +26,8 @@ export interface RegisterOptions extends UploadOptions {
    * them. They replace those of a registered version, and an empty list removes these.
    */
   references?: CircuitInputs[];
+  /** The timing of all proofs of this version. Of a timing that is set for all calls, only "uniform" applies here. */
+  timing?: Timing;
 }
 
 export type SubmitOptions = Omit<ProveOptions, "onProgress">;
@@ -34,8 +38,6 @@ export interface DeletedCircuit {
   /** What the project's quota has gained. */
   freedBytes: number;
 }
-
-const circuitPath = (name: string) => `/api/v1/circuits/${encodeURIComponent(name)}`;
 
 // A gateway unpacks a witness of up to this size, but only if it comes in one request.
 const MOST_PACKED_BYTES = 32 * 2 ** 20;
@@ -120,6 +122,7 @@ export class Client {
   ): Promise<string> {
     const options: RegisterOptions = settings && "aborted" in settings ? { signal: settings } : (settings ?? {});
     const { signal, r1cs, sym } = options;
+    const timing = chosenTiming(options.timing) === "uniform" ? "uniform" : options.timing;
     const references = options.references?.map((inputs) => new Blob([JSON.stringify(toDecimals(inputs))]));
     const given = Object.entries({ wasm, zkey, r1cs, sym }).filter(([, file]) => file !== undefined);
     const files = await Promise.all(
@@ -134,6 +137,7 @@ export class Client {
     }
     const put = async (ids: string[]): Promise<string> => {
       const body = new FormData();
+      if (timing) body.append("timing", timing);
       for (const reference of references ?? []) body.append("reference", reference);
       if (references?.length === 0) body.append("remove_references", "true");
       for (const { kind, content } of files) {
@@ -141,10 +145,11 @@ export class Client {
         if (id) body.append(`${kind}_upload`, id);
         else body.append(kind, await toBlob(content));
       }
-      type Answer = { circuit: string; key_warnings?: string[]; warnings?: { pointer: string; detail: string }[] };
+      type Answer = TimedCircuit & { key_warnings?: string[]; warnings?: { pointer: string; detail: string }[] };
       const answer = await this.gateway.call<Answer>(circuitPath(name), { method: "PUT", body, signal });
       answer.key_warnings?.forEach((warning) => warnOnce(warning));
       answer.warnings?.forEach(({ pointer, detail }) => warnOnce(`${pointer}: ${detail}`));
+      if (timing === "uniform") expectUniform(answer.circuit, answer);
       return answer.circuit;
     };
     return (large.length > 0 && (await orAborted(withUploads(this.gateway, large, options, put), signal))) || put([]);
@@ -153,6 +158,11 @@ export class Client {
   /** Whether a built-in circuit or one of this project has the name. */
   async hasCircuit(name: string): Promise<boolean> {
     return (await this.gateway.find(circuitPath(name))) !== undefined;
+  }
+
+  /** Returns the timing of a circuit's proofs, or undefined if the server does not say it. */
+  async timingOf(circuit: string): Promise<Timing | undefined> {
+    return (await this.gateway.call<TimedCircuit>(circuitPath(circuit))).timing;
   }
 
   /**
@@ -170,19 +180,22 @@ export class Client {
     return readUsage(this.gateway, options);
   }
 
-  private proveInputs(circuit: string, inputs: CircuitInputs, options: ProveOptions, until: Until): Promise<Task> {
+  private async proveInputs(circuit: string, inputs: CircuitInputs, options: ProveOptions, until: Until): Promise<Task> {
     const decimals = inputsForTask(circuit, inputs, options.onWarning);
-    const request = withJson({ circuit_type: circuit, inputs: decimals, ...optionsAndLabels(options) });
+    const task = { inputs: decimals, ...optionsAndLabels(options) };
+    const request = withJson({ circuit_type: await circuitForTask(this.gateway, circuit, options), ...task });
     return runTask(this.gateway, [request.body], options, until, (submit) => submit(request));
   }
 
   private async proveFile(
-    circuit: string,
+    name: string,
     kind: "witness" | "share",
     content: Content,
     options: ProveOptions,
     until: Until = "completed",
   ): Promise<Task> {
+    // A share is random, so its time reveals nothing.
+    const circuit = kind === "share" ? name : await circuitForTask(this.gateway, name, options);
     const task = { circuit_type: circuit, ...optionsAndLabels(options) };
     const sha256 = await platform().sha256(content, options.signal);
     return runTask(this.gateway, [JSON.stringify(task), sha256], options, until, async (submit) => {

@@ -1,7 +1,7 @@
 // A server knows a circuit by the SHA-256 of its key. The client registers a key that the server does not know.
 import { reading, ZkpError } from "../base/errors.js";
 import { platform } from "../base/platform.js";
-import type { UploadOptions, ZKArtifact } from "../base/types.js";
+import type { TimingOptions, UploadOptions, ZKArtifact } from "../base/types.js";
 import { nameOf, oncePerFile, plainFileOf } from "../formats/artifact.js";
 import { kindOf } from "../formats/zkey.js";
 import type { Client } from "./client.js";
@@ -30,13 +30,15 @@ function register(
   client: Client,
   digest: string,
   { wasm, zkey }: Required<CircuitFiles>,
-  onUpload: UploadOptions["onUpload"],
+  { onUpload, timing }: UploadOptions & TimingOptions,
 ): Promise<string> {
   const id = `${client.url} ${digest}`;
   const start = async () => {
     await lastUploads.get(client.url)?.catch(() => {});
     const name = await nameFor(client, zkey, digest);
-    return client.register(name, await reading("wasm", plainFileOf(wasm)), await plainFileOf(zkey), { onUpload });
+    // Others share the circuit, so a proof never makes it "fastest".
+    const options = { onUpload, timing: timing === "uniform" ? timing : undefined };
+    return client.register(name, await reading("wasm", plainFileOf(wasm)), await plainFileOf(zkey), options);
   };
   let upload = uploads.get(id);
   if (!upload) {
@@ -62,7 +64,7 @@ const hasCode = (error: unknown, code: string): error is ZkpError => error insta
 export async function withCircuit<Proof>(
   client: Client,
   files: CircuitFiles,
-  { onUpload }: UploadOptions,
+  options: UploadOptions & TimingOptions,
   prove: (circuit: string) => Promise<Proof>,
 ): Promise<Proof> {
   const { digest } = await describeKey(files.zkey);
@@ -72,7 +74,7 @@ export async function withCircuit<Proof>(
     if (!hasCode(refusal, "not_found")) throw refusal;
     const { wasm, zkey } = files;
     if (!wasm) throw unknownKey(client, files, refusal, "prove() lacks the .wasm to register it with");
-    const circuit = await register(client, digest, { wasm, zkey }, onUpload).catch((error: unknown) => {
+    const circuit = await register(client, digest, { wasm, zkey }, options).catch((error: unknown) => {
       if (!hasCode(error, "permission_denied")) throw error;
       throw unknownKey(client, files, refusal, "this API key or token may not register it");
     });

@@ -3,7 +3,7 @@ import { orAborted } from "../base/abort.js";
 import type { NetworkProof } from "../base/connection.js";
 import { ZkpError, type Blame } from "../base/errors.js";
 import { warnOnce } from "../base/log.js";
-import type { ProofResult, UploadOptions } from "../base/types.js";
+import type { ProofResult, Timing, UploadOptions } from "../base/types.js";
 import type { Gateway } from "./gateway.js";
 import { PendingTask } from "./pending.js";
 
@@ -28,6 +28,8 @@ export interface ProveOptions extends TaskOptions, UploadOptions {
    * crash or reload gets the proof of the call before.
    */
   idempotencyKey?: string;
+  /** With "uniform", nothing is sent unless the circuit has that timing. A visitor's token cannot check this. */
+  timing?: Timing;
   /** Gets warnings about an unsafe key, and about suspicious inputs such as reduced ones. The default is `console.warn`. */
   onWarning?: (message: string) => void;
 }

@@ -12,12 +12,13 @@ import { whyNoModule } from "../provers/wasm/module.js";
 import { memory } from "./memory.js";
 import { verifyReceipt } from "./receipt.js";
 import { findSnarkjs } from "./snarkjs.js";
-import { inheritedSettings, shareSettings } from "./threads.js";
+import { inheritedSettings, inheritedTiming, shareSettings } from "./threads.js";
 
 export const node: Platform = {
   setting: (name) => process.env[name],
   shareSettings,
   inheritedSettings,
+  inheritedTiming,
   pathOf: (url) => fileURLToPath(url),
   async open(file) {
     const { size } = await stat(file); // its error names the file

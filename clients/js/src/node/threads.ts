@@ -39,7 +39,9 @@ if (buffers[0]?.threadId !== threadId) {
 
 function write({ memory }: SettingsBuffer, shared: SharedSettings): void {
   const text = Buffer.from(JSON.stringify(shared));
-  if (text.length > MAX_BYTES) return write({ threadId, memory }, { problem: `exceed ${MAX_BYTES} bytes` });
+  if (text.length > MAX_BYTES) {
+    return write({ threadId, memory }, { settings: { timing: shared.settings?.timing }, problem: `exceed ${MAX_BYTES} bytes` });
+  }
   const head = new Int32Array(memory, 0, 2);
   Atomics.add(head, VERSION, 1);
   Atomics.store(head, SIZE, text.length);
@@ -99,16 +101,20 @@ function askForKey(channelName: string, url?: string): Promise<string> {
   });
 }
 
-export function shareSettings({ url, key, allowHttp, circuits }: Settings): void {
-  const settings = { url: url && String(url), allowHttp, circuits };
+export function shareSettings({ url, key, allowHttp, circuits, timing }: Settings): void {
+  const settings = { url: url && String(url), allowHttp, circuits, timing };
   if (typeof key !== "function") return write(buffers[0], { settings: { ...settings, key } });
   keyFunctions.set(settings.url, key);
   keyChannel ??= serveKeys();
   write(buffers[0], { settings, channelName: keyChannel.name });
 }
 
+const inherited = (): SharedSettings => buffers.slice(1).map(read).find(Boolean) ?? {};
+
+export const inheritedTiming = (): Settings["timing"] => inherited().settings?.timing;
+
 export function inheritedSettings(): Settings | undefined {
-  const { settings, channelName, problem } = buffers.slice(1).map(read).find(Boolean) ?? {};
+  const { settings, channelName, problem } = inherited();
   if (problem) {
     throw new ZkpError("too_large", `the settings of another thread ${problem}: call configure() in this worker`);
   }

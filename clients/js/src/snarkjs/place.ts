@@ -1,6 +1,8 @@
 import type { Settings } from "../base/connection.js";
 import { INSTALL_SNARKJS, ZkpError } from "../base/errors.js";
 import { platform, whyNoLibrary, type NativeProver } from "../base/platform.js";
+import { currentSettings, storeSettings } from "../base/settings.js";
+import { checkTiming } from "../base/timing.js";
 import { Client } from "../network/client.js";
 import { whySlowerModule } from "../provers/wasm/module.js";
 import { findSnarkjs, type Snarkjs } from "./original.js";
@@ -24,19 +26,15 @@ function whyNowhere(): string {
   );
 }
 
-// An application can load this package twice: with import, and with require() in a library. Both have these settings.
-const shared = globalThis as { zkpNetworkSettings?: Settings };
-
 /**
  * Makes proofs on a server from now on: `configure({ url: "https://proofs.example", key })`. `configure({})` undoes it.
+ * Only `timing` stays until a call names another, so that nobody loses "uniform" by accident.
  * In Node, this also holds for the worker threads below this thread, unless they call it themselves.
  */
 export function configure(next: Settings): void {
-  shared.zkpNetworkSettings = next;
-  platform().shareSettings?.(next ?? {});
+  checkTiming(next?.timing);
+  storeSettings(next);
 }
-
-export const currentSettings = (): Settings => shared.zkpNetworkSettings ?? platform().inheritedSettings?.() ?? {};
 
 export type Prover =
   | { place: "server"; client: Client; circuits: Record<string, string> }

@@ -1,7 +1,8 @@
 import { orAborted } from "../base/abort.js";
 import { ZkpError } from "../base/errors.js";
 import { platform, whyNoLibrary } from "../base/platform.js";
-import type { CircuitInputs, InputFile, ZKArtifact } from "../base/types.js";
+import { chosenTiming, notUniform } from "../base/timing.js";
+import type { CircuitInputs, InputFile, Timing, ZKArtifact } from "../base/types.js";
 import { artifactOf, classTag } from "../formats/files.js";
 import { referencesToFiles, readReferences } from "../formats/references.js";
 import { where } from "./place.js";
@@ -28,13 +29,18 @@ export interface PrepareOptions {
   saveTo?: string | URL;
   /** The memory that the preparation may allocate. The cache has at most half of it. The default is that of ZKP_CACHE_MB. */
   memoryBytes?: number;
+  /**
+   * The timing of the key's later proofs. Unless it is chosen here or for all calls, it is "fastest", with which the time of
+   * a proof can reveal private inputs. Only that allows references. A uniform key stays uniform in this process.
+   */
+  timing?: Timing;
   /** Stops the preparation, and rejects with the signal's reason. */
   signal?: AbortSignal;
   /** Gets the finished fraction, from 0 to 1. */
   onProgress?: (progress: number) => void;
 }
 
-const ONLY_FOR_NEW_CACHES = ["r1cs", "references", "saveTo", "memoryBytes"] as const;
+const ONLY_FOR_NEW_CACHES = ["r1cs", "references", "saveTo", "memoryBytes", "timing"] as const;
 
 function checkOptions(options: PrepareOptions): void {
   const { memoryBytes } = options;
@@ -62,6 +68,11 @@ function fileIn(options: PrepareOptions, name: "r1cs" | "wasm" | "cache" | "save
   }
 }
 
+function leaveUnprepared(timing?: Timing): false {
+  if (timing !== "uniform" || chosenTiming() === "uniform") return false;
+  throw notUniform("proofs are not made in this process, so give the timing to configure() or to each proof");
+}
+
 /**
  * Makes the later proofs of a key faster, for as long as it stays loaded. Making a cache takes the
  * time of 10 to 300 proofs. Returns false, and does nothing, if proofs are not made in this process
@@ -70,24 +81,25 @@ function fileIn(options: PrepareOptions, name: "r1cs" | "wasm" | "cache" | "save
 export async function prepareKey(zkey: InputFile, options: PrepareOptions = {}): Promise<boolean> {
   checkOptions(options);
   const { memoryBytes, signal, onProgress, onSaving, references: given = [] } = options;
+  const timing = chosenTiming(options.timing);
   const key = artifactOf(zkey);
   const [r1cs, wasm] = [fileIn(options, "r1cs"), fileIn(options, "wasm")];
   const [cache, saveTo] = [fileIn(options, "cache"), fileIn(options, "saveTo")];
   const files = referencesToFiles(given);
   if (typeof saveTo === "object") throw new TypeError("expected a path or a URL in saveTo, got a file in memory");
   signal?.throwIfAborted();
-  if (saveTo === undefined && !["native", "wasm"].includes((await where()).place)) return false;
+  if (saveTo === undefined && !["native", "wasm"].includes((await where()).place)) return leaveUnprepared(timing);
 
   const native = await platform().findNative();
   if (native?.prepare) {
     const references = await orAborted(readReferences(files), signal);
-    const preparation = { r1cs, wasm, references, cache, saveTo, memoryBytes, signal, onProgress };
+    const preparation = { r1cs, wasm, references, cache, saveTo, memoryBytes, timing, signal, onProgress };
     signal?.throwIfAborted();
     const saving = await orAborted(native.prepare(key, preparation), signal);
     if (onSaving && saving !== undefined && references.length > 0) onSaving(saving);
     return true;
   }
-  if (saveTo === undefined) return false;
+  if (saveTo === undefined) return leaveUnprepared(timing);
   const why = whyNoLibrary();
   throw new ZkpError("no_prover", `This process cannot prepare a key: ${why}. Use \`zkp zkey prepare\``);
 }

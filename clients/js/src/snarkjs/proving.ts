@@ -5,7 +5,8 @@ import { blameOf, reading } from "../base/errors.js";
 import { logging, warnOnConsole } from "../base/log.js";
 import type { NativeProof, NativeProver } from "../base/platform.js";
 import { expectSystem, type ProofBySystem, type System } from "../base/systems.js";
-import type { CircuitInputs, InputFile, Logger, ProofResult, ProverOptions, ZKArtifact } from "../base/types.js";
+import { checkTiming, chosenTiming, notUniform } from "../base/timing.js";
+import type { CircuitInputs, InputFile, Logger, ProofResult, ProverOptions, Timing, ZKArtifact } from "../base/types.js";
 import { bytesOf, forSnarkjs, oncePerFile, plainFileOf } from "../formats/artifact.js";
 import { artifactOf } from "../formats/files.js";
 import { copyOf, InputReader } from "../formats/inputs.js";
@@ -27,6 +28,8 @@ type Result = ProofResult<ProofBySystem[System]>;
 interface Job {
   zkey: InputFile;
   wasm?: InputFile;
+  /** The timing in the options for the witness. */
+  timing?: Timing;
   natively(native: NativeProver, zkey: ZKArtifact, options: ProverOptions): Promise<NativeProof>;
   onServer(client: Client, circuit: string, options: ProverOptions): Promise<Result>;
   withSnarkjs(snarkjs: Snarkjs): Promise<Result>;
@@ -39,6 +42,7 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
   const isWasm = prover.place === "native" && prover.native.wasmThreads !== undefined;
   logger?.debug?.(`zkp-network: ${isWasm ? "wasm" : prover.place}`);
   if (prover.place === "snarkjs") {
+    if (options.timing === "uniform") throw notUniform("only snarkjs can make proofs here");
     warnOfUncheckedKey(logger);
     return job.withSnarkjs(prover.snarkjs);
   }
@@ -74,13 +78,14 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
 }
 
 async function run(system: System, job: Job, given: unknown, logger?: Logger | null): Promise<Result> {
-  const { singleThread, signal, onProgress, onUpload } = (given ?? {}) as ProverOptions;
+  const { singleThread, signal, onProgress, onUpload, timing: own } = (given ?? {}) as ProverOptions;
+  const timing = [checkTiming(own), checkTiming(job.timing)].includes("uniform") ? "uniform" : chosenTiming(own ?? job.timing);
   signal?.throwIfAborted();
   let reached = -1;
   const grow = (fraction: number) => fraction > reached && !signal?.aborted && onProgress?.((reached = fraction));
   const result = await logging(grow, async (report) => {
     // A place that cannot stop, or tells no progress, still ends like the others.
-    const options = { singleThread, signal, onProgress: onProgress && report, onUpload };
+    const options = { singleThread, signal, onProgress: onProgress && report, onUpload, timing };
     const made = await orAborted(inPlace(system, job, options, logger), signal).finally(() => orAborted(offerCurve(), signal));
     report(1);
     return made;
@@ -108,9 +113,11 @@ async function fullProve(
   const job: Job = {
     zkey: zkeyFileName,
     wasm: wasmFile,
+    timing: options?.timing,
     async natively(native, zkey, control) {
       const wasm = artifactOf(wasmFile);
-      if (isTraced(options)) return native.prove(await witnessOf(inputs, wasm, options), zkey, system, control);
+      if (isTraced(options))
+        return native.prove(await witnessOf(inputs, wasm, { ...options, timing: control.timing }), zkey, system, control);
       const json = JSON.stringify((reader = new InputReader(inputs, warn)).decimals);
       return native.fullProve(json, wasm, zkey, printLog, system, control).catch(namingMissing(inputs, wasm));
     },

@@ -2,7 +2,8 @@ import { BN254, type CurveParameters } from "../base/curves.js";
 import { blameOf, faultIn, reading } from "../base/errors.js";
 import { warnOnConsole } from "../base/log.js";
 import { checkReport, platform } from "../base/platform.js";
-import type { CircuitInputs, InputFile, Logger, OutputFile, Untyped, WitnessTrace, ZKArtifact } from "../base/types.js";
+import { chosenTiming, notUniform } from "../base/timing.js";
+import type { CircuitInputs, InputFile, Logger, OutputFile, TimingOptions, Untyped, WitnessTrace, ZKArtifact } from "../base/types.js";
 import { blobOf, bytesOf } from "../formats/artifact.js";
 import { curveInHead, curveOfProgram } from "../formats/curve_of_file.js";
 import { fromWords } from "../formats/field.js";
@@ -10,11 +11,12 @@ import { artifactOf, writerOf } from "../formats/files.js";
 import { copyOf, InputReader } from "../formats/inputs.js";
 import { Sections } from "../formats/sections.js";
 import { asErrorOfSnarkjs, calculateWitness, toWtns } from "../provers/witness/calculate.js";
+import { calculateUniformly } from "../provers/witness/uniform.js";
 import { verdictOf } from "../provers/zkp.js";
 import { calculateExplained, namingMissing, reportOnWitness, type Explanation, type SourceOptions } from "./explain.js";
 
 /** As in snarkjs. A program gets the memory that it needs, whatever `memorySize` says. */
-export interface WitnessOptions extends WitnessTrace {
+export interface WitnessOptions extends WitnessTrace, TimingOptions {
   sanityCheck?: boolean;
   memorySize?: number;
 }
@@ -61,6 +63,10 @@ export async function witnessOf(
   wasm: ZKArtifact,
   options?: WitnessOptions,
 ): Promise<Uint8Array> {
+  if (chosenTiming(options?.timing) === "uniform") {
+    if (isTraced(options)) throw notUniform("the options ask to trace the witness");
+    return calculateUniformly(inputs, wasm);
+  }
   const file = isTraced(options) ? undefined : await calculateNatively(inputs, wasm);
   if (file) return file;
   return toWtns(await calculateWitness(inputs, await reading("wasm", bytesOf(wasm)), { ...options, log: printLog }));

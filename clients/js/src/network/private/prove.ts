@@ -2,17 +2,19 @@ import type { Connection } from "../../base/connection.js";
 import { curveOf } from "../../base/curves.js";
 import { faultIn, reading, ZkpError } from "../../base/errors.js";
 import { titleOf } from "../../base/systems.js";
-import type { CircuitInputs, ProofResult, UploadProgress, VerificationKey } from "../../base/types.js";
+import { chosenTiming } from "../../base/timing.js";
+import type { CircuitInputs, ProofResult, TimingOptions, UploadProgress, VerificationKey } from "../../base/types.js";
 import { bytesOf, jsonOf } from "../../formats/artifact.js";
 import { Reader } from "../../formats/sections.js";
 import { flawsOfVerificationKey, warnOfKey } from "../../provers/flaws.js";
 import { calculateWitness, toWtns, type Witness } from "../../provers/witness/calculate.js";
+import { uniformWitness } from "../../provers/witness/uniform.js";
 import { Client } from "../client.js";
 import { sealShare, type SealedShare } from "./envelope.js";
 import { readConfig, type Operator, type Operators } from "./operators.js";
 import { combine, split } from "./shares.js";
 
-export interface PrivateOptions {
+export interface PrivateOptions extends TimingOptions {
   /** Cancels the tasks, and rejects with the signal's reason. */
   signal?: AbortSignal;
   /** Gets numbers from 0 to 1. */
@@ -103,6 +105,8 @@ export async function provePrivately(
   inputs: CircuitInputs,
   options: PrivateOptions = {},
 ): Promise<ProofResult> {
+  // The shares are random, so only the work for the witness depends on the inputs.
+  const calculate = chosenTiming(options.timing) === "uniform" ? uniformWitness : calculateWitness;
   const [operators, files] = await readConfig(config, circuit);
   const [program, constraints, key] = await Promise.all([
     reading("wasm", bytesOf(files.wasm)),
@@ -117,7 +121,7 @@ export async function provePrivately(
     );
   }
   warnOfKey((await flawsOfVerificationKey(key)) ?? []);
-  const witness = await calculateWitness(inputs, program);
+  const witness = await calculate(inputs, program);
   const curve = curveOf(key);
   if (witness.prime !== curve.r) {
     const message = `the witness program of '${circuit}' is not for ${curve.name}, the curve of its verification key`;

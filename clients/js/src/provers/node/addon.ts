@@ -3,10 +3,11 @@ import { join } from "node:path";
 
 import type { Log } from "../../base/log.js";
 import type { LibraryFunction, NativeProof } from "../../base/platform.js";
+import type { Timing } from "../../base/types.js";
 import { findNativeFile, isInUsualPlace, NATIVE_PACKAGE } from "./native_package.js";
 import { optionalRequire } from "./packages.js";
 
-const INTERFACE_VERSION = 7;
+const INTERFACE_VERSION = 8;
 
 /** Refers to an object in the addon's memory. */
 export interface Handle<Kind extends string = string> {
@@ -16,7 +17,7 @@ export type Bytes = Handle<"bytes">;
 
 /**
  * zkp.node, from src/bindings/node. Each function that returns a promise takes a thread of its own until that settles.
- * Errors have the message of libzkp. `log` and `onPercent` must not throw.
+ * Errors have the message of libzkp. `log` and `onPercent` must not throw. A missing timing is "default".
  */
 export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => Promise<Bytes>> {
   readonly interfaceVersion: number;
@@ -48,9 +49,16 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
     program: Handle<"program"> | undefined,
     references: Bytes[],
     onPercent: Log,
+    timing: Timing,
   ): Promise<number>;
   /** Runs with the lowest priority, and pauses while the process has other calls. It does not keep the event loop alive. */
-  prepareInIdleTime(key: Handle<"key">, stop: Handle<"stop">, memoryBytes: number): Promise<unknown>;
+  prepareInIdleTime(
+    key: Handle<"key">,
+    stop: Handle<"stop">,
+    memoryBytes: number,
+    r1cs?: Bytes,
+    program?: Handle<"program">,
+  ): Promise<unknown>;
   /** Copies the cache, and replaces that of the key. */
   useCache(key: Handle<"key">, cache: string | Bytes): Promise<unknown>;
   /** Returns whether the key has a cache, or an error that says why it has ignored or dropped one. */
@@ -59,9 +67,13 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
   checkSafety(key: Handle<"key">): true | Error;
   saveCache(key: Handle<"key">, path: string): Promise<unknown>;
 
-  calculateWitness(program: Handle<"program">, inputs: string, log: Log): Promise<Bytes>;
-  prove(key: Handle<"key">, witness: Bytes): Promise<NativeProof>;
-  fullProve(key: Handle<"key">, program: Handle<"program">, inputs: string, log: Log): Promise<NativeProof>;
+  timingOf(key: Handle<"key">): Timing;
+  /** Returns a text that says why the program's time can depend on its inputs even in uniform calls, or an empty one. */
+  timingWarning(program: Handle<"program">): Promise<Bytes>;
+
+  calculateWitness(program: Handle<"program">, inputs: string, log: Log, timing?: Timing): Promise<Bytes>;
+  prove(key: Handle<"key">, witness: Bytes, timing?: Timing): Promise<NativeProof>;
+  fullProve(key: Handle<"key">, program: Handle<"program">, inputs: string, log: Log, timing?: Timing): Promise<NativeProof>;
   verify(verifier: Handle<"verifier">, publicSignals: string, proof: string): Promise<boolean>;
 }
 

@@ -5,7 +5,7 @@ type Key = Handle<"key">;
 /**
  * Prepares the keys that are used often, one at a time and each once. Nothing waits for that, and no file is written.
  * A preparation that has to stop begins again after as many proofs as at first. It has no references,
- * because the witnesses of proofs are secret.
+ * because the witnesses of proofs are secret, and the timing "default", so that their time reveals no more than before.
  */
 export class IdlePreparation {
   private readonly proofs = new WeakMap<Key, number>();
@@ -19,13 +19,13 @@ export class IdlePreparation {
   ) {}
 
   /** Counts a proof with a key that has no cache. */
-  count(key: Key): void {
+  count(key: Key, program?: Handle<"program">): void {
     const proofs = (this.proofs.get(key) ?? 0) + 1;
     this.proofs.set(key, proofs);
     if (proofs < this.addon.proofsBeforePreparing || this.running || this.done.has(key)) return;
     // The other half is for the files that are loaded meanwhile.
     const memoryBytes = Math.floor(this.freeBytes() / 2);
-    if (memoryBytes >= this.addon.sizeOf(key)) void this.prepare(key, memoryBytes);
+    if (memoryBytes >= this.addon.sizeOf(key)) void this.prepare(key, memoryBytes, program);
   }
 
   /** Does not wait. The preparation cannot replace a cache that the key gets after this call. */
@@ -40,11 +40,11 @@ export class IdlePreparation {
     if (this.running && this.running.memoryBytes > this.freeBytes()) this.stop(this.running.key);
   }
 
-  private async prepare(key: Key, memoryBytes: number): Promise<void> {
+  private async prepare(key: Key, memoryBytes: number, program?: Handle<"program">): Promise<void> {
     let running;
     try {
       running = this.running = { key, stop: this.addon.newStop(), memoryBytes, isStopped: false };
-      await this.addon.prepareInIdleTime(key, running.stop, memoryBytes);
+      await this.addon.prepareInIdleTime(key, running.stop, memoryBytes, undefined, program);
     } catch {
       // Without memory or threads, the key remains as it is.
     }

@@ -2,13 +2,15 @@ import { access, constants, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 
 import { blameOf, ZkpError } from "../../base/errors.js";
-import { logging, type Log } from "../../base/log.js";
+import { logging, warnOnce, type Log } from "../../base/log.js";
 import type { Library, LibraryFunction, NativeFile, NativePreparation, NativeProof, NativeProver } from "../../base/platform.js";
 import { Queue } from "../../base/queue.js";
 import type { System } from "../../base/systems.js";
-import type { ProverOptions } from "../../base/types.js";
+import { FASTEST_NOTICE } from "../../base/timing.js";
+import type { ProverOptions, Timing } from "../../base/types.js";
 import { Cache, type Lease } from "../cache.js";
 import { withErrorContext, CACHE_IN_MEMORY, MAX_FILES, MAX_VERIFIERS, fileLabel, warnOfCache, type FileKind } from "../in_process.js";
+import { UniformKeys } from "../uniform_keys.js";
 import type { Addon, Bytes, Handle } from "./addon.js";
 import { copyIn, moveOut } from "./bytes.js";
 import { absolutePath } from "./files.js";
@@ -29,6 +31,8 @@ export class InProcess implements NativeProver, Library {
   private readonly files: Cache<LoadedFile>;
   private readonly verifiers = new Cache<LoadedVerifier>(MAX_VERIFIERS);
   private readonly idle: IdlePreparation;
+  private readonly uniformKeys = new UniformKeys();
+  private readonly checkedPrograms = new WeakSet<Handle<"program">>();
 
   constructor(
     private readonly addon: Addon,
@@ -43,21 +47,27 @@ export class InProcess implements NativeProver, Library {
   }
 
   fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: Log, _system?: System, options?: ProverOptions): Promise<NativeProof> {
-    return this.run(this.proofs, { program: wasm, key: zkey }, ({ key, program }) => {
+    const file = absolutePath(zkey);
+    return this.run(this.proofs, { program: wasm, key: file }, async ({ key, program }) => {
       options?.signal?.throwIfAborted();
-      return logging(log, (safeLog) =>
-        withErrorContext(fileLabel("program", wasm), () => this.addon.fullProve(key, program, inputs, safeLog)),
-      ).then((proof) => this.proved(key, proof));
+      const timing = this.timingFor(file, key, options?.timing);
+      const proof = await logging(log, (safeLog) =>
+        withErrorContext(fileLabel("program", wasm), () => this.addon.fullProve(key, program, inputs, safeLog, timing)),
+      );
+      // The check comes last, because the proof may have taken the unrolled program from the key's cache.
+      if (timing === "uniform") await this.checkProgram(wasm, program);
+      return this.proved(key, proof, program);
     });
   }
 
   prove(witness: Uint8Array, zkey: NativeFile, _system?: System, options?: ProverOptions): Promise<NativeProof> {
-    return this.run(this.proofs, { key: zkey }, ({ key }) => {
+    const file = absolutePath(zkey);
+    return this.run(this.proofs, { key: file }, ({ key }) => {
       options?.signal?.throwIfAborted();
       return withErrorContext(`the witness for ${fileLabel("key", zkey)}`, async () => {
         const copy = await copyIn(this.addon, witness);
         try {
-          return this.proved(key, await this.addon.prove(key, copy));
+          return this.proved(key, await this.addon.prove(key, copy, this.timingFor(file, key, options?.timing)));
         } finally {
           await this.addon.free(copy);
         }
@@ -65,14 +75,15 @@ export class InProcess implements NativeProver, Library {
     });
   }
 
-  calculateWitness(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array> {
-    return this.run(this.witnesses, { program: wasm }, ({ program }) =>
-      logging(log, (safeLog) =>
+  calculateWitness(inputs: string, wasm: NativeFile, log: Log, timing?: Timing): Promise<Uint8Array> {
+    return this.run(this.witnesses, { program: wasm }, async ({ program }) => {
+      if (timing === "uniform") await this.checkProgram(wasm, program);
+      return logging(log, (safeLog) =>
         withErrorContext(fileLabel("program", wasm), async () =>
-          moveOut(this.addon, await this.addon.calculateWitness(program, inputs, safeLog)),
+          moveOut(this.addon, await this.addon.calculateWitness(program, inputs, safeLog, timing)),
         ),
-      ),
-    );
+      );
+    });
   }
 
   verify(key: string, publicSignals: string, proof: string): Promise<boolean> {
@@ -100,11 +111,14 @@ export class InProcess implements NativeProver, Library {
     const { wasm } = preparation;
     const [r1cs, cache] = [absolutePath(preparation.r1cs), absolutePath(preparation.cache)];
     const absolute = { ...preparation, r1cs, saveTo: absolutePath(preparation.saveTo) };
-    const files: { key: NativeFile; program?: NativeFile } = { key: zkey, program: wasm };
+    const files: { key: NativeFile; program?: NativeFile } = { key: absolutePath(zkey), program: wasm };
     return this.run(this.preparations, files, async (handles) => {
-      if (cache === undefined) return this.makeCache(fileLabel("key", zkey), handles, absolute);
-      await this.useCache(handles.key, cache, preparation);
-      return undefined;
+      const timing = preparation.timing ?? this.timingFor(files.key, handles.key, "fastest");
+      let saving;
+      if (cache === undefined) saving = await this.makeCache(fileLabel("key", zkey), handles, { ...absolute, timing });
+      else await this.useCache(handles.key, cache, preparation);
+      if (this.timingFor(files.key, handles.key) === "uniform" && handles.program) await this.checkProgram(wasm!, handles.program);
+      return saving;
     });
   }
 
@@ -116,9 +130,9 @@ export class InProcess implements NativeProver, Library {
   private async makeCache(
     name: string,
     { key, program }: { key: Handle<"key">; program?: Handle<"program"> },
-    preparation: NativePreparation,
+    preparation: NativePreparation & { timing: Timing },
   ): Promise<number> {
-    const { r1cs, saveTo, signal, onProgress, memoryBytes = this.limits.cacheBytes } = preparation;
+    const { r1cs, saveTo, timing, signal, onProgress, memoryBytes = this.limits.cacheBytes } = preparation;
     // A folder that cannot be written is reported before the work.
     if (saveTo !== undefined) await withErrorContext(saveTo, () => access(dirname(saveTo), constants.W_OK));
     const report = (percent: string) => signal?.aborted || onProgress?.(Number(percent) / 100);
@@ -134,7 +148,7 @@ export class InProcess implements NativeProver, Library {
       signal?.throwIfAborted();
       signal?.addEventListener("abort", requestStop);
       this.idle.stop(key);
-      const prepare = (onPercent: Log) => this.addon.prepare(key, stop, memoryBytes, constraints, program, references, onPercent);
+      const prepare = (onPercent: Log) => this.addon.prepare(key, stop, memoryBytes, constraints, program, references, onPercent, timing);
       saving = await logging(report, (safeReport) => withErrorContext(name, () => prepare(safeReport)));
     } finally {
       signal?.removeEventListener("abort", requestStop);
@@ -142,6 +156,7 @@ export class InProcess implements NativeProver, Library {
     }
     signal?.throwIfAborted();
     if (saveTo !== undefined) await withErrorContext(saveTo, () => this.addon.saveCache(key, saveTo));
+    if (timing === "fastest") warnOnce(FASTEST_NOTICE);
     return saving;
   }
 
@@ -163,11 +178,26 @@ export class InProcess implements NativeProver, Library {
     return withErrorContext(r1cs, async () => copyIn(this.addon, await readFile(r1cs)), "r1cs");
   }
 
-  private proved(key: Handle<"key">, proof: NativeProof): NativeProof {
+  /** Returns the timing of a call with this key, and remembers the key if it is uniform. */
+  private timingFor(file: NativeFile, key: Handle<"key">, wanted?: Timing): Timing {
+    this.uniformKeys.note(file, this.addon.timingOf(key));
+    return this.uniformKeys.timingFor(file, wanted);
+  }
+
+  /** Warns if the program's time can depend on its inputs even in uniform calls. */
+  private async checkProgram(file: NativeFile, program: Handle<"program">): Promise<void> {
+    if (this.checkedPrograms.has(program)) return;
+    const name = fileLabel("program", file);
+    const warning = await withErrorContext(name, async () => moveOut(this.addon, await this.addon.timingWarning(program)));
+    this.checkedPrograms.add(program);
+    if (warning.length > 0) warnOnce(`${name}: ${new TextDecoder().decode(warning)}`);
+  }
+
+  private proved(key: Handle<"key">, proof: NativeProof, program?: Handle<"program">): NativeProof {
     const cache = this.addon.checkCache(key);
     if (typeof cache !== "boolean") warnOfCache(cache.message);
     // A preparation that was asked for may make a better cache, which must not be replaced.
-    if (cache !== true && this.limits.autoPrepare && this.preparations.isIdle) this.idle.count(key);
+    if (cache !== true && this.limits.autoPrepare && this.preparations.isIdle) this.idle.count(key, program);
     const safety = this.addon.checkSafety(key);
     return safety === true ? proof : { ...proof, flaws: safety.message };
   }

@@ -1,6 +1,6 @@
 import { curveNamed, type CurveParameters } from "../../base/curves.js";
 import { ZkpError } from "../../base/errors.js";
-import type { Log } from "../../base/log.js";
+import { warnOnce, type Log } from "../../base/log.js";
 import type { NativeFile } from "../../base/platform.js";
 import { Cache, type Lease, type Loaded, type Wanted } from "../cache.js";
 import { withErrorContext, CACHE_IN_MEMORY, MAX_FILES, fileLabel, errorSubject, warnOfCache, type FileKind } from "../in_process.js";
@@ -12,6 +12,9 @@ import type { CallOptions, Thread } from "./thread.js";
 
 /** An instance has 4 GiB, and a proof needs memory beside its key and cache. */
 export const MAX_HELD_BYTES = 3 * 2 ** 30;
+
+/** A cache begins with these letters and its version. Versions 1 and 2 have the timing "fastest". */
+const FASTEST_CACHES = ["zkpcache\x01", "zkpcache\x02"];
 
 const CALLS = { key: { holds: "holdsKey", free: "freeKey" }, program: { holds: "holdsProgram", free: "freeProgram" } } as const;
 
@@ -50,6 +53,11 @@ export function tooLarge(name: string, sizeBytes: number | undefined, why: strin
   );
 }
 
+/** Throws unless the web worker that holds the file knows timings. */
+export function expectTimings({ held }: LoadedFile): void {
+  if (!held.timing) throw new ZkpError("no_prover", "The file at workerUrl is too old for a timing: serve zkp-worker.js of this package");
+}
+
 async function* counted({ pieces, sizeBytes }: Source, onProgress?: Log<number>): AsyncGenerator<Uint8Array> {
   let readBytes = 0;
   for await (const piece of pieces) {
@@ -65,6 +73,7 @@ export class Files {
   private readonly maxBytes: number;
   /** Counts the witnesses of each loaded program that is not yet unrolled. */
   private readonly witnesses = new Map<Held, { thread: Thread; count: number }>();
+  private readonly loadedPaths = new Set<string>();
 
   /** `namedCaches` maps the path of a key to that of the cache that the application has named. */
   constructor(
@@ -90,6 +99,29 @@ export class Files {
       await this.readCache(key, { ...source, pieces: counted(source, onProgress) });
     };
     await withErrorContext(name, read, "cache");
+  }
+
+  /** Returns false if loading the key will take time, and cannot give it a uniform cache. */
+  async mayBeUniform(key: NativeFile): Promise<boolean> {
+    if (typeof key !== "string") return false;
+    if (this.loadedPaths.has(key)) return true;
+    try {
+      for await (const piece of (await this.host.openCache(key))?.pieces ?? []) {
+        return !FASTEST_CACHES.includes(String.fromCharCode(...piece.subarray(0, FASTEST_CACHES[0].length)));
+      }
+      return false;
+    } catch {
+      return true; // Loading the key reports the problem.
+    }
+  }
+
+  /** Unrolls a program for uniform witnesses, warns if that is not enough, and returns the library's handle. */
+  async makeUniform(program: LoadedFile, name: string): Promise<number> {
+    expectTimings(program);
+    const { handle, warning, memoryBytes } = await withErrorContext(name, () => program.thread.run("makeUniform", [program.held.id]));
+    program.held.memoryBytes = memoryBytes;
+    if (warning) warnOnce(`${name}: ${warning}`);
+    return handle;
   }
 
   countWitness({ held }: LoadedFile): void {
@@ -173,6 +205,7 @@ export class Files {
   }
 
   private async findCache(key: LoadedFile, keyPath: string): Promise<void> {
+    this.loadedPaths.add(keyPath);
     const named = this.namedCaches.get(keyPath);
     try {
       if (named !== undefined) return await this.useCache(key, named);
@@ -188,6 +221,7 @@ export class Files {
     const { thread, held } = key;
     const use = (remote: RemoteFile) => thread.run("useCache", [held.id, remote]);
     held.memoryBytes = await thread.offer(source, use);
+    held.timing &&= await thread.run("timingOf", [held.id]);
     key.cacheName = source.name;
     key.referencesDigest = source.referencesDigest;
     key.hasInvalidCache = false;

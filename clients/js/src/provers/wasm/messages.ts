@@ -1,5 +1,6 @@
 // The messages between a thread and its web workers. Their arrays are transferred, not copied.
 import type { Blame } from "../../base/errors.js";
+import type { Timing } from "../../base/types.js";
 
 /** A file that the worker pulls, piece by piece. It may be compressed. */
 export interface RemoteFile {
@@ -15,6 +16,8 @@ export interface Held {
   fileBytes: number;
   /** This grows with a key's cache, and when a program is unrolled. */
   memoryBytes: number;
+  /** This is missing if a site serves an old copy of the worker, which knows no timings. */
+  timing?: Timing;
 }
 
 export interface HeldProgram extends Held {

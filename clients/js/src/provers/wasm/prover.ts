@@ -1,14 +1,16 @@
 import { orAborted } from "../../base/abort.js";
 import { BN254, CURVES, type CurveParameters } from "../../base/curves.js";
 import { blamed, blameOf, ZkpError } from "../../base/errors.js";
-import { logging, type Log } from "../../base/log.js";
+import { logging, warnOnce, type Log } from "../../base/log.js";
 import { platform, type NativeFile, type NativePreparation, type NativeProof, type NativeProver } from "../../base/platform.js";
 import { Queue } from "../../base/queue.js";
 import type { System } from "../../base/systems.js";
-import type { ProverOptions } from "../../base/types.js";
+import { FASTEST_NOTICE } from "../../base/timing.js";
+import type { ProverOptions, Timing } from "../../base/types.js";
 import type { Lease } from "../cache.js";
 import { withErrorContext, CACHE_IN_MEMORY, fileLabel, warnOfCache } from "../in_process.js";
-import { Files, MAX_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "./files.js";
+import { UniformKeys } from "../uniform_keys.js";
+import { expectTimings, Files, MAX_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "./files.js";
 import { arrayToSource, type Host, type Source } from "./host.js";
 import { WasmLibrary } from "./library.js";
 import { NO_RANDOMNESS, transferList, type RemoteFile } from "./messages.js";
@@ -30,6 +32,9 @@ interface Turn {
   /** Notes the curve of one of the call's files, and chooses it for a new pool. */
   noteCurve(curve?: CurveParameters): void;
 }
+
+/** A witness for a proof. A uniform one names the dispatcher's handle of its program, whose ranges make the proof faster. */
+type WitnessSource = Source & { program?: number };
 
 /** The state of one attempt at a call. */
 interface Attempt {
@@ -76,6 +81,7 @@ export class WasmProver implements NativeProver {
   private readonly turns = new Queue("proofs", 1);
   /** This map outlasts a pool, so that a key gets its cache again after a cancellation. */
   private readonly namedCaches = new Map<string, string>();
+  private readonly uniformKeys = new UniformKeys();
   private current?: { pool: ThreadPool; files: Files };
   private idleTimer?: ReturnType<typeof setTimeout>;
 
@@ -95,9 +101,11 @@ export class WasmProver implements NativeProver {
     options: ProverOptions = {},
   ): Promise<NativeProof> {
     const program = this.absolutePath(wasm);
-    return this.proveWith(this.absolutePath(zkey), fileLabel("program", program), options, async (turn, executors) =>
-      transferableSource(await this.witness(turn, executors, inputs, program, log), "the witness"),
-    ).catch((error: ZkpError) => {
+    return this.proveWith(this.absolutePath(zkey), fileLabel("program", program), options, async (turn, executors, timing) => {
+      if (timing !== "uniform") return transferableSource(await this.witness(turn, executors, inputs, program, log), "the witness");
+      const { bytes, handle } = await this.uniformWitness(turn, inputs, program);
+      return { ...transferableSource(bytes, "the witness"), program: handle };
+    }).catch((error: ZkpError) => {
       // The caller has given no witness, so its program or its inputs are at fault.
       const isProgramFault = error?.reason === "mismatch" || error?.reason === "unsupported_curve";
       if (error?.subject === "wtns") Reflect.set(error, "subject", isProgramFault ? "wasm" : "inputs");
@@ -115,9 +123,12 @@ export class WasmProver implements NativeProver {
     });
   }
 
-  calculateWitness(inputs: string, wasm: NativeFile, log: Log): Promise<Uint8Array> {
+  calculateWitness(inputs: string, wasm: NativeFile, log: Log, timing?: Timing): Promise<Uint8Array> {
     const program = this.absolutePath(wasm);
-    const work = (turn: Turn) => this.witness(turn, this.executors, inputs, program, log);
+    const work = async (turn: Turn) =>
+      timing === "uniform"
+        ? (await this.uniformWitness(turn, inputs, program)).bytes
+        : this.witness(turn, this.executors, inputs, program, log);
     return this.inTurn(fileLabel("program", program), undefined, work);
   }
 
@@ -128,7 +139,9 @@ export class WasmProver implements NativeProver {
     const cache = this.absolutePath(preparation.cache);
     return this.inTurn(fileLabel("key", file), preparation.signal, async (turn) => {
       const work = cache === undefined ? this.makeCache(turn, file, absolute) : this.useCache(turn, file, cache, absolute);
-      const [saving] = await both(work, this.unroll(turn, wasm));
+      const isUniform = () => this.uniformKeys.timingFor(file, preparation.timing) === "uniform";
+      const [saving] = await both(work, this.unroll(turn, isUniform() ? undefined : wasm));
+      if (wasm !== undefined && isUniform()) await this.uniformProgram(turn, wasm);
       return saving;
     }).catch((error: ZkpError) => {
       const remedy =
@@ -164,6 +177,7 @@ export class WasmProver implements NativeProver {
       };
       const key = await load({ kind: "key", file, thread: pool.dispatcher(), onProgress: onKeyProgress, isAlone: true });
       await files.useCache(key, cache, onCacheProgress);
+      this.uniformKeys.note(file, key.held.timing);
       if (typeof file === "string" && typeof cache === "string") this.namedCaches.set(file, cache);
       report(1);
     }).catch((error: unknown) => {
@@ -180,21 +194,24 @@ export class WasmProver implements NativeProver {
     const save = saveTo === undefined ? undefined : await withErrorContext(saveTo, () => host.createCacheWriter(saveTo));
     const thread = pool.dispatcher();
     const key = await load({ kind: "key", file, thread, isAlone: true });
+    const timing = preparation.timing ?? this.uniformKeys.timingFor(file, "fastest");
+    if (timing !== "fastest") expectTimings(key);
     // A page asks on each visit, since it cannot know what was kept.
     const digest = host.storeCache && (await hashReferences(references));
-    const suits = !key.hasInvalidCache && digest === key.referencesDigest;
+    const suits = !key.hasInvalidCache && digest === key.referencesDigest && timing === (key.held.timing ?? "fastest");
     if (host.storeCache && key.cacheName && suits) return void onProgress(1);
 
     const libraryHandle = async (file: NativeFile) => {
       const { held } = await load({ kind: "program", file, thread });
       return withErrorContext(fileLabel("program", file), () => thread.run("handleOfProgram", [held.id]));
     };
-    // References may need the program. Only the addon takes the unrolled program from a saved cache.
-    const program = wasm && (save || references.length > 0) ? await libraryHandle(wasm) : 0;
+    // References may need the program, and the other timings use its ranges.
+    // Only the addon takes the unrolled program from a saved cache.
+    const program = wasm && (save || references.length > 0 || timing !== "fastest") ? await libraryHandle(wasm) : 0;
     const maxBytes = Math.min(memoryBytes, MAX_HELD_BYTES - key.held.fileBytes);
     const prepare = (r1cs?: RemoteFile) => {
       const copies = references.map((bytes) => new Uint8Array(bytes));
-      const task = { r1cs, program, references: copies, memoryBytes: maxBytes };
+      const task = { r1cs, program, references: copies, memoryBytes: maxBytes, timing };
       const transfer = copies.flatMap(transferList);
       return logging(onProgress, (onProgress) =>
         withErrorContext(fileLabel("key", file), () => thread.run("prepare", [key.held.id, task], { onProgress, transfer })),
@@ -207,11 +224,13 @@ export class WasmProver implements NativeProver {
     const made = await (constraints ? thread.offer(constraints, prepare) : prepare());
     key.held.memoryBytes = made.keyBytes;
     key.cacheName = undefined;
+    this.uniformKeys.note(file, timing);
     if (typeof file === "string") this.namedCaches.delete(file);
 
     const exportCache = () => thread.run("exportCache", [key.held.id]);
     if (save) await withErrorContext(saveTo!, async () => save(await exportCache()));
     if (typeof file === "string") await host.storeCache?.(file, exportCache, digest);
+    if (timing === "fastest") warnOnce(FASTEST_NOTICE);
     return made.saving;
   }
 
@@ -229,13 +248,24 @@ export class WasmProver implements NativeProver {
     );
   }
 
+  // The dispatcher runs a uniform program, so that the proof can read its ranges.
+  private async uniformProgram({ pool, files, load }: Turn, file: NativeFile): Promise<LoadedFile & { handle: number }> {
+    const program = await load({ kind: "program", file, thread: pool.dispatcher() });
+    return { ...program, handle: await files.makeUniform(program, fileLabel("program", file)) };
+  }
+
+  private async uniformWitness(turn: Turn, inputs: string, file: NativeFile): Promise<{ bytes: Uint8Array; handle: number }> {
+    const { thread, held, handle } = await this.uniformProgram(turn, file);
+    return { bytes: await withErrorContext(fileLabel("program", file), () => thread.run("calculateUniformly", [held.id, inputs])), handle };
+  }
+
   // The workers start, the module compiles and the files arrive at the same time. The witness is made while the dispatcher
   // checks the key. `witnessName` is blamed if the witness does not fit.
   private async proveWith(
     file: NativeFile,
     witnessName: string,
-    { signal, onProgress, singleThread }: ProverOptions,
-    makeWitness: (turn: Turn, executors: number) => Promise<Source>,
+    { signal, onProgress, singleThread, timing: wanted }: ProverOptions,
+    makeWitness: (turn: Turn, executors: number, timing: Timing) => Promise<WitnessSource>,
   ): Promise<NativeProof> {
     if (typeof globalThis.crypto?.getRandomValues !== "function") {
       throw new ZkpError("no_prover", NO_RANDOMNESS);
@@ -246,14 +276,22 @@ export class WasmProver implements NativeProver {
     return this.inTurn(fileLabel("key", file), signal, async (turn) => {
       const thread = turn.pool.dispatcher();
       turn.pool.connect(executors);
-      const loading = turn.load({ kind: "key", file, thread, onProgress: whileLoading });
+      const timing = () => this.uniformKeys.timingFor(file, wanted);
+      // A uniform cache makes the witness uniform too, which must then wait for the key.
+      const isKeyFirst = timing() !== "uniform" && (await turn.files.mayBeUniform(file));
+      const loading = turn.load({ kind: "key", file, thread, onProgress: whileLoading, isAlone: isKeyFirst });
       // The witness of such a key would take long, and much memory.
       loading.catch((error: ZkpError) => (error.code === "too_large" ? turn.pool.end(error) : undefined));
+      if (isKeyFirst) await loading;
       // If no file shows its curve, the module of BN254 says what is wrong with them.
-      const made = makeWitness(turn, executors).finally(() => turn.pool.choose(BN254));
+      const made = makeWitness(turn, executors, timing()).finally(() => turn.pool.choose(BN254));
       const [key, witness] = await both(loading, made);
       whileLoading(1);
-      const prove = (remote: RemoteFile) => thread.run("prove", [key.held.id, remote, executors], { onProgress: whileProving });
+      if (timing() === "uniform") expectTimings(key);
+      const prove = (remote: RemoteFile) =>
+        timing() === "uniform"
+          ? thread.run("proveUniformly", [key.held.id, witness.program ?? 0, remote, executors], { onProgress: whileProving })
+          : thread.run("prove", [key.held.id, remote, executors], { onProgress: whileProving });
       const { cacheProblem, ...proof } = await withErrorContext(witnessName, () => thread.offer(witness, prove));
       key.hasInvalidCache = cacheProblem !== undefined;
       if (cacheProblem) warnOfCache(`${key.cacheName ?? CACHE_IN_MEMORY}: ${cacheProblem}`);
@@ -312,6 +350,7 @@ export class WasmProver implements NativeProver {
       const lease = await files.lease({ ...request, onSize, onCurve });
       noteCurve(lease.value.curve);
       leases.push(lease);
+      this.uniformKeys.note(request.file, lease.value.held.timing);
       onSize(lease.value.held.fileBytes);
       return lease.value;
     };

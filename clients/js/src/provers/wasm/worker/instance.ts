@@ -1,5 +1,6 @@
 // One instance of the module, and the conventions of its functions (include/zkp.h, src/bindings/wasm/exports.h).
 import { ZkpError, type Blame } from "../../../base/errors.js";
+import type { Timing } from "../../../base/types.js";
 import { megabytes, NO_RANDOMNESS, refusalMessage, type Failure } from "../messages.js";
 import { discard } from "./discard.js";
 
@@ -53,6 +54,19 @@ export class Instance {
     this.memory = exports.memory as WebAssembly.Memory;
     this.exports._initialize();
     this.job = this.exports.zkp_wasm_new_job();
+  }
+
+  /** Gives the job a timing, and returns its handle. */
+  jobWith(timing: Timing): number {
+    const name = this.moveIn(new TextEncoder().encode(`${timing}\0`));
+    this.call("zkp_job_set_timing", [this.job, name.pointer]);
+    this.free(name);
+    return this.job;
+  }
+
+  /** Reads a string that ends with a zero. */
+  stringAt(pointer: number): string {
+    return this.text({ pointer, size: new Uint8Array(this.memory.buffer, pointer >>> 0).indexOf(0) });
   }
 
   /** The view is valid until the next call. The module returns numbers of 2^31 or more as negative ones. */
@@ -142,10 +156,9 @@ export class Instance {
 
   private takeError(error: number): ZkpError {
     const code = this.exports.zkp_error_code(error);
-    const [message, reason, subject] = ["message", "reason", "subject"].map((part) => {
-      const pointer = this.exports[`zkp_error_${part}`](error) >>> 0;
-      return this.text({ pointer, size: new Uint8Array(this.memory.buffer, pointer).indexOf(0) });
-    });
+    const [message, reason, subject] = ["message", "reason", "subject"].map((part) =>
+      this.stringAt(this.exports[`zkp_error_${part}`](error)),
+    );
     const blame = { reason: reason || undefined, subject: subject || undefined } as Blame;
     this.exports.zkp_error_free(error);
     if (this.lacksRandomness) return new ZkpError("no_prover", NO_RANDOMNESS);

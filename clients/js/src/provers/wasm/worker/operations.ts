@@ -1,5 +1,6 @@
 import { ZkpError } from "../../../base/errors.js";
 import type { LibraryFunction, NativeProof } from "../../../base/platform.js";
+import type { Timing } from "../../../base/types.js";
 import { transferList, type Held, type RemoteFile, type ExecutorMessage } from "../messages.js";
 import { DEVELOPMENT_KEY, INVALID_ARGUMENT, INVALID_PROOF, LibraryError, NOT_FOUND, type Block, type Instance } from "./instance.js";
 import { isSame, receive, type Read } from "./pieces.js";
@@ -21,6 +22,7 @@ export interface Preparation {
   /** Each is the content of an input.json or of a .wtns. */
   references: Uint8Array[];
   memoryBytes: number;
+  timing?: Timing;
 }
 
 export interface Prepared {
@@ -50,11 +52,15 @@ export class Operations {
     try {
       const [id] = this.instance.call("zkp_key_borrow", [bytes, 0], 1);
       this.keys.set(id, bytes);
-      return { id, fileBytes: bytes.size, memoryBytes: this.keyMemoryBytes(id) };
+      return { id, fileBytes: bytes.size, memoryBytes: this.keyMemoryBytes(id), timing: this.timingOf(id) };
     } catch (error) {
       this.instance.free(bytes);
       throw error;
     }
+  }
+
+  timingOf(key: number): Timing {
+    return this.instance.stringAt(this.instance.exports.zkp_key_timing(key)) as Timing;
   }
 
   holdsKey(key: number, file: RemoteFile): Promise<boolean> {
@@ -68,7 +74,7 @@ export class Operations {
   }
 
   async prepare(key: number, preparation: Preparation): Promise<Prepared> {
-    const { r1cs, program, references, memoryBytes } = preparation;
+    const { r1cs, program, references, memoryBytes, timing = "fastest" } = preparation;
     const { instance } = this;
     const blocks: Block[] = [];
     const keep = (block: Block) => blocks[blocks.push(block) - 1];
@@ -80,7 +86,7 @@ export class Operations {
       const output = keep(instance.allocate(Float64Array.BYTES_PER_ELEMENT));
       instance.exports.zkp_job_set_preparation_memory(instance.job, BigInt(Math.max(1, Math.floor(memoryBytes))));
       const files = [key, constraints, program, list.pointer, references.length];
-      instance.call("zkp_key_prepare_with_references", [...files, instance.job, output.pointer]);
+      instance.call("zkp_key_prepare_with_references", [...files, instance.jobWith(timing), output.pointer]);
       const [saving] = new Float64Array(instance.view(output).slice().buffer);
       return { keyBytes: this.keyMemoryBytes(key), saving };
     } finally {
@@ -132,10 +138,19 @@ export class Operations {
     };
   }
 
-  async prove(key: number, witness: RemoteFile, executors: number): Promise<Proved> {
+  prove(key: number, witness: RemoteFile, executors: number): Promise<Proved> {
+    return this.makeProof(key, witness, (wtns) => this.instance.call("zkp_wasm_begin_proof", [key, wtns, executors], 2));
+  }
+
+  /** `program` is the handle of the program that has calculated the witness in this instance, or 0. */
+  proveUniformly(key: number, program: number, witness: RemoteFile, executors: number): Promise<Proved> {
+    return this.makeProof(key, witness, (wtns) => this.instance.call("zkp_wasm_begin_uniform_proof", [key, program, wtns, executors], 2));
+  }
+
+  private async makeProof(key: number, witness: RemoteFile, begin: (wtns: Block) => number[]): Promise<Proved> {
     const { instance } = this;
     this.proofs += 1;
-    let made = await this.withFile(witness, (wtns) => instance.call("zkp_wasm_begin_proof", [key, wtns, executors], 2));
+    let made = await this.withFile(witness, begin);
     if (made[0] === 0) made = await this.takeAnswers();
     const [proof, publicSignals] = made.map((buffer) => new TextDecoder().decode(instance.moveOut(buffer)));
     return { proof, publicSignals, ...this.checkSafety(key), cacheProblem: this.checkCache(key) };

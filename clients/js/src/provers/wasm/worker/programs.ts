@@ -41,7 +41,7 @@ export class Programs {
     const program: Program = { bytes, compiled: await WebAssembly.compile(bytes).catch(() => undefined) };
     this.programs.set(file.id, program);
     const sizes = { fileBytes: bytes.length, memoryBytes: 2 * bytes.length };
-    return { id: file.id, ...sizes, curve: curveOfProgram(bytes).name, isCompiled: program.compiled !== undefined };
+    return { id: file.id, ...sizes, timing: "default", curve: curveOfProgram(bytes).name, isCompiled: program.compiled !== undefined };
   }
 
   holdsProgram(id: number, file: RemoteFile): Promise<boolean> {
@@ -68,8 +68,22 @@ export class Programs {
       }
     }
     const instance = await this.started;
-    const job = compiled ? 0 : instance.job; // If the engine has run the program, its lines are logged already.
+    const job = compiled ? 0 : instance.jobWith("default"); // If the engine has run the program, its lines are logged already.
     return instance.output("zkp_calculate_witness", [await this.libraryHandle(program), inputs, job]);
+  }
+
+  /** Unrolls the program for uniform witnesses. The warning is empty unless their time can still depend on the inputs. */
+  async makeUniform(id: number): Promise<{ handle: number; warning: string; memoryBytes: number }> {
+    const program = this.programs.get(id)!;
+    const [instance, handle] = [await this.started, await this.libraryHandle(program)];
+    const warning = new TextDecoder().decode(instance.output("zkp_js_timing_warning", [handle, 0]));
+    return { handle, warning, memoryBytes: 2 * program.bytes.length + Number(instance.exports.zkp_program_memory_bytes(handle)) };
+  }
+
+  /** Returns a .wtns file. The engine never runs the program for this, because its time depends on the inputs. */
+  async calculateUniformly(id: number, inputs: string): Promise<Uint8Array> {
+    const [instance, handle] = [await this.started, await this.handleOfProgram(id)];
+    return instance.output("zkp_calculate_witness", [handle, inputs, instance.jobWith("uniform")]);
   }
 
   /** Makes later witnesses many times faster. Returns the program's new size. */

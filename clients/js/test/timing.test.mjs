@@ -1,0 +1,190 @@
+// The option `timing` in each place. No test measures a time: a uniform witness shows itself by logging nothing.
+import assert from "node:assert/strict";
+import { copyFileSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, test } from "node:test";
+
+import {
+  addonPath,
+  dist,
+  interop,
+  program,
+  runScript,
+  scratchFolder,
+  testdata,
+  withAddon,
+  withProgram,
+  withWasm,
+  zkey,
+} from "./native.mjs";
+import { product } from "./product.mjs";
+import { completed, problem, startServer } from "./server.mjs";
+import { load } from "./source.mjs";
+
+const text = JSON.stringify;
+const folder = scratchFolder();
+const main = join(dist, "cjs/node.js");
+const withLoop = testdata("../../src/bindings/c/testdata/skip.wasm");
+const UNIFORM = { timing: "uniform" };
+const LOG = "y is 7\n";
+const WARNING = /^zkp-network: .*skip\.wasm: the time of the witness program can reveal its inputs.*\n$/;
+after(() => Promise.all([globalThis.curve_bn128?.terminate(), globalThis.curve_bls12381?.terminate()]));
+
+/** Runs a script in which prove() proves a circuit that logs, and whose loop depends on an input. */
+function run(script, env, key = zkey) {
+  const start = `const [wasm, key, inputs, uniform] = ${text([withLoop, key, { x: 5, y: 7 }, UNIFORM])};
+    const prove = (options, file = key) => zkp.groth16.fullProve(inputs, wasm, file, null, null, options);
+    const showCode = ({ code }) => console.log(code);`;
+  const { status, stdout, stderr } = runScript(start + script, { env });
+  assert.equal(status, 0, stderr);
+  return { stdout, stderr };
+}
+
+const PLACES = [
+  ["the addon", withAddon, {}],
+  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
+  ["the program", withProgram, { ZKP_PROGRAM: program }],
+];
+
+for (const [place, needs, env] of PLACES) {
+  test(`${place}: the option, configure() and ZKP_TIMING make a call uniform, and warn once of a loop`, needs, () => {
+    for (const [script, more] of [
+      ["await prove(uniform); await prove(); await zkp.groth16.fullProve(inputs, wasm, key, null, uniform);"],
+      ["await prove(); zkp.configure(uniform); zkp.configure({}); await prove();"],
+      ["await prove(); await prove({ timing: 'default' });", { ZKP_TIMING: "uniform" }],
+    ]) {
+      const { stdout, stderr } = run(script, { ...env, ...more });
+      assert.equal(stdout, LOG, script);
+      assert.match(stderr, WARNING);
+    }
+  });
+
+  test(`${place}: snarkjs accepts uniform proofs of each system and curve`, needs, async () => {
+    for (const [curve, system] of [
+      ["", ""],
+      ["", "plonk"],
+      ["", "fflonk"],
+      ["bls12381/", ""],
+    ]) {
+      const key = JSON.parse(readFileSync(testdata(`${curve}${system && `${system}_`}verification_key.json`)));
+      const [wasm, wtns] = ["wasm", "wtns"].map((kind) => text(testdata(`${curve}product.${kind}`)));
+      const script = `const { fullProve, prove: fromWitness } = zkp.${key.protocol};
+        console.log(JSON.stringify([await fullProve({ x: 5, y: 7 }, ${wasm}, key), await fromWitness(key, ${wtns})]));`;
+      const { stdout } = run(script, { ...env, ZKP_TIMING: "uniform" }, testdata(`${curve}product${system && `_${system}`}.zkey`));
+      for (const { proof, publicSignals } of JSON.parse(stdout))
+        assert.ok(await interop("snarkjs")[key.protocol].verify(key, publicSignals, proof));
+    }
+  });
+}
+
+for (const [place, needs, env] of PLACES.slice(0, 2)) {
+  test(`${place}: a uniform cache beside the key makes the first witness uniform, and only "fastest" has a notice`, needs, () => {
+    const header = readFileSync(testdata("../../src/statement/timing.h"), "utf8").split("kFastestTimingNotice =")[1];
+    const notice = header
+      .match(/".*"/g)
+      .map((part) => JSON.parse(part))
+      .join("");
+    const key = join(mkdtempSync(join(folder, "key-")), "product.zkey");
+    copyFileSync(zkey, key);
+    for (const [timing, stderr, log] of [
+      ["default", "", LOG],
+      [undefined, `zkp-network: ${notice}\n`, LOG],
+      ["uniform", "", ""],
+      [undefined, "", ""],
+    ]) {
+      const prepare = `await zkp.prepareKey(key, ${text({ timing, saveTo: `${key}.prepared` })});`;
+      assert.deepEqual(run(prepare.repeat(2), env, key), { stdout: "", stderr });
+      assert.equal(run("await prove(); await prove(uniform);", env, key).stdout, log);
+    }
+  });
+
+  test(`${place}: a key that was prepared as uniform stays so after it has left the memory`, needs, () => {
+    const script = `for (const file of [key, require("fs").readFileSync(key)]) { await zkp.prepareKey(file, uniform); await prove({}, file); }`;
+    assert.equal(run(script, { ...env, ZKP_CACHE_MB: "0" }).stdout, "");
+  });
+
+  test(`${place}: a uniform witness is that of snarkjs`, needs, () => {
+    const script = `const file = { type: "mem" }; await zkp.wtns.calculate(inputs, wasm, file, uniform); console.log(file.data.join());`;
+    const { stdout, stderr } = run(script, env);
+    assert.equal(stdout, `${readFileSync(testdata("product.wtns")).join()}\n`);
+    assert.match(stderr, WARNING);
+  });
+}
+
+test("a worker thread inherits the timing, also if it has other settings", withAddon, () => {
+  const inWorker = `const zkp = require(${text(main)}); zkp.configure({}); zkp.groth16.fullProve(...require("worker_threads").workerData);`;
+  const { stdout, stderr } = run(`zkp.configure(uniform);
+    new (require("worker_threads").Worker)(${text(inWorker)}, { eval: true, workerData: [inputs, wasm, key] });`);
+  assert.equal(stdout, "");
+  assert.match(stderr, WARNING);
+});
+
+test("an unknown timing is an error in each call", () => {
+  const script = `const wrong = { timing: "unifrom" };
+    const calls = [() => prove(), () => prove(wrong), () => zkp.configure(wrong), () => zkp.prepareKey(key, wrong),
+      () => zkp.wtns.calculate(inputs, wasm, { type: "mem" }, wrong), () => zkp.provePrivately({}, "product", inputs, wrong)];
+    for (const call of calls) await Promise.resolve().then(call).catch(({ reason }) => console.log(reason));`;
+  assert.equal(run(script, { ZKP_TIMING: "Uniform" }).stdout, "wrong_arguments\n".repeat(6));
+});
+
+test("an older program, a traced witness and a preparation without effect are refused", withProgram, () => {
+  const older = join(folder, "older");
+  writeFileSync(older, `#!/bin/sh\ncase "$*" in *--timing*) exit 2 ;; esac\nexec "${program}" "$@"\n`, { mode: 0o755 });
+  const script = `await prove({ timing: "default" }); await prove(uniform).catch(showCode);
+    await zkp.wtns.calculate(inputs, wasm, { type: "mem" }, uniform).catch(showCode);
+    await zkp.groth16.fullProve(inputs, wasm, key, null, { logSetSignal() {} }, uniform).catch(showCode);
+    await zkp.prepareKey(key, uniform).catch(showCode);`;
+  assert.equal(run(script, { ZKP_PROGRAM: older }).stdout, LOG + "no_prover\n".repeat(4));
+});
+
+test("snarkjs does not stand in for a uniform prover", async () => {
+  const { groth16 } = await load("node/index.ts", {
+    "snarkjs/place.ts": [
+      ["await platform().findNative()", "undefined"],
+      ["await findSnarkjs()", "{}"],
+    ],
+  });
+  await assert.rejects(groth16.prove(zkey, testdata("product.wtns"), null, UNIFORM), { code: "no_prover" });
+});
+
+test('a preparation in idle time has the timing "default" and the program', withAddon, async (context) => {
+  const [{ InProcess }, addon] = [await load("provers/node/in_process.ts"), interop(addonPath)];
+  let idle;
+  const prepareInIdleTime = (...args) => (idle = { key: args[0], program: args[4], ended: addon.prepareInIdleTime(...args) }).ended;
+  const limits = { proofsAtOnce: 1, verificationsAtOnce: 1, cacheBytes: 2 ** 30, autoPrepare: true };
+  const native = new InProcess({ ...addon, proofsBeforePreparing: 1, prepareInIdleTime }, "", limits);
+  await native.fullProve('{"x": "2", "y": "5"}', product.wasm, zkey, () => {}, "groth16", { timing: "fastest" });
+  const alive = setInterval(() => {}, 1000); // The preparation does not keep the event loop alive.
+  context.after(() => clearInterval(alive));
+  await idle.ended;
+  assert.deepEqual([addon.checkCache(idle.key), addon.timingOf(idle.key), Boolean(idle.program)], [true, "default", true]);
+});
+
+test("a server gets no inputs of a uniform call until it has confirmed the timing", async (context) => {
+  const zkp = interop(main);
+  let answer;
+  const server = await startServer(({ url }) => (url.includes("/circuits/") ? answer : { body: completed }));
+  context.after(server.stop);
+  context.after(() => zkp.configure({}));
+  zkp.configure({ url: server.url });
+  const [client, inputs] = [new zkp.Client({ url: server.url }), { x: 5, y: 7 }];
+  const register = (options = UNIFORM) => client.register("vote", product.wasm, zkey, options);
+  await assert.rejects(register({ timing: "unifrom" }), { reason: "wrong_arguments" });
+  for (answer of [
+    { body: { circuit: "vote@1" } },
+    { body: { circuit: "vote@1", timing: "fastest" } },
+    problem(403, "permission_denied", ""),
+  ]) {
+    await assert.rejects(register(), { code: answer.status ? "permission_denied" : "no_prover" });
+    await assert.rejects(zkp.groth16.fullProve(inputs, product.wasm, zkey, null, null, UNIFORM), { code: "no_prover" });
+    await assert.rejects(zkp.groth16.prove(zkey, testdata("product.wtns"), null, UNIFORM), { code: "no_prover" });
+    await assert.rejects(client.proveMany([{ circuit: "vote", inputs }], UNIFORM), { code: "no_prover" });
+  }
+  assert.ok(server.requests.every(({ method }) => method !== "POST"));
+
+  answer = { body: { circuit: "vote@1", timing: "uniform" } };
+  assert.equal(await client.timingOf(await register()), "uniform");
+  assert.match(server.requests.at(-2).body, /name="timing"\r\n\r\nuniform\r\n/);
+  await client.prove("vote", inputs, { ...UNIFORM, idempotencyKey: "once" });
+  assert.equal(JSON.parse(server.requests.at(-1).body).circuit_type, "vote@1");
+});
