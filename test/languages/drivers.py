@@ -22,6 +22,8 @@ INPUTS = '{"x": 5, "y": "7"}'
 COUNT = {kind: TOP / f"src/bindings/c/testdata/count.{kind}" for kind in ("wasm", "zkey")}
 ENDLESS = '{"n": -1, "index": 0}'
 UNSATISFIED = '{"n": 1, "index": 2}'
+# This program fits the key of PRODUCT, and has a loop that depends on an input.
+WITH_LOOP = TOP / "src/bindings/c/testdata/skip.wasm"
 
 
 class Driver:
@@ -30,9 +32,9 @@ class Driver:
             pytest.skip(f"scripts/ci clients languages has not built the driver for {language}")
         self.language, self.defaults = language, defaults
 
-    def __call__(self, action, **request):
+    def __call__(self, action, variables=None, **request):
         text = json.dumps({"action": action, **self.defaults, **request}, default=str)
-        return json.loads(run(*COMMANDS[self.language], input=text, settings={"GORACE": "atexit_sleep_ms=0"}))
+        return json.loads(run(*COMMANDS[self.language], input=text, settings={"GORACE": "atexit_sleep_ms=0", **(variables or {})}))
 
     def result(self, action, **request):
         answer = self(action, **request)

@@ -5,7 +5,7 @@ import json
 import re
 
 import pytest
-from drivers import COMMANDS, COUNT, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, Driver, blame, stages
+from drivers import COMMANDS, COUNT, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, WITH_LOOP, Driver, blame, stages
 from harness import program, run
 from harness.verifier import snarkjs_accepts
 
@@ -177,3 +177,26 @@ def test_threads_share_a_circuit(drive):
     results = drive("full_prove", at_once=4, repeat=4)["results"]
     assert len({json.dumps(result["proof"]) for result in results}) == 16
     assert snarkjs_accepts(json.loads(KEY.read_text()), results)
+
+
+@pytest.mark.parametrize("choice", [{"timing": "uniform"}, {"is_uniform": True}, {"variables": {"ZKP_TIMING": "uniform"}}])
+def test_uniform_proofs_verify_and_a_program_with_a_loop_warns_once(drive, choice):
+    answer = drive("full_prove", **choice)
+    assert answer["warnings"] == [] and drive.result("verify", key=KEY, **answer["results"][0]) is True
+    (warning,) = drive("witness", wasm=WITH_LOOP, repeat=2, **choice)["warnings"]
+    assert "can reveal its inputs" in warning
+
+
+def test_a_uniform_cache_makes_the_witness_uniform_and_another_takes_nothing_away(drive, tmp_path):
+    files = {"wasm": WITH_LOOP, "zkey": tmp_path / "key.zkey"}
+    files["zkey"].write_bytes(PRODUCT["zkey"].read_bytes())
+    for timing in ("default", "fastest", "uniform"):
+        run(program("zkp"), "zkey", "prepare", files["zkey"], "--timing", timing)
+        answer = drive("timing", **files)
+        assert (answer["results"], len(answer["warnings"])) == ([timing], timing == "uniform")
+        assert drive.result("timing", **files, is_uniform=True) == "uniform"
+
+
+@pytest.mark.parametrize("choice", [{"timing": "unifrom"}, {"variables": {"ZKP_TIMING": "unifrom"}}])
+def test_an_unknown_timing_is_an_error(drive, choice):
+    assert blame(drive.error("full_prove", **choice)) == "invalid_argument wrong_arguments"

@@ -280,3 +280,12 @@ def test_a_failure_of_the_callback_leaves_nothing_behind(drive, api):
     assert newest_task(api)["status"] == "cancelled"
     assert drive.error("prove", fail="upload")["code"] == "callback"
     assert open_witnesses(api) == []
+
+
+@pytest.mark.parametrize("choice", [{"timing": "uniform"}, {"variables": {"ZKP_TIMING": "uniform"}}])
+def test_registers_a_uniform_circuit_only_if_the_gateway_confirms_it(drive, proxy, choice):
+    files = {"circuit": f"uniform_{drive.language}_{next(iter(choice))}", **PRODUCT}
+    assert blame(drive.error("register", **files, timing="unifrom")) == "invalid_argument wrong_arguments"
+    proxy.faults = [("PUT /api/v1/circuits/.*", (201, {}, b'{"circuit": "old@1"}'))]
+    assert drive.error("register", **files, **choice)["code"] == "unsupported"
+    assert drive.result("timing", circuit=drive.result("register", **files, **choice)) == "uniform"

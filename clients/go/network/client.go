@@ -82,6 +82,22 @@ func NewClient(config Config) (*Client, error) {
 // Register registers a circuit, and returns its version, such as "vote@1". The same files get the
 // same version again. They are sent in parts, from their beginnings. progress may be nil.
 func (c *Client) Register(ctx context.Context, name string, wasm, zkey io.ReadSeeker, progress zkp.Progress) (string, error) {
+	return c.RegisterWithTiming(ctx, name, wasm, zkey, "", progress)
+}
+
+// RegisterWithTiming works like Register, and sets the timing of all proofs of the version. It fails
+// with zkp.CodeUnsupported if the network does not confirm zkp.TimingUniform. If the timing is empty,
+// ZKP_TIMING=uniform applies, and otherwise the network chooses.
+func (c *Client) RegisterWithTiming(ctx context.Context, name string, wasm, zkey io.ReadSeeker, timing zkp.Timing,
+	progress zkp.Progress,
+) (string, error) {
+	switch chosen := cmp.Or(timing, zkp.Timing(os.Getenv("ZKP_TIMING"))); chosen {
+	case zkp.TimingUniform:
+		timing = chosen
+	case "", zkp.TimingDefault, zkp.TimingFastest:
+	default:
+		return "", wrongArgument(`the timing or ZKP_TIMING is %q, expected "default", "fastest" or "uniform"`, chosen)
+	}
 	path, err := circuitPath(name)
 	if err != nil {
 		return "", err
@@ -89,6 +105,8 @@ func (c *Client) Register(ctx context.Context, name string, wasm, zkey io.ReadSe
 	var answer struct {
 		Circuit     string
 		KeyWarnings []string `json:"key_warnings"`
+		Timing      zkp.Timing
+		Warnings    []struct{ Detail string }
 	}
 	uploads := []*upload{{kind: "wasm", content: wasm}, {kind: "zkey", content: zkey}}
 	err = c.withUploads(ctx, uploads, roundsForCircuits, progress, func() error {
@@ -96,6 +114,9 @@ func (c *Client) Register(ctx context.Context, name string, wasm, zkey io.ReadSe
 		form := multipart.NewWriter(&body)
 		for _, u := range uploads {
 			_ = form.WriteField(u.kind+"_upload", u.id) // A buffer does not fail.
+		}
+		if timing != "" {
+			_ = form.WriteField("timing", string(timing))
 		}
 		_ = form.Close()
 		return c.call(ctx, request{
@@ -106,7 +127,23 @@ func (c *Client) Register(ctx context.Context, name string, wasm, zkey io.ReadSe
 	for _, warning := range answer.KeyWarnings {
 		slog.WarnContext(ctx, warning)
 	}
+	for _, warning := range answer.Warnings {
+		slog.WarnContext(ctx, warning.Detail)
+	}
+	if err == nil && timing == zkp.TimingUniform && answer.Timing != timing {
+		return "", &zkp.Error{Code: zkp.CodeUnsupported, Message: `the network does not confirm the timing "uniform" for ` + answer.Circuit}
+	}
 	return answer.Circuit, err
+}
+
+// TimingOf returns the timing of a circuit's proofs. It is empty if the network does not say it.
+func (c *Client) TimingOf(ctx context.Context, circuit string) (zkp.Timing, error) {
+	var answer struct{ Timing zkp.Timing }
+	path, err := circuitPath(circuit)
+	if err == nil {
+		err = c.call(ctx, request{method: http.MethodGet, path: path, member: "circuit"}, &answer)
+	}
+	return answer.Timing, err
 }
 
 // VerificationKey returns the verification key of a circuit, such as the one that a Result names.

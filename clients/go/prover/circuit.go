@@ -85,7 +85,38 @@ func newCircuit(program *C.zkp_program, key *C.zkp_key, failure *C.zkp_error) (*
 	if err := takeError(C.zkp_key_check_cache(key)); err != nil && !errors.Is(err, zkp.CodeNotFound) {
 		slog.Warn(err.Error())
 	}
+	if c.Timing() == zkp.TimingUniform {
+		if err := c.MakeUniform(context.Background()); err != nil {
+			c.Close()
+			return nil, err
+		}
+	}
 	return c, nil
+}
+
+// MakeUniform gives all later calls the timing zkp.TimingUniform. If the time of the witness program
+// can still reveal its inputs, slog's default logger gets a warning. Open and Load do this themselves
+// if the key has a uniform cache, or if the program starts with ZKP_TIMING=uniform.
+func (c *Circuit) MakeUniform(ctx context.Context) error {
+	return c.use(ctx, nil, func(job *C.zkp_job) error {
+		C.zkp_key_make_uniform(c.key)
+		if c.program == nil {
+			return nil
+		}
+		failure := C.zkp_program_make_uniform(c.program, job)
+		if C.zkp_error_code(failure) != C.ZKP_VARIABLE_TIME {
+			return takeError(failure)
+		}
+		slog.WarnContext(ctx, takeError(failure).Error())
+		return nil
+	})
+}
+
+// Timing returns the timing of calls that choose none. It is empty after Close.
+func (c *Circuit) Timing() zkp.Timing {
+	c.lock.RLock()
+	defer c.lock.RUnlock()
+	return zkp.Timing(C.GoString(C.zkp_key_timing(c.key)))
 }
 
 // Close waits for running calls, and frees the circuit. Later calls fail.

@@ -12,6 +12,7 @@ void zkpGoWarning(void* context, char* line, size_t size);
 import "C"
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -80,10 +81,19 @@ func WithThreads(count int) Option {
 // WithProgress reports the progress of a call.
 func WithProgress(progress zkp.Progress) Option { return func(j *job) { j.progress = progress } }
 
+// WithTiming sets the timing of a call, unless the circuit is uniform: see [Circuit.MakeUniform].
+func WithTiming(timing zkp.Timing) Option {
+	return func(j *job) {
+		name, _ := view([]byte(timing + "\x00"))
+		j.refusal = cmp.Or(j.refusal, takeError(C.zkp_job_set_timing(j.handle, name)))
+	}
+}
+
 type job struct {
 	handle   *C.zkp_job
 	ctx      context.Context
 	progress zkp.Progress
+	refusal  error    // This is the error of the first wrong option.
 	warnings []string // They are logged after the call, because a logger may panic.
 	panicked any      // A panic must not unwind through libzkp, so it is raised again after the call.
 }
@@ -125,6 +135,9 @@ func runJob(ctx context.Context, options []Option, work func(*C.zkp_job) error) 
 	j := &job{handle: handle, ctx: ctx}
 	for _, option := range options {
 		option(j)
+	}
+	if j.refusal != nil {
+		return j.refusal
 	}
 	reference := cgo.NewHandle(j)
 	defer reference.Delete()

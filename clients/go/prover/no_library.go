@@ -30,6 +30,7 @@ func NewVerifier([]byte) (*Verifier, error)                        { return nil,
 func NewUnsafeVerifier([]byte) (*Verifier, error)                  { return nil, errNoLibrary }
 func ExportCalldata(*zkp.Result) (*zkp.Calldata, error)            { return nil, errNoLibrary }
 func ExportFor(string, *zkp.Result, []byte) (*zkp.Exported, error) { return nil, errNoLibrary }
+func WithTiming(zkp.Timing) Option                                 { return nil }
 func WithThreads(int) Option                                       { return nil }
 func WithProgress(zkp.Progress) Option                             { return nil }
 
@@ -47,6 +48,8 @@ func (*Circuit) CalculateWitness(context.Context, any, ...Option) ([]byte, error
 
 func (*Circuit) VerificationKey() (json.RawMessage, error) { return nil, errNoLibrary }
 func (*Circuit) CheckSafety() error                        { return errNoLibrary }
+func (*Circuit) MakeUniform(context.Context) error         { return errNoLibrary }
+func (*Circuit) Timing() zkp.Timing                        { return "" }
 func (*Circuit) Close()                                    {}
 
 func (*Verifier) Verify(json.RawMessage, []string) error       { return errNoLibrary }

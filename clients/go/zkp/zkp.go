@@ -22,3 +22,14 @@ const (
 // Progress gets the finished fraction of a stage, from 0 to 1. One call runs it on one goroutine at
 // a time, and never after it has returned.
 type Progress func(stage Stage, fraction float64)
+
+// Timing says what the time of a proof may reveal about private inputs.
+type Timing string
+
+// With TimingUniform, the work is the same for all inputs. The other two differ only in how a key is
+// prepared, and TimingFastest reveals the most.
+const (
+	TimingDefault Timing = "default"
+	TimingFastest Timing = "fastest"
+	TimingUniform Timing = "uniform"
+)

@@ -22,6 +22,7 @@ mod inputs;
 mod local;
 #[cfg(feature = "network-no-provider")]
 pub mod network;
+mod timing;
 mod values;
 
 pub use error::{Code, Error, Reason, Result};
@@ -31,4 +32,5 @@ pub use local::{
     Calldata, Circuit, Exported, ExportedKey, ExportedProof, ExportedSignals, Job, Verifier,
     export_for,
 };
+pub use timing::Timing;
 pub use values::{Proved, Stage};

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::sync::Notify;
 use zkp_network::network::{Client, Config, File, Options, Query};
-use zkp_network::{Circuit, Code, Inputs, Job, Proved, Result, Stage, Verifier};
+use zkp_network::{Circuit, Code, Inputs, Job, Proved, Result, Stage, Timing, Verifier};
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -28,6 +28,8 @@ struct Request {
     allow_unsafe_key: bool,
     strict: bool,
     target: String,
+    timing: Option<String>,
+    is_uniform: bool,
     cancel: String,
     fail: String,
     repeat: usize,
@@ -86,6 +88,10 @@ fn on_progress(stage: Stage, fraction: f64) -> bool {
     add("progress", (stage, fraction));
     assert!(json!(stage) != REQUEST.fail, "the callback has failed");
     json!(stage) == REQUEST.cancel
+}
+
+fn timing() -> Result<Option<Timing>> {
+    REQUEST.timing.as_deref().map(str::parse).transpose()
 }
 
 fn inputs() -> Result<Inputs> {
@@ -182,6 +188,8 @@ fn local(request: &Request) -> Result<()> {
         Some(wasm) => Circuit::open(wasm, &request.zkey),
         None => Circuit::open_key(&request.zkey),
     }?;
+    let circuit = if request.is_uniform { circuit.uniform()? } else { circuit };
+    let job = timing()?.into_iter().fold(Job::new(), Job::timing);
     // Another thread cancels, and the callback waits for that.
     let (ask, asked) = mpsc::channel::<mpsc::Sender<()>>();
     let report = move |stage, fraction| {
@@ -191,8 +199,7 @@ fn local(request: &Request) -> Result<()> {
             _ = dropped.recv();
         }
     };
-    let job =
-        Arc::new(if request.repeat == 0 { Job::new().on_progress(report) } else { Job::new() });
+    let job = Arc::new(if request.repeat == 0 { job.on_progress(report) } else { job });
     let shared = job.clone();
     thread::spawn(move || asked.iter().for_each(|_sender| shared.cancel()));
     if request.cancel == "before" {
@@ -203,6 +210,7 @@ fn local(request: &Request) -> Result<()> {
             "full_prove" => json!(circuit.full_prove(&inputs()?, &job)?),
             "prove" => json!(circuit.prove(&fs::read(&request.witness).unwrap(), &job)?),
             "witness" => hex(circuit.calculate_witness(&inputs()?, &job)?),
+            "timing" => json!(circuit.timing()),
             _ => circuit.verification_key()?,
         })
     })
@@ -253,15 +261,17 @@ async fn call_network(client: Client, request: &Request, cancel: &Notify) -> Res
         "register" => {
             json!(
                 client
-                    .register(
+                    .register_with_timing(
                         name,
                         File::path(request.wasm.as_ref().unwrap()),
                         File::Bytes(&zkey),
+                        timing()?,
                         options.progress
                     )
                     .await?
             )
         }
+        "timing" => json!(client.timing_of(name).await?),
         _ => client.verification_key(name).await?,
     })
 }

@@ -30,6 +30,8 @@ var request struct {
 	Retries, Priority *int
 	Strict            bool
 	Repeat            int
+	Timing            zkp.Timing
+	IsUniform         bool     `json:"is_uniform"`
 	AtOnce            int      `json:"at_once"`
 	InputsFile        string   `json:"inputs_file"`
 	InMemory          bool     `json:"in_memory"`
@@ -142,7 +144,13 @@ func local() (call, error) {
 	} else {
 		circuit, err = prover.Open(request.Wasm, request.Zkey)
 	}
+	if err == nil && request.IsUniform {
+		err = circuit.MakeUniform(ctx)
+	}
 	var options []prover.Option
+	if request.Timing != "" {
+		options = append(options, prover.WithTiming(request.Timing))
+	}
 	if request.Repeat == 0 {
 		options = append(options, prover.WithProgress(onProgress))
 	}
@@ -150,6 +158,7 @@ func local() (call, error) {
 		"full_prove": func() (any, error) { return circuit.FullProve(ctx, inputs(), options...) },
 		"prove":      func() (any, error) { return circuit.Prove(ctx, must(os.ReadFile(request.Witness)), options...) },
 		"key":        func() (any, error) { return circuit.VerificationKey() },
+		"timing":     func() (any, error) { return circuit.Timing(), nil },
 		"witness": func() (any, error) {
 			witness, err := circuit.CalculateWitness(ctx, inputs(), options...)
 			return hex.EncodeToString(witness), err
@@ -218,8 +227,9 @@ func onNetwork() (call, error) {
 		"results":        func() (any, error) { return readResults(client, submit) },
 		"full_prove":     func() (any, error) { return client.FullProve(ctx, name, inputs(), options...) },
 		"prove":          func() (any, error) { return client.Prove(ctx, name, open(request.Witness), options...) },
+		"timing":         func() (any, error) { return client.TimingOf(ctx, name) },
 		"register": func() (any, error) {
-			return client.Register(ctx, name, open(request.Wasm), open(request.Zkey), onProgress)
+			return client.RegisterWithTiming(ctx, name, open(request.Wasm), open(request.Zkey), request.Timing, onProgress)
 		},
 		"key": func() (any, error) { return client.VerificationKey(ctx, name) },
 	}[request.Action], err

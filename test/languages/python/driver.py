@@ -66,11 +66,12 @@ def local():
     if request["action"] == "verify":
         verifier = zkp_network.Verifier(request["key"], **{name: request.get(name, False) for name in ("strict", "allow_unsafe_key")})
         return lambda: verifier.verify(request["public_signals"], request["proof"])
-    circuit = zkp_network.Circuit(file("wasm"), file("zkey"))
+    circuit = zkp_network.Circuit(file("wasm"), file("zkey"), timing="uniform" if request.get("is_uniform") else request.get("timing"))
     return {
         "full_prove": lambda: dataclasses.asdict(circuit.full_prove(inputs, **watched)),
         "prove": lambda: dataclasses.asdict(circuit.prove(request["witness"], **watched)),
         "witness": lambda: circuit.calculate_witness(inputs, **watched).hex(),
+        "timing": lambda: circuit.timing,
         "key": circuit.verification_key,
     }[request["action"]]
 
@@ -97,7 +98,8 @@ def on_network():
         "results": lambda: read_results(client, calls["submit"]),
         "full_prove": lambda: dataclasses.asdict(client.full_prove(name, inputs, **options, **watched)),
         "prove": lambda: dataclasses.asdict(client.prove(name, request["witness"], **options, **watched)),
-        "register": lambda: client.register(name, file("wasm"), file("zkey"), **watched),
+        "register": lambda: client.register(name, file("wasm"), file("zkey"), timing=request.get("timing"), **watched),
+        "timing": lambda: client.timing_of(name),
         "key": lambda: client.verification_key(name),
     }
     return calls[request["action"]]

@@ -323,3 +323,12 @@ def test_proves_during_an_exit_that_starts_no_threads():
         _thread.start_new_thread = refuse
         atexit.register(lambda: print(*zkp_network.full_prove({"x": 5, "y": 7}, *sys.argv[1:]).public_signals, "ssl" in sys.modules))"""
     assert run(sys.executable, "-c", script, *PRODUCT) == "178 False\n"
+
+
+def test_kept_and_pickled_circuits_do_not_lose_the_uniform_timing():
+    arguments = ({"x": 5, "y": 7}, TOP / "src/bindings/c/testdata/skip.wasm", PRODUCT[1])
+    zkp_network.full_prove(*arguments)
+    with pytest.warns(zkp_network.ZkpWarning, match="can reveal its inputs"):
+        zkp_network.full_prove(*arguments, timing="uniform")
+    circuit = zkp_network.Circuit(None, PRODUCT[1], timing="uniform")
+    assert pickle.loads(pickle.dumps(circuit)).timing == "uniform"

@@ -15,6 +15,7 @@ from ._errors import (
 from ._local import Circuit, full_prove, full_prove_async, prove, prove_async
 from ._network import Client
 from ._tasks import FinishedTask, NetworkResult
+from ._timing import Timing
 from ._values import File, Inputs, Progress, Result
 from ._verifier import Verifier, verify
 
@@ -31,6 +32,7 @@ __all__ = [
     "Progress",
     "Result",
     "TimedOutError",
+    "Timing",
     "UnreachableError",
     "UnsafeKeyError",
     "UnsatisfiedError",

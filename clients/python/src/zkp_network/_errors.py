@@ -48,7 +48,7 @@ class LostCursorError(ZkpError):
 
 
 class ZkpWarning(UserWarning):
-    """A key is unsafe, its cache is ignored, an input may not be what was meant, or a stream waits through an outage."""
+    """A key is unsafe, its cache is ignored, an input may not be what was meant, a program is not uniform, or a stream waits."""
 
 
 _CLASSES: dict[str, type[ZkpError]] = {

@@ -13,7 +13,7 @@ from ._errors import make_error
 
 _CODES = (
     "ok", "invalid_argument", "not_found", "io_error", "unsatisfied", "invalid_proof", "cancelled", "limit_exceeded",
-    "out_of_memory", "internal", "unsafe_key", "development_key",
+    "out_of_memory", "internal", "unsafe_key", "development_key", "variable_time",
 )  # fmt: skip
 
 ProgressCallback = CFUNCTYPE(None, c_void_p, c_int, c_double)
@@ -30,11 +30,14 @@ _SIGNATURES: dict[str, tuple[Any, ...]] = {
     "job_set_threads": (None, _HANDLE, c_uint),
     "job_set_progress": (None, _HANDLE, ProgressCallback, c_void_p),
     "job_set_warning": (None, _HANDLE, LineCallback, c_void_p),
+    "job_set_timing": (_HANDLE, _HANDLE, c_char_p),
     "job_cancel": (None, _HANDLE),
     **{f"{kind}_open": (_HANDLE, c_char_p, _HANDLE, _OUTPUT) for kind in ("key", "program")},
     **{f"{kind}_from_memory": (_HANDLE, *_BYTES, _HANDLE, _OUTPUT) for kind in ("key", "program")},
     **{name: (_HANDLE, _HANDLE) for name in ("key_check_safety", "key_check_cache", "verifier_check_safety")},
     "key_export_verification_key": (_HANDLE, _HANDLE, _OUTPUT),
+    "key_timing": (c_char_p, _HANDLE),
+    "program_make_uniform": (_HANDLE, _HANDLE, _HANDLE),
     "calculate_witness": (_HANDLE, _HANDLE, *_BYTES, _HANDLE, _OUTPUT),
     "prove": (_HANDLE, _HANDLE, *_BYTES, _HANDLE, _OUTPUT, _OUTPUT),
     "full_prove": (_HANDLE, _HANDLE, _HANDLE, *_BYTES, _HANDLE, _OUTPUT, _OUTPUT),

@@ -12,8 +12,9 @@ from typing import Any
 from ._coroutines import PROVERS, in_thread
 from ._errors import ZkpError, ZkpWarning, make_error
 from ._jobs import run_job
-from ._library import Handle, bytes_of, call
+from ._library import Handle, bytes_of, call, functions
 from ._stop import Stop
+from ._timing import Timing, chosen_timing
 from ._values import File, Inputs, Progress, Result, encode_inputs, path_of, read
 
 _KEPT_CIRCUITS = 4
@@ -38,15 +39,19 @@ class Circuit:
     """A witness program and a proving key, which are loaded and checked once. Threads may share it.
 
     `wasm` may be None if all proofs are made from witnesses. An unsafe key gives a ZkpWarning. `threads` limits the threads of
-    each call; 0 means all cores.
+    each call; 0 means all cores. With `timing="uniform"`, the work is the same for all inputs, and a program for which that fails gives
+    a ZkpWarning. The default is the variable ZKP_TIMING. A uniform cache beside the key has the same effect.
 
     The methods that calculate release the GIL, and end at Ctrl-C. They call `on_progress` on other threads, one call at a time.
     If `cancel` is set, they raise CancelledError, and after `timeout` seconds TimedOutError. Their coroutines call `on_progress` in
     the awaiting task, and stop if that is cancelled.
     """
 
-    def __init__(self, wasm: File | None, zkey: File, *, threads: int = 0) -> None:
+    def __init__(self, wasm: File | None, zkey: File, *, threads: int = 0, timing: Timing | None = None) -> None:
+        name = chosen_timing(timing).encode()
+
         def load(job: Handle) -> tuple[Handle | None, Handle]:
+            call("job_set_timing", job, name)
             return None if wasm is None else _load("program", wasm, "wasm", job), _load("key", zkey, "zkey", job)
 
         self._threads = threads
@@ -58,6 +63,19 @@ class Circuit:
             except ZkpError as flaw:
                 if flaw.code != harmless:
                     warnings.warn(str(flaw), ZkpWarning, stacklevel=2)
+        if self._program is not None and self.timing == "uniform":
+            try:
+                run_job(functools.partial(call, "program_make_uniform", self._program), threads, None, Stop())
+            except ZkpError as flaw:
+                if flaw.code != "variable_time":
+                    raise
+                warnings.warn(str(flaw), ZkpWarning, stacklevel=2)
+
+    @property
+    def timing(self) -> Timing:
+        """The timing of this circuit's proofs. It is "fastest" only if the key has such a cache."""
+        timing: Timing = functions()["key_timing"](self._key).decode()
+        return timing
 
     def full_prove(
         self, inputs: Inputs, *, on_progress: Progress | None = None, cancel: threading.Event | None = None, timeout: float | None = None
@@ -105,11 +123,16 @@ class Circuit:
         """Another process loads the files again, once for all of its tasks."""
         if None in self._paths:
             raise TypeError("only a Circuit that was loaded from paths can be pickled; load this one in each process, or before a fork")
-        return {**vars(self), "_program": self._program and self._paths[0], "_key": self.verification_key()}
+        return {
+            **vars(self),
+            "_program": self._program and self._paths[0],
+            "_key": self.verification_key(),
+            "_is_uniform": self.timing == "uniform",
+        }
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         zkey = state["_paths"][-1]
-        loaded = _circuit_of(state["_program"], zkey, state["_threads"])
+        loaded = _circuit_of(state["_program"], zkey, "uniform" if state.pop("_is_uniform", False) else None, state["_threads"])
         if loaded.verification_key() != state["_key"]:
             raise make_error("invalid_argument", f"{zkey}: the file has changed since the pickled Circuit loaded it", "mismatch", "zkey")
         vars(self).update(state, _program=loaded._program, _key=loaded._key)
@@ -125,11 +148,11 @@ class Circuit:
         return self._program
 
 
-def _circuit_of(wasm: File | None, zkey: File, threads: int = 0) -> Circuit:
+def _circuit_of(wasm: File | None, zkey: File, timing: Timing | None, threads: int = 0) -> Circuit:
     """Loads a circuit, unless one of the last calls had the same files, and they have not changed."""
     program, key = None if wasm is None else _hashable(wasm), _hashable(zkey)
     paths = [file for file in (program, key, isinstance(key, str) and f"{key}.prepared") if isinstance(file, str)]
-    return _kept_circuit(program, key, threads, tuple(map(_version_of, paths)))
+    return _kept_circuit(program, key, chosen_timing(timing), threads, tuple(map(_version_of, paths)))
 
 
 def _hashable(file: File) -> str | bytes:
@@ -145,8 +168,8 @@ def _version_of(path: str) -> tuple[int, ...]:
 
 
 @functools.lru_cache(maxsize=_KEPT_CIRCUITS)
-def _kept_circuit(wasm: str | bytes | None, zkey: str | bytes, threads: int, _versions: object) -> Circuit:
-    return Circuit(wasm, zkey, threads=threads)
+def _kept_circuit(wasm: str | bytes | None, zkey: str | bytes, timing: Timing, threads: int, _versions: object) -> Circuit:
+    return Circuit(wasm, zkey, threads=threads, timing=timing)
 
 
 def full_prove(
@@ -154,30 +177,47 @@ def full_prove(
     wasm: File,
     zkey: File,
     *,
+    timing: Timing | None = None,
     on_progress: Progress | None = None,
     cancel: threading.Event | None = None,
     timeout: float | None = None,
 ) -> Result:
     """Works like snarkjs' fullProve(). The last four circuits stay loaded; a Circuit gives you control over that."""
     stop = Stop(cancel, timeout)
-    return _circuit_of(wasm, zkey).full_prove(inputs, on_progress=on_progress, cancel=cancel, timeout=stop.seconds_left())
+    return _circuit_of(wasm, zkey, timing).full_prove(inputs, on_progress=on_progress, cancel=cancel, timeout=stop.seconds_left())
 
 
 def prove(
-    zkey: File, witness: File, *, on_progress: Progress | None = None, cancel: threading.Event | None = None, timeout: float | None = None
+    zkey: File,
+    witness: File,
+    *,
+    timing: Timing | None = None,
+    on_progress: Progress | None = None,
+    cancel: threading.Event | None = None,
+    timeout: float | None = None,
 ) -> Result:
     """Works like snarkjs' prove(), and keeps keys like full_prove()."""
     stop = Stop(cancel, timeout)
-    return _circuit_of(None, zkey).prove(witness, on_progress=on_progress, cancel=cancel, timeout=stop.seconds_left())
+    return _circuit_of(None, zkey, timing).prove(witness, on_progress=on_progress, cancel=cancel, timeout=stop.seconds_left())
 
 
 async def full_prove_async(
-    inputs: Inputs, wasm: File, zkey: File, *, on_progress: Progress | None = None, timeout: float | None = None
+    inputs: Inputs,
+    wasm: File,
+    zkey: File,
+    *,
+    timing: Timing | None = None,
+    on_progress: Progress | None = None,
+    timeout: float | None = None,
 ) -> Result:
     """Works like full_prove(), as a coroutine."""
-    return await in_thread(PROVERS, full_prove, inputs, wasm, zkey, on_progress=on_progress, timeout=timeout)
+    return await in_thread(
+        PROVERS, functools.partial(full_prove, timing=timing), inputs, wasm, zkey, on_progress=on_progress, timeout=timeout
+    )
 
 
-async def prove_async(zkey: File, witness: File, *, on_progress: Progress | None = None, timeout: float | None = None) -> Result:
+async def prove_async(
+    zkey: File, witness: File, *, timing: Timing | None = None, on_progress: Progress | None = None, timeout: float | None = None
+) -> Result:
     """Works like prove(), as a coroutine."""
-    return await in_thread(PROVERS, prove, zkey, witness, on_progress=on_progress, timeout=timeout)
+    return await in_thread(PROVERS, functools.partial(prove, timing=timing), zkey, witness, on_progress=on_progress, timeout=timeout)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import json
+import logging
 import os
 import re
 import threading
@@ -18,6 +19,7 @@ from ._gateway import Gateway
 from ._results import OnCursor, Reader
 from ._stop import Stop
 from ._tasks import FinishedTask, NetworkResult, failure_of, result_of
+from ._timing import Timing, chosen_timing
 from ._uploads import Uploads
 from ._values import File, Inputs, Progress, encode_inputs, wrong_input
 
@@ -90,21 +92,36 @@ class Client:
         wasm: File,
         zkey: File,
         *,
+        timing: Timing | None = None,
         on_progress: Progress | None = None,
         cancel: threading.Event | None = None,
         timeout: float | None = None,
     ) -> str:
-        """Registers a circuit, and returns its version, such as "vote@1". The same files get the same version again."""
+        """Registers a circuit, and returns its version, such as "vote@1". The same files get the same version again.
+
+        `timing` holds for all proofs of the version. Of the variable ZKP_TIMING, only "uniform" applies here.
+        """
+        timing = "uniform" if chosen_timing(timing) == "uniform" else timing
         path, stop = _circuit_path(name), Stop(cancel, self._seconds(timeout))
 
         def put(ids: dict[str, str]) -> dict[str, Any]:
             form = {f"{kind}_upload": (None, upload) for kind, upload in ids.items()}
+            if timing:
+                form["timing"] = (None, timing)
             return self._gateway.call("PUT", path, "circuit", stop, files=form, timeout=_REGISTRATION_SECONDS)
 
         answer = Uploads(self._gateway, None, on_progress, stop).send({"wasm": wasm, "zkey": zkey}, put)
         for text in answer.get("key_warnings", []):
             warnings.warn(text, ZkpWarning, stacklevel=2)
+        for notice in answer.get("warnings", []):  # It says what "fastest" reveals, which must be no error under `-W error`.
+            logging.getLogger("zkp_network").warning("%s", notice["detail"])
+        if timing == "uniform" and answer.get("timing") != timing:
+            raise make_error("unsupported", f'the network does not confirm the timing "uniform" for {answer["circuit"]}')
         return str(answer["circuit"])
+
+    def timing_of(self, circuit: str) -> Timing | None:
+        """Returns the timing of a circuit's proofs, or None if the network does not say it."""
+        return self._gateway.call("GET", _circuit_path(circuit), "circuit", Stop(None, self._seconds(None))).get("timing")
 
     def full_prove(
         self,
@@ -195,10 +212,18 @@ class Client:
         )
 
     async def register_async(
-        self, name: str, wasm: File, zkey: File, *, on_progress: Progress | None = None, timeout: float | None = None
+        self,
+        name: str,
+        wasm: File,
+        zkey: File,
+        *,
+        timing: Timing | None = None,
+        on_progress: Progress | None = None,
+        timeout: float | None = None,
     ) -> str:
         """Works like register(), as a coroutine."""
-        return await in_thread(CALLERS, self.register, name, wasm, zkey, on_progress=on_progress, timeout=self._seconds(timeout))
+        call = functools.partial(self.register, timing=timing)
+        return await in_thread(CALLERS, call, name, wasm, zkey, on_progress=on_progress, timeout=self._seconds(timeout))
 
     async def full_prove_async(
         self,

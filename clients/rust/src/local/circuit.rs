@@ -1,11 +1,11 @@
-use std::ffi::CString;
+use std::ffi::{CStr, CString};
 use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
 use std::ptr;
 
 use super::Job;
 use super::ffi::{self, Owned, check};
-use crate::{Code, Error, Inputs, Proved, Reason, Result};
+use crate::{Code, Error, Inputs, Proved, Reason, Result, Timing};
 
 /// A proving key and a witness program, loaded and checked once for many proofs.
 ///
@@ -22,7 +22,7 @@ impl Circuit {
         let (path, mut program) = (c_path(wasm.as_ref())?, Owned::default());
         // SAFETY: The path ends with a zero, and the output is a valid place.
         unsafe { check(ffi::zkp_program_open(path.as_ptr(), ptr::null(), &mut program.0)) }?;
-        Ok(Self { program, ..Self::open_key(zkey)? })
+        Self { program, ..Self::open_key(zkey)? }.with_timing_of_key()
     }
 
     /// Loads only a `.zkey`, for proofs from witnesses.
@@ -48,7 +48,35 @@ impl Circuit {
             }
             check(ffi::zkp_key_from_memory(zkey.as_ptr(), zkey.len(), ptr::null(), &mut key.0))?;
         }
-        Ok(Self { key, program }.with_warnings())
+        Self { key, program }.with_warnings().with_timing_of_key()
+    }
+
+    /// Gives all calls [`Timing::Uniform`], and logs a warning if the time of the witness program can
+    /// still reveal its inputs. Loading does this itself if the key has a uniform cache, or if the
+    /// process starts with `ZKP_TIMING=uniform`.
+    pub fn uniform(self) -> Result<Self> {
+        // SAFETY: The key is alive.
+        unsafe { ffi::zkp_key_make_uniform(self.key.0) };
+        if self.program.0.is_null() {
+            return Ok(self);
+        }
+        // SAFETY: The program is alive, and so is the error until check() frees it.
+        let outcome = unsafe {
+            let failure = ffi::zkp_program_make_uniform(self.program.0, ptr::null());
+            (ffi::zkp_error_code(failure), check(failure))
+        };
+        match outcome {
+            (ffi::VARIABLE_TIME, Err(warning)) => log::warn!("{warning}"),
+            (_, result) => result?,
+        }
+        Ok(self)
+    }
+
+    /// Returns the timing of calls whose jobs choose none.
+    pub fn timing(&self) -> Timing {
+        // SAFETY: The key is alive, and the name is a static text that ends with a zero.
+        let name = unsafe { CStr::from_ptr(ffi::zkp_key_timing(self.key.0)) };
+        name.to_string_lossy().parse().unwrap_or(Timing::Default)
     }
 
     /// Fails with [`Code::UnsafeKey`] or [`Code::DevelopmentKey`] if the key has a known flaw. An
@@ -105,6 +133,10 @@ impl Circuit {
         // SAFETY: The key is alive, and the output is a valid place.
         unsafe { check(ffi::zkp_key_export_verification_key(self.key.0, &mut json.0)) }?;
         json.parse()
+    }
+
+    fn with_timing_of_key(self) -> Result<Self> {
+        if self.timing() == Timing::Uniform { self.uniform() } else { Ok(self) }
     }
 
     fn with_warnings(self) -> Self {

@@ -30,6 +30,7 @@ objects!(
     Key: zkp_key_free, Program: zkp_program_free, Verifier: zkp_verifier_free
 );
 
+pub const VARIABLE_TIME: c_int = 12;
 pub const STAGE_WITNESS: c_int = 0;
 pub type ProgressCallback = unsafe extern "C" fn(context: *mut c_void, stage: c_int, fraction: f64);
 pub type LineCallback =
@@ -37,7 +38,7 @@ pub type LineCallback =
 type Out<T> = *mut *mut T;
 
 unsafe extern "C" {
-    fn zkp_error_code(error: *const Failure) -> c_int;
+    pub fn zkp_error_code(error: *const Failure) -> c_int;
     fn zkp_error_message(error: *const Failure) -> *const c_char;
     fn zkp_error_reason(error: *const Failure) -> *const c_char;
     fn zkp_error_subject(error: *const Failure) -> *const c_char;
@@ -48,6 +49,7 @@ unsafe extern "C" {
     pub fn zkp_job_set_threads(job: *mut Job, threads: c_uint);
     pub fn zkp_job_set_progress(job: *mut Job, callback: ProgressCallback, context: *mut c_void);
     pub fn zkp_job_set_warning(job: *mut Job, callback: LineCallback, context: *mut c_void);
+    pub fn zkp_job_set_timing(job: *mut Job, timing: *const c_char) -> *mut Failure;
     pub fn zkp_job_cancel(job: *mut Job);
 
     pub fn zkp_key_open(path: *const c_char, job: *const Job, key: Out<Key>) -> *mut Failure;
@@ -60,6 +62,9 @@ unsafe extern "C" {
     pub fn zkp_key_export_verification_key(key: *const Key, json: Out<Buffer>) -> *mut Failure;
     pub fn zkp_key_check_safety(key: *const Key) -> *mut Failure;
     pub fn zkp_key_check_cache(key: *const Key) -> *mut Failure;
+    pub fn zkp_key_timing(key: *const Key) -> *const c_char;
+    pub fn zkp_key_make_uniform(key: *mut Key);
+    pub fn zkp_program_make_uniform(program: *mut Program, job: *const Job) -> *mut Failure;
     pub fn zkp_program_open(
         path: *const c_char,
         job: *const Job,

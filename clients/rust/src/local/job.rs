@@ -5,7 +5,7 @@ use std::panic::{self, AssertUnwindSafe};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::ffi::{self, Owned};
-use crate::{Result, Stage};
+use crate::{Result, Stage, Timing};
 
 /// The settings of calls, and the means to cancel them. Share it to cancel from another thread.
 pub struct Job<'a> {
@@ -48,6 +48,15 @@ impl<'a> Job<'a> {
     pub fn threads(self, count: u32) -> Self {
         // SAFETY: No call uses the job, because it is not borrowed.
         unsafe { ffi::zkp_job_set_threads(self.state.handle.0, count) };
+        self
+    }
+
+    /// Sets the timing of each call, unless its circuit is uniform: see [`super::Circuit::uniform`].
+    pub fn timing(self, timing: Timing) -> Self {
+        let name = format!("{timing}\0");
+        // SAFETY: No call uses the job, because it is not borrowed. The name ends with a zero.
+        unsafe { ffi::check(ffi::zkp_job_set_timing(self.state.handle.0, name.as_ptr().cast())) }
+            .expect("libzkp knows each timing");
         self
     }
 

@@ -18,7 +18,7 @@ pub use self::results::{FinishedTask, Query, Results};
 pub use self::tasks::{Completed, Options};
 pub use self::uploads::File;
 use self::uploads::Upload;
-use crate::{Result, Stage};
+use crate::{Code, Error, Result, Stage, Timing};
 
 /// The gateway checks all points of a key before it answers.
 const REGISTRATION_TIMEOUT: Duration = Duration::from_secs(3600);
@@ -57,22 +57,51 @@ impl Client {
         zkey: File<'_>,
         progress: Option<Progress<'_>>,
     ) -> Result<String> {
+        self.register_with_timing(name, wasm, zkey, None, progress).await
+    }
+
+    /// Works like [`Self::register`], and sets the timing of all proofs of the version. It fails if the
+    /// network does not confirm [`Timing::Uniform`]. Without a timing, `ZKP_TIMING=uniform` applies, and
+    /// otherwise the network chooses.
+    pub async fn register_with_timing(
+        &self,
+        name: &str,
+        wasm: File<'_>,
+        zkey: File<'_>,
+        timing: Option<Timing>,
+        progress: Option<Progress<'_>>,
+    ) -> Result<String> {
+        #[derive(Deserialize)]
+        struct Warning {
+            detail: String,
+        }
         #[derive(Deserialize)]
         struct Registered {
             circuit: String,
             #[serde(default)]
             key_warnings: Vec<String>,
+            #[serde(default)]
+            warnings: Vec<Warning>,
+            timing: Option<String>,
         }
+        let timing = match std::env::var_os("ZKP_TIMING") {
+            Some(name) if timing.is_none() && !name.is_empty() => {
+                Some(name.to_string_lossy().parse()?).filter(|named| *named == Timing::Uniform)
+            }
+            _ => timing,
+        };
         let url = self.circuit_url(name)?;
         let registered: Registered = uploads::until_used(uploads::ROUNDS_FOR_CIRCUITS, || async {
-            let mut ids = Vec::new();
+            let mut parts =
+                Vec::from_iter(timing.map(|timing| ("timing".into(), timing.to_string())));
             for (kind, file) in [("wasm", wasm), ("zkey", zkey)] {
                 let mut upload = Upload::begin(&self.gateway, kind, None, file).await?;
                 upload.send(progress).await?;
-                ids.push((format!("{kind}_upload"), upload.id().to_owned()));
+                parts.push((format!("{kind}_upload"), upload.id().to_owned()));
             }
-            let form =
-                || ids.iter().cloned().fold(Form::new(), |form, (name, id)| form.text(name, id));
+            let form = || {
+                parts.iter().cloned().fold(Form::new(), |form, (name, text)| form.text(name, text))
+            };
             self.gateway
                 .call(|http| http.put(&url).multipart(form()).timeout(REGISTRATION_TIMEOUT))
                 .await
@@ -81,7 +110,26 @@ impl Client {
         for warning in registered.key_warnings {
             log::warn!("{warning}");
         }
+        for Warning { detail } in registered.warnings {
+            log::warn!("{detail}");
+        }
+        if timing == Some(Timing::Uniform) && registered.timing.as_deref() != Some("uniform") {
+            let message =
+                format!(r#"the network does not confirm the timing "uniform" for {name}"#);
+            return Err(Error::new(Code::Other("unsupported".into()), message));
+        }
         Ok(registered.circuit)
+    }
+
+    /// Returns the timing of a circuit's proofs, if the network says it.
+    pub async fn timing_of(&self, circuit: &str) -> Result<Option<Timing>> {
+        #[derive(Deserialize)]
+        struct Circuit {
+            timing: Option<Timing>,
+        }
+        let url = self.circuit_url(circuit)?;
+        let Circuit { timing } = self.gateway.call(|http| http.get(&url)).await?;
+        Ok(timing)
     }
 
     /// Returns the verification key of a circuit, such as the one that a result names.
