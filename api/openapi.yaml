@@ -698,7 +698,7 @@ paths:
         a proof shows that the key belongs to the witness program. The circuit is then on trial. It is
         available after a proof with its key has been verified, either for the example inputs or for its first task.
         Registering the same files again returns the existing version. Its references change only if the request has
-        references or remove_references.
+        references or remove_references. A timing in the request replaces that of the version.
 
         The name without a version refers to the current version. This is the first one or, if its trial fails, the next
         one. Other new versions do not change what the name refers to.
@@ -739,6 +739,12 @@ paths:
                     unencrypted. Workers prepare a Groth16 key with them, and proofs then pay only for what differs.
                     They replace the version's earlier references. Each may be as large as the body of a task.
                     An error points to /reference/0 for the first one. Other proof systems get 422
+                timing:
+                  description: >-
+                    Without it, a version that exists keeps its timing. A new one is uniform if the current or the
+                    latest version is, else fastest if it has references, and else default. The request gets 422 if the
+                    version would have references and another timing than fastest, or if the gateway is of release 4
+                  $ref: "#/components/schemas/Timing"
                 remove_references:
                   type: string
                   enum: ["true"]
@@ -1810,7 +1816,7 @@ components:
                 no_key: a worker is making the key of a built-in circuit.
                 retry: an attempt has failed, and the next one follows after a pause.
                 no_leader, no_worker: the cluster has no leader, or no worker.
-                needs_proof_system: no worker knows the circuit's proof system.
+                needs_proof_system: no worker knows the circuit's proof system, or its timing uniform.
                 needs_more_memory: no worker is large enough.
                 declined: a worker has stalled, lacks the key of the inputs, has a full disk, or knows another key of
                 the circuit, and its log says which. The task is offered again at least every five minutes.
@@ -1858,6 +1864,13 @@ components:
             storing_ms: {type: number, minimum: 0, description: "The proof went to the leader, which verified it too"}
         key_prepared: {type: boolean, description: The worker had a prepared key}
         references_used: {type: boolean, description: That key was prepared with the circuit's references}
+        timing: {description: The worker made the proof with it, $ref: "#/components/schemas/Timing"}
+    Timing:
+      description: >-
+        How much the time of a proof may reveal about private inputs. default: no more than with an unprepared key.
+        fastest: a single time can reveal them. uniform: the work is the same for all inputs, unless that of the witness
+        program depends on them, of which `zkp circuit add` and the workers' logs warn
+      enum: [default, fastest, uniform]
     Attempt:
       type: object
       required: [attempt, assigned_at]
@@ -2072,11 +2085,14 @@ components:
           $ref: "#/components/schemas/Digest"
         key_digest: {$ref: "#/components/schemas/Digest"}
         program_digest: {$ref: "#/components/schemas/Digest"}
+        timing: {description: Gateways of release 4 omit it, $ref: "#/components/schemas/Timing"}
         has_references:
           type: boolean
           description: Only for registered circuits. Gateways of release 3 omit it, even if the circuit has references
         warnings:
-          description: Only in the answer to a registration. The first 20 values of references that may be mistakes
+          description: >-
+            Only in the answer to a registration. The first 20 values of references that may be mistakes. If the request
+            has references or the timing fastest, a last one with the pointer /timing says what times reveal to whom
           type: array
           items: {$ref: "#/components/schemas/Detail"}
         references_digest:
@@ -2254,6 +2270,7 @@ components:
                   Empty until it has connected to the leader
                 type: array
                 items: {type: string}
+              uniform_timing: {type: boolean, description: It gets tasks of circuits with the timing uniform}
               reason: {type: string, description: Why it is in quarantine}
               condition:
                 description: How well it works. This and the next members are missing without a leader after release 4

@@ -19,6 +19,12 @@ const setups = {
   insecure: "Everybody can forge proofs with this key.",
 };
 
+const timings = {
+  default: "The time of a proof can depend on private inputs.",
+  fastest: "The time of a single proof can reveal private inputs to everybody who can read its task.",
+  uniform: "A proof takes the same work for all inputs.",
+};
+
 const keyLinks = ({ verification_key: key, verifier }) =>
   h("span", { class: "links" }, [
     h("a", { href: key, download: "verification_key.json" }, "Verification key"),
@@ -30,6 +36,7 @@ const keyFacts = (circuit) =>
     ["Proof system", proofSystem(circuit.proof_system, circuit.curve)],
     ["Constraints", circuit.constraint_count && count(circuit.constraint_count)],
     ["Key", circuit.setup && h("span", {}, badge(circuit.setup), " ", setups[circuit.setup])],
+    ["Timing", circuit.timing && `${circuit.timing}. ${timings[circuit.timing] ?? ""}`],
     ["Warning", circuit.key_warnings?.map((warning) => `${warning}.`).join(" ")],
     [
       "SHA-256 of the key",

@@ -1,4 +1,4 @@
-"""A real worker of release 3, which knows neither references nor caches of version 2, in a new cluster."""
+"""A real worker of release 3, which knows neither references nor timings, in a new cluster."""
 
 from pathlib import Path
 
@@ -26,12 +26,13 @@ class CachesOfRelease3(WithReferences):
         self.add(self.api)
         self.run_worker(TOP, "is prepared")
         (plain,) = self.caches()
-        self.assertEqual(version_of(plain), 2)
+        self.assertEqual(version_of(plain), 3)
 
         self.add(self.api, *self.reference("public"))
-        self.assertIn("is removed, and will be made again", self.run_worker(RELEASE_3, "is prepared"))
-        self.assertEqual(version_of(plain), 1)
-        self.assertIn("uses its cache from the disk", self.run_worker(TOP, WITH_REFERENCES))
-        for tree in (RELEASE_3, TOP):
-            self.assertNotIn("Preparing", self.run_worker(tree, "uses its cache from the disk"))
+        self.run_worker(RELEASE_3, "is prepared")
+        self.assertEqual(sorted(map(version_of, self.caches())), [1, 3])
+        self.assertNotIn("uses its cache from the disk", self.run_worker(TOP, WITH_REFERENCES))
+        self.assertEqual(sorted(map(version_of, self.caches())), [2, 3])
+        self.run_worker(RELEASE_3, "is prepared")
+        self.assertNotIn("Preparing", self.run_worker(TOP, "uses its cache from the disk"))
         self.assertEqual(self.words_in_caches("public"), [[], ["public"]])

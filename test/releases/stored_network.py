@@ -126,15 +126,16 @@ class StoredNetwork:
             uploads.register(api, "further", **ids)
 
     def expect_prepared_keys(self, api, api_of_worker):
-        """The workers prove with the caches that the release has left on their disks."""
+        """The workers prove with a release's cache only if its circuit has references, and so the timing fastest."""
         workers = []
         for prepared in filter(None, map(self.expected.get, ["prepared", "prepared_with_references"])):
             task = api.result_of(api.submit(prepared["task"]))
             assert outcome_of(task) == prepared["outcome"]
+            has_references = prepared is self.expected.get("prepared_with_references")
+            assert (task["timing"], task["key_prepared"]) == ("fastest" if has_references else "default", has_references)
             workers.append(task["worker_id"])
         for worker in set(workers):
             metrics = api_of_worker(worker).send("GET", "/metrics")[1].splitlines()
-            assert f'zkp_worker_prepared_keys{{state="ready"}} {workers.count(worker)}' in metrics
             assert "zkp_worker_discarded_caches_total 0" in metrics
 
     def expect_projects(self, api, *database):

@@ -60,8 +60,8 @@ CREATE TABLE circuits (id text NOT NULL, project text NOT NULL, circuit_type tex
   constraint_count bigint NOT NULL DEFAULT 0, memory_bytes bigint NOT NULL DEFAULT 0, failure text NOT NULL DEFAULT '',
   created_at timestamptz NOT NULL, version bigint, program_digest text NOT NULL DEFAULT '',
   inputs_json text NOT NULL DEFAULT '[]', proven boolean NOT NULL DEFAULT false, proof_system text NOT NULL DEFAULT 'groth16',
-  wire_count bigint NOT NULL DEFAULT 0, references_digest text NOT NULL DEFAULT '', PRIMARY KEY (id),
-  CHECK (setup_kind = ANY (ARRAY['insecure', 'development', 'contributed', 'verified'])));
+  wire_count bigint NOT NULL DEFAULT 0, references_digest text NOT NULL DEFAULT '', timing text NOT NULL DEFAULT 'default',
+  PRIMARY KEY (id), CHECK (setup_kind = ANY (ARRAY['insecure', 'development', 'contributed', 'verified'])));
 CREATE INDEX circuits_by_files ON circuits (project, circuit_type, key_digest, program_digest);
 CREATE INDEX circuits_by_key ON circuits (key_digest) WHERE ready;
 CREATE INDEX circuits_by_name ON circuits (project, circuit_type COLLATE "C", version);
@@ -75,6 +75,8 @@ CREATE TRIGGER count_new_files AFTER INSERT ON circuits FOR EACH ROW WHEN (new.v
   count_files();
 CREATE TRIGGER count_old_files AFTER DELETE ON circuits FOR EACH ROW WHEN (old.version IS NOT NULL) EXECUTE FUNCTION
   count_files();
+CREATE TRIGGER inherit_timing BEFORE INSERT ON circuits FOR EACH ROW WHEN (new.version IS NOT NULL) EXECUTE FUNCTION
+  inherit_timing();
 
 CREATE TABLE clock_gaps (began timestamptz NOT NULL, ended timestamptz NOT NULL, PRIMARY KEY (began));
 
@@ -682,7 +684,7 @@ BEGIN
           SELECT r.id, r.circuit_id, r.queue_rank FROM queued_tasks r
           WHERE r.project = of_project AND r.proof_system = w.system AND r.memory_bytes <= w.memory OFFSET 0) q
         ORDER BY q.queue_rank, q.id OFFSET 0) sorted,
-       LATERAL (SELECT k.key_digest, k.memory_bytes, k.proof_system FROM circuits k
+       LATERAL (SELECT k.key_digest, k.memory_bytes, needed_system(k.proof_system, k.timing) AS proof_system FROM circuits k
                 WHERE k.id = sorted.circuit_id COLLATE "default" AND (k.ready AND k.memory_bytes <= sorted.memory) IS TRUE
                 OFFSET 0) c,
        LATERAL (SELECT t FROM tasks t WHERE t.id = sorted.id OFFSET 0) found
@@ -725,7 +727,8 @@ BEGIN
       SELECT n.id, n.project, n.circuit_id, n.memory_floor_bytes, n.queue_rank, coalesce(c.proof_system, 'groth16'),
              least_memory_bytes(c.memory_bytes, n.memory_floor_bytes)
       FROM new_tasks n LEFT JOIN LATERAL (
-        SELECT r.proof_system, r.memory_bytes FROM circuits r WHERE r.id = n.circuit_id AND r.project <> '' OFFSET 0) c ON true
+        SELECT needed_system(r.proof_system, r.timing) AS proof_system, r.memory_bytes
+        FROM circuits r WHERE r.id = n.circuit_id AND r.project <> '' OFFSET 0) c ON true
       WHERE n.status = 'pending' RETURNING project)
     SELECT ARRAY(SELECT project FROM added), EXISTS (SELECT FROM new_tasks WHERE finished_at IS NOT NULL) INTO projects, has_ended;
     WHILE projects <> '{}' LOOP
@@ -812,6 +815,18 @@ END $$;
 CREATE FUNCTION indexed_labels(labels text, has_upload boolean) RETURNS text[] LANGUAGE sql IMMUTABLE AS $$
   SELECT string_to_array(labels, E'\n') || CASE WHEN has_upload THEN ARRAY['upload'] END
 $$;
+
+CREATE FUNCTION inherit_timing() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan=off AS $$
+BEGIN
+  PERFORM FROM circuits c
+  WHERE c.project = NEW.project AND c.circuit_type = NEW.circuit_type AND c.timing = 'uniform' AND c.version IN (
+    (SELECT n.version FROM circuit_names n WHERE n.project = NEW.project AND n.circuit_type = NEW.circuit_type),
+    (SELECT max(l.version) FROM circuits l WHERE l.project = NEW.project AND l.circuit_type = NEW.circuit_type));
+  IF FOUND THEN
+    NEW.timing := 'uniform';
+  END IF;
+  RETURN NEW;
+END $$;
 
 CREATE FUNCTION input_bytes_of(task uuid, own_bytes bigint) RETURNS bigint LANGUAGE sql STABLE AS $$
   SELECT coalesce((SELECT size_bytes FROM uploads WHERE id = task), own_bytes)
@@ -937,6 +952,10 @@ BEGIN
   RETURN true;
 END $$;
 
+CREATE FUNCTION needed_system(proof_system text, timing text) RETURNS text LANGUAGE sql IMMUTABLE AS $$
+  SELECT proof_system || CASE timing WHEN 'uniform' THEN '+uniform' ELSE '' END
+$$;
+
 CREATE FUNCTION note_progress(acting_term bigint, ids uuid[], of_attempts bigint[],
   fractions double precision[]) RETURNS TABLE(task_id uuid, task_status text) LANGUAGE plpgsql AS $$
 BEGIN
@@ -994,7 +1013,7 @@ END $$;
 CREATE FUNCTION queue_heads(most bigint, now timestamptz) RETURNS TABLE(task tasks, has_key boolean, key_digest text,
   memory_bytes bigint, weight bigint, most_slots bigint) LANGUAGE sql STABLE AS $$
   SELECT h.task, h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots FROM runnable_heads(most, now, NULL, NULL) h
-  WHERE h.proof_system NOT LIKE '%/%'
+  WHERE h.proof_system NOT LIKE '%/%' AND h.proof_system NOT LIKE '%+uniform'
 $$;
 
 CREATE FUNCTION queues_of(only_project text, systems text[], memories bigint[]) RETURNS SETOF queued_tasks LANGUAGE plpgsql
@@ -1144,7 +1163,8 @@ BEGIN
 END $$;
 
 CREATE FUNCTION release_2_can_run(t tasks, c circuits) RETURNS boolean LANGUAGE sql STABLE AS $$
-  SELECT c.proof_system = 'groth16' AND NOT EXISTS (SELECT FROM uploads u WHERE u.id = t.id) AND NOT EXISTS (
+  SELECT needed_system(c.proof_system, c.timing) = 'groth16'
+  AND NOT EXISTS (SELECT FROM uploads u WHERE u.id = t.id) AND NOT EXISTS (
     SELECT FROM artifacts a JOIN artifact_objects o USING (upload_id) WHERE a.digest IN (c.key_digest, c.program_digest))
 $$;
 
@@ -1354,6 +1374,23 @@ BEGIN
     INSERT INTO audit_log (at, author, project, change) VALUES (now, author, of_project, change);
     PERFORM pg_advisory_xact_lock(7201, 3) WHERE is_revoked;
   END IF;
+END $$;
+
+CREATE FUNCTION set_timing(of_circuit text, new_timing text, now timestamptz,
+  author text) RETURNS void LANGUAGE plpgsql SET enable_seqscan=off AS $$
+DECLARE
+  changed circuits;
+BEGIN
+  UPDATE circuits c SET timing = new_timing WHERE c.id = of_circuit AND new_timing NOT IN ('', c.timing)
+  RETURNING * INTO changed;
+  IF NOT FOUND THEN
+    RETURN;
+  END IF;
+  -- A locked task is leaving the queue, and waiting for it could deadlock with the leader.
+  UPDATE queued_tasks SET proof_system = needed_system(changed.proof_system, new_timing) WHERE id = ANY (ARRAY(
+    SELECT q.id FROM queued_tasks q WHERE q.project = changed.project AND q.circuit_id = of_circuit FOR UPDATE SKIP LOCKED));
+  INSERT INTO audit_log (at, author, project, change)
+  VALUES (now, author, changed.project, format('set the timing of %s@%s to %s', changed.circuit_type, changed.version, new_timing));
 END $$;
 
 CREATE FUNCTION start_all(acting_term bigint, ids uuid[], of_attempts bigint[],

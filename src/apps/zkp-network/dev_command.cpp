@@ -9,6 +9,7 @@
 #include "cli/command/network_commands.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
+#include "cli/program/timing_setting.h"
 #include "cli/program/version.h"
 #include "cli/program/witness_settings.h"
 #include "network/certificates/authority.h"
@@ -48,6 +49,7 @@ struct DevOptions {
   std::size_t max_pending = 10'000;
   unsigned retention_days = 30;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
+  statement::Timing timing = statement::Timing::standard;
   cli::WitnessSettings witness;
   cli::ApiSettings api;
   std::vector<std::string> webhook_destinations;
@@ -68,6 +70,7 @@ services::worker::WorkerOptions worker_options(const DevOptions& options,
           .key_memory_bytes = memory / 4,
           .key_disk_bytes = std::uint64_t{20} << 30,
           .prepare_after_proofs = options.prepare_after,
+          .timing = options.timing,
           .coordinators = {.coordinators = {kInProcess}, .make_channel = [&](const std::string&) {
                              return server.in_process_channel();
                            }}};
@@ -241,6 +244,7 @@ void add_dev_command(CLI::App& app, cli::Chosen& chosen) {
                          "Maximum number of waiting tasks; further ones get status 429");
         cli::add_retention_setting(command, options.retention_days);
         cli::add_prepare_setting(command, options.prepare_after);
+        cli::add_timing_setting(command, options.timing);
         cli::add_witness_settings(command, options.witness);
         cli::add_api_settings(command, options.api);
         cli::add_setting(

@@ -11,6 +11,7 @@
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "cli/program/proof_memory.h"
+#include "cli/program/timing_setting.h"
 #include "cli/program/version.h"
 #include "cli/program/witness_settings.h"
 #include "cli/sandbox/sandbox.h"
@@ -42,6 +43,7 @@ struct Settings {
   const CLI::Option* key_memory_option = nullptr;
   std::uint64_t key_disk_mib = 20 << 10;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
+  statement::Timing timing = statement::Timing::standard;
   cli::WitnessSettings witness;
   unsigned drain_grace_s = 60;
   cli::CertificateSettings certificates;
@@ -80,6 +82,7 @@ void declare(CLI::App& app, Settings& settings) {
   cli::add_setting(app, "key-disk-mib", settings.key_disk_mib,
                    "Disk space for all files in MiB; less is used if the disk has less");
   cli::add_prepare_setting(app, settings.prepare_after);
+  cli::add_timing_setting(app, settings.timing);
   cli::add_witness_settings(app, settings.witness);
   cli::add_setting(app, "drain-grace-s", settings.drain_grace_s,
                    "After a stop signal: seconds to finish the current tasks");
@@ -188,6 +191,7 @@ base::Status run(const Settings& settings, const Storage& storage, cli::ReadyNot
                .key_memory_bytes = key_memory_mib(settings) << 20,
                .key_disk_bytes = settings.key_disk_mib << 20,
                .prepare_after_proofs = settings.prepare_after,
+               .timing = settings.timing,
                .coordinators = {.coordinators = settings.coordinators,
                                 .make_channel = open_channels(settings, certificates),
                                 .make_file_channel = network::rpc::open_file_channels(certificates),

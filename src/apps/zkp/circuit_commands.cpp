@@ -11,10 +11,13 @@
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/references.h"
 #include "apps/zkp/task_result.h"
+#include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
 #include "base/os/resources.h"
 #include "cli/client/uploads.h"
+#include "cli/output/voice.h"
 #include "cli/views/views.h"
+#include "statement/network_timing.h"
 #include "statement/proof_systems.h"
 #include "statement/references.h"
 #include "statement/statement.h"
@@ -28,6 +31,8 @@ struct CircuitOptions {
   std::string r1cs, wasm, zkey, sym, ptau, input;
   std::vector<std::string> references;
   bool remove_references = false;
+  Timing timing = Timing::standard;
+  const CLI::Option* timing_option = nullptr;  // The timing is sent only if the user has named one.
   bool allow_insecure_setup = false;
   int timeout_s = 600;
   bool force = false, undo = false;
@@ -98,6 +103,8 @@ base::Result<std::vector<UserFile>> open_references(const CircuitOptions& option
   namespace engine = prover::engine;
   std::vector<UserFile> references;
   if (options.references.empty()) return references;
+  if (*options.timing_option)
+    ZKP_CHECK(statement::check_references_allowed(options.timing, options.references.size()));
   if (options.references.size() > statement::kMaxReferences) {
     return base::Error{base::ErrorCode::invalid_argument,
                        fmt::format("--reference: want at most {} references, got {}",
@@ -138,6 +145,9 @@ base::Result<cli::Json> send_files(const cli::ApiClient& api, const CircuitOptio
         {"unsafe_powers", has_unsafe_powers}}) {
     if (is_set) request.target += fmt::format("{}{}=true", std::exchange(separator, '&'), name);
   }
+  // A gateway of release 4 refuses this part, and registers nothing.
+  if (*options.timing_option)
+    request.parts.push_back({"timing", "text/plain", name_of(options.timing)});
   if (options.remove_references)
     request.parts.push_back({"remove_references", "text/plain", "true"});
   // The references come first, so that one above the limit is refused before the key is sent.
@@ -194,6 +204,21 @@ base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& 
                             &prover::systems::Flaw::repaired_in) > 0;
 }
 
+// Says what the times of the circuit's proofs reveal. A gateway runs no witness program, so that is
+// examined here. The answer decides, because a version can inherit the timing `uniform`.
+base::Status warn_of_timing(const CircuitOptions& options, const Uploads& uploads,
+                            const cli::Json& answer, const cli::Environment& environment) {
+  if (options.timing == Timing::fastest || !options.references.empty()) {
+    cli::say_warning("zkp: ", statement::fastest_notice_for_network());
+  }
+  if (cli::text_at(answer, "timing") != name_of(Timing::uniform)) return {};
+  ZKP_TRY_FILE(const auto program, options.wasm,
+               prover::engine::read_program(
+                   uploads.at("wasm").bytes(),
+                   {.max_unrolling_bytes = base::usable_resources().memory_bytes / 2}));
+  return make_uniform_or_warn(*program, options.wasm, environment.stop);
+}
+
 // Uploads the files. With an example input, also waits for the trial proof.
 base::Status add(const CircuitOptions& options, const cli::Environment& environment) {
   ZKP_TRY(const cli::ApiClient api, cli::ApiClient::open(options.api));
@@ -209,6 +234,7 @@ base::Status add(const CircuitOptions& options, const cli::Environment& environm
   ZKP_TRY(const cli::Json answer,
           send_files(api, options, uploads, references, has_unsafe_powers, environment));
   cli::print_answer(options.format, answer, cli::describe_circuit);
+  ZKP_CHECK(warn_of_timing(options, uploads, answer, environment));
   const std::string circuit = cli::text_at(answer, "circuit");
   if (cli::text_at(answer, "status") == "rejected") {
     return base::Error{base::ErrorCode::failed_precondition, circuit + " was rejected"};
@@ -303,6 +329,10 @@ void declare_add(CLI::App& command, CircuitOptions& options) {
       .add_flag("--remove-references", options.remove_references,
                 "Remove the references of the version that has these files")
       ->excludes(reference);
+  options.timing_option = add_timing_option(
+      command, options.timing,
+      "What the time of a proof may reveal: default, fastest (the most; implied by --reference) or "
+      "uniform (the same work for all inputs; later versions keep it)");
   command.add_flag("--allow-insecure-setup", options.allow_insecure_setup,
                    "Accept a key with which anyone can forge proofs");
   command

@@ -72,7 +72,7 @@ class Uploader {
  private:
   [[nodiscard]] bool is_large(const Part& part) const {
     return part.name != "task" && part.name != "input" && part.name != "reference" &&
-           part.content.size() > options_.above_bytes;
+           part.name != "timing" && part.content.size() > options_.above_bytes;
   }
   [[nodiscard]] Json task() const {
     return Json::parse(std::ranges::find(request_.parts, "task", &Part::name)->content);

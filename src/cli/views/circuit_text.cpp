@@ -84,6 +84,7 @@ std::string describe_circuit(const Json& circuit, std::size_t width) {
   }
   table.add_value("Key's SHA-256", text_at(circuit, "key_digest"));
   table.add_value("Constraints", count_at(circuit, "constraint_count"));
+  table.add_value("Timing", text_at(circuit, "timing"));
   // An older gateway says nothing about references, even if the circuit has some.
   const bool has_none = circuit.contains("has_references") && !flag_at(circuit, "has_references");
   table.add_value("References", has_none ? "none" : text_at(circuit, "references_digest"));
@@ -107,6 +108,8 @@ std::string describe_circuits(const Json& list, std::size_t width) {
       std::string system = text_at(circuit, "proof_system");
       const std::string curve = text_at(circuit, "curve");
       if (!curve.empty() && curve != "bn128") system += "/" + curve;
+      const std::string timing = text_at(circuit, "timing");
+      if (!timing.empty() && timing != "default") system += "+" + timing;
       table.add({text_at(circuit, "circuit"), text_at(circuit, "status"), system,
                  text_at(circuit, "setup"), count_at(circuit, "constraint_count"),
                  text_at(circuit, "failure")});

@@ -55,6 +55,7 @@ void add_stages(const Json& task, Table& table) {
        {std::pair("Prepared key", "key_prepared"), {"References", "references_used"}}) {
     if (task.contains(name)) table.add_value(title, flag_at(task, name) ? "used" : "not used");
   }
+  table.add_value("Timing", text_at(task, "timing"));
 }
 
 }  // namespace

@@ -17,6 +17,7 @@ void write_stages(const task::Stages& stages, v1::Succeeded& message) {
   message.set_verify_ms(StageMilliseconds(stages.verification).count());
   message.set_is_key_prepared(stages.is_key_prepared);
   message.set_has_references(stages.has_references);
+  message.set_timing(std::string(name_of(stages.timing)));
 }
 
 std::optional<task::Stages> read_stages(const v1::Succeeded& message) {
@@ -28,15 +29,16 @@ std::optional<task::Stages> read_stages(const v1::Succeeded& message) {
     has_time = has_time || time.count() > 0;
     return time;
   };
-  const task::Stages stages{
-      .queue = read(message.queue_ms()),
-      .key = read(message.key_ms()),
-      .program = read(message.program_ms()),
-      .witness = read(message.witness_ms()),
-      .proof = read(message.prove_ms()),
-      .verification = read(message.verify_ms()),
-      .is_key_prepared = message.is_key_prepared(),
-      .has_references = message.is_key_prepared() && message.has_references()};
+  const auto timing = statement::timing_named(message.timing());
+  const task::Stages stages{.queue = read(message.queue_ms()),
+                            .key = read(message.key_ms()),
+                            .program = read(message.program_ms()),
+                            .witness = read(message.witness_ms()),
+                            .proof = read(message.prove_ms()),
+                            .verification = read(message.verify_ms()),
+                            .is_key_prepared = message.is_key_prepared(),
+                            .has_references = message.is_key_prepared() && message.has_references(),
+                            .timing = timing.ok() ? *timing : statement::Timing::standard};
   return is_possible && has_time ? std::optional(stages) : std::nullopt;
 }
 

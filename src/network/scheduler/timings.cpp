@@ -35,7 +35,8 @@ std::optional<Comparison> Timings::add(const TaskKind& kind, const Sample& sampl
       .load = std::max<std::size_t>(sample.load, 1),
       .preparation = stages.has_references    ? Preparation::references
                      : stages.is_key_prepared ? Preparation::key
-                                              : Preparation::none};
+                                              : Preparation::none,
+      .timing = stages.timing};
   if (kinds_.size() >= kMaxKinds && !kinds_.contains(kind)) {
     kinds_.erase(std::ranges::min_element(
         kinds_, {}, [](const auto& entry) { return entry.second.workers.back().at; }));
@@ -70,6 +71,7 @@ std::optional<Comparison> Timings::compare(const OfKind& kind, const WorkerId& w
     if (other.worker == worker) continue;
     std::optional<double> slowest_ms;
     for (const Measured& theirs : other.latest) {
+      if (theirs.timing != own.timing) continue;
       const bool has_advantage = theirs.preparation > own.preparation;
       if (has_advantage && theirs.preparation == Preparation::references) continue;
       const double crowding = static_cast<double>(own.load) / static_cast<double>(theirs.load);

@@ -50,6 +50,7 @@ class Timings {
     double ms;  // The time that depends on the worker, and not on the task's witness program.
     std::size_t load;
     Preparation preparation;
+    statement::Timing timing;
   };
   struct OfWorker {
     WorkerId worker;

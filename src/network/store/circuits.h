@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -11,6 +12,7 @@
 #include "network/store/key_standing.h"
 #include "statement/input_signal.h"
 #include "statement/proof_systems.h"
+#include "statement/timing.h"
 
 // The circuits in the store. A registered circuit belongs to a project and has numbered versions,
 // whose files a client has uploaded. A built-in circuit belongs to no project, and a worker makes
@@ -49,6 +51,8 @@ struct Circuit {
   std::string references_digest = {};
   bool is_revoked = false;  // The project has revoked this version's key.
   std::string flaw = {};    // The cause of a bad label, which only lower_label() stores.
+  // References make the timing `fastest`, unless it is `uniform`. Like them, it can change.
+  statement::Timing timing = statement::Timing::standard;
 };
 
 std::set<std::string> files_of(const Circuit& circuit);
@@ -103,7 +107,8 @@ class CircuitStore {
   virtual ~CircuitStore() = default;
 
   virtual base::Result<Circuit> find_circuit(const CircuitId& id) = 0;
-  // Finds a built-in circuit or a circuit of the project, and prefers one that has not failed.
+  // Finds a built-in circuit or a circuit of the project, and prefers one that has not failed,
+  // and among those a uniform one.
   virtual base::Result<Circuit> find_circuit_by_key(const ProjectId& project,
                                                     const std::string& key_digest) = 0;
   // Finds the current version of a registered circuit.
@@ -139,10 +144,14 @@ class CircuitStore {
   // VersionLimits::check() does. If a version with the same three files exists, returns that
   // version instead, clears its failure and sets its wire count. PostgreSQL's driver fails with
   // not_found if a file in limits.file_bytes is not in the ArtifactStore, and otherwise protects
-  // these files from removal. Circuit::references_digest is ignored.
+  // these files from removal. Circuit::references_digest and Circuit::timing are ignored.
+  //
+  // The version and its pending tasks get `timing` in the same transaction. Without it, a version
+  // that exists keeps its own, and a new one is uniform if the current or the latest version is.
   virtual base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
                                                  const Author& author,
-                                                 const VersionLimits& limits = {}) = 0;
+                                                 const VersionLimits& limits = {},
+                                                 std::optional<statement::Timing> timing = {}) = 0;
   // Replaces the references of a version, and returns it. `limits` has the size of the new file.
   // Fails with not_found if the version does not exist, and otherwise as register_circuit() does.
   // Only growth of the project's files needs room. REQUIRES: limits.max_versions is kNoLimit.

@@ -69,8 +69,12 @@ base::Result<Circuit> parse_circuit(const Row& row) {
   circuit.proof_system = row.text(14);
   circuit.wire_count = row.unsigned_number(15);
   circuit.references_digest = row.text(16);
-  circuit.is_revoked = row.flag(17);
-  circuit.flaw = row.text(18);
+  ZKP_TRY(circuit.timing, statement::timing_named(row.text(17)));
+  if (circuit.timing == statement::Timing::standard && !circuit.references_digest.empty()) {
+    circuit.timing = statement::Timing::fastest;
+  }
+  circuit.is_revoked = row.flag(18);
+  circuit.flaw = row.text(19);
   return circuit;
 }
 

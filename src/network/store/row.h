@@ -97,7 +97,7 @@ task::AttemptRecord read_attempt_at(const Row& row, int first_column);
   "AND n.version = c.version), c.circuit_digest, c.key_digest, "                         \
   "c.program_digest, " verification_key                                                  \
   ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs \
-  ", c.proof_system, c.wire_count, c.references_digest, " ZKP_STANDING
+  ", c.proof_system, c.wire_count, c.references_digest, c.timing, " ZKP_STANDING
 #define ZKP_CIRCUIT_COLUMNS ZKP_CIRCUIT_COLUMNS_WITH("c.verification_key_json", "c.inputs_json")
 #define ZKP_LISTED_CIRCUIT_COLUMNS ZKP_CIRCUIT_COLUMNS_WITH("''", "'[]'")
 base::Result<Circuit> read_circuit(const Row& row);

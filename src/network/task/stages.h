@@ -2,6 +2,8 @@
 
 #include <chrono>
 
+#include "statement/timing.h"
+
 namespace zkp::network::task {
 
 // Where the time of a successful attempt went, as its worker measured it on a steady clock. The
@@ -17,6 +19,7 @@ struct Stages {
   Duration verification{0};  // The worker blinded the proof, and verified it.
   bool is_key_prepared = false;
   bool has_references = false;  // The key was prepared with the circuit's references.
+  statement::Timing timing = statement::Timing::standard;
 
   friend bool operator==(const Stages&, const Stages&) = default;
 };

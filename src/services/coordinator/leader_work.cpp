@@ -9,6 +9,7 @@
 #include "network/rpc/statement_message.h"
 #include "services/coordinator/messages.h"
 #include "services/coordinator/setup_check.h"
+#include "statement/network_timing.h"
 
 namespace zkp::services::coordinator {
 namespace {
@@ -54,6 +55,7 @@ std::shared_ptr<v1::Instruction> write_assign(const scheduler::Claim& effect,
     assign.set_r1cs_digest(circuit.circuit.circuit_digest);
     assign.set_references_digest(circuit.circuit.references_digest);
   }
+  assign.set_timing(std::string(name_of(circuit.circuit.timing)));
   assign.set_memory_bytes(circuit.circuit.memory_bytes);
   assign.set_inputs(sealed_inputs.data(), sealed_inputs.size());
   return instruction;
@@ -82,8 +84,8 @@ Result<scheduler::TookOver> LeaderWork::take_over(Term term) {
   for (network::task::Task& task : in_flight) {
     const auto& found = circuits.at(task.statement.circuit);
     const store::Circuit circuit = found.ok() ? found->circuit : store::Circuit{};
-    event.in_flight.push_back(
-        {std::move(task), circuit.key_digest, circuit.memory_bytes, circuit.proof_system});
+    event.in_flight.push_back({std::move(task), circuit.key_digest, circuit.memory_bytes,
+                               statement::needed_system(circuit.proof_system, circuit.timing)});
   }
   ZKP_TRY(const auto wanted, store_.circuits().wanted_circuits());
   event.wanted = ids_of(wanted);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "network/rpc/stages_message.h"
+#include "statement/network_timing.h"
 
 namespace zkp::services::coordinator {
 namespace {
@@ -122,6 +123,11 @@ Result<scheduler::WorkerJoined> read_hello(const v1::Hello& hello) {
       .draining = hello.draining(),
       .accepts_recall = hello.accepts_recall(),
       .process_id = truncate_utf8(hello.process_id(), kMaxNameBytes)};
+  if (hello.knows_timing()) {
+    for (const std::string& system : statement::announced_systems(hello.proof_systems())) {
+      event.proof_systems.insert(statement::needed_system(system, statement::Timing::uniform));
+    }
+  }
   for (const std::string& digest : hello.loaded_keys()) {
     if (!is_name(digest)) return invalid_message("that is no key's digest");
     event.loaded_keys.push_back(digest);

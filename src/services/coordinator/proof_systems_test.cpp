@@ -43,7 +43,7 @@ struct System {
 class ProofSystemTest : public CoordinatorTest, public testing::WithParamInterface<System> {
  protected:
   // Submits a task without expected signals, so that only verification can detect a wrong signal.
-  TaskId submit_product() {
+  TaskId submit_product(std::optional<statement::Timing> timing = {}) {
     const auto key = checker_.check_key({.key = base::as_bytes(zkey_)}, {}).value();
     const network::store::Circuit circuit{.key_digest = "sha256:product",
                                           .proof_system = key.proof_system,
@@ -53,7 +53,8 @@ class ProofSystemTest : public CoordinatorTest, public testing::WithParamInterfa
         .id = TaskId::make(clock_.now(), random_),
         .project = statement::kDefaultProject,
         .statement = {store_->circuits()
-                          .register_circuit({statement::kDefaultProject, "product"}, circuit, {})
+                          .register_circuit({statement::kDefaultProject, "product"}, circuit, {},
+                                            {}, timing)
                           ->id},
         .sealed_inputs = base::to_bytes("the encrypted inputs"),
         .expected = {"[null]"},
@@ -93,6 +94,23 @@ TEST_P(ProofSystemTest, OnlyAWorkerThatAnnouncesItAndHasTheMemoryGetsTheTask) {
   const Proof proof = prove_product();
   succeed(*coordinator, worker, next_assignment(worker), proof);
   EXPECT_EQ(wait_for(id, Status::completed).proof, proof);
+}
+
+TEST_P(ProofSystemTest, OnlyAWorkerThatKnowsTheTimingGetsAUniformTask) {
+  publish_key();
+  const auto coordinator = lead(2);
+  const TaskId id = submit_product(statement::Timing::uniform);
+  v1::Hello greeting = hello("old", 2);
+  greeting.add_proof_systems("groth16");
+  greeting.add_proof_systems(GetParam().name);
+  const WorkerPtr old = join(*coordinator, greeting);
+  const TaskId later = submit();
+  EXPECT_EQ(next_assignment(old).task_id(), later.to_string());
+  EXPECT_EQ(find(id).attempt.value, 0U);
+
+  greeting.set_worker_id("new");
+  greeting.set_knows_timing(true);
+  EXPECT_EQ(next_assignment(join(*coordinator, greeting)).task_id(), id.to_string());
 }
 
 TEST_P(ProofSystemTest, TheLeaderRejectsAProofWithAnyElementOrSignalChanged) {

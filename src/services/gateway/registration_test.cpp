@@ -281,6 +281,62 @@ TEST_F(ReferencesTest, AreAddedKeptReplacedAndRemovedWithinOneVersion) {
   EXPECT_FALSE(is_stored(both));
 }
 
+class TimingTest : public ReferencesTest {
+ protected:
+  std::vector<Part> timed(const char* timing, const std::vector<std::string>& references = {}) {
+    std::vector<Part> parts = files_with(references);
+    parts.push_back({"timing", timing});
+    return parts;
+  }
+  // Returns the timing of the answer and whether it warns, or the pointer of a refusal.
+  std::string outcome(const std::vector<Part>& parts) {
+    json answer = put(kTarget, parts).json();
+    if (answer.contains("errors")) return answer["errors"][0]["pointer"];
+    return answer.value("timing", "") + (answer.contains("warnings") ? ", warned" : "");
+  }
+};
+
+TEST_F(TimingTest, ChangesOnlyOnRequestAndWarnsWhoeverAsksForFastest) {
+  EXPECT_EQ(outcome(timed("unifrom")), "/timing");
+  EXPECT_EQ(put(kTarget + std::string("?timing=uniform"), files_with({})).status, 400U);
+  EXPECT_EQ(outcome(files_with({})), "default");
+  EXPECT_EQ(outcome(timed("fastest")), "fastest, warned");
+  EXPECT_EQ(outcome(files_with({})), "fastest");
+  EXPECT_EQ(outcome(timed("uniform")), "uniform");
+  EXPECT_EQ(client().get(kTarget).json()["timing"], "uniform");
+  EXPECT_EQ(outcome(files()), "uniform");  // This is a new version.
+}
+
+TEST_F(TimingTest, AUniformTaskSaysThatItWaitsForAWorkerWithThatTiming) {
+  using testing::HasSubstr;
+  ClusterState::Worker worker{.id = "worker-1", .state = WorkerState::active, .memory_bytes = 1};
+  cluster_.set({.leader = {{"coordinator-1"}}, .workers = {worker}});
+  auto parts = timed("uniform");
+  parts.push_back({"input", kFirst});
+  const std::string trial = put(kTarget, parts).json()["trial_task"];
+  EXPECT_THAT(client().get("/api/v1/proof/" + trial).body, HasSubstr("knows groth16+uniform"));
+  EXPECT_THAT(client().get("/api/v1/cluster").body, HasSubstr("task_needs_proof_system"));
+
+  worker.proof_systems.insert("groth16+uniform");
+  cluster_.set({.leader = {{"coordinator-1"}}, .workers = {worker}});
+  const json shown = client().get("/api/v1/cluster").json()["workers"][0];
+  EXPECT_EQ(shown["proof_systems"], json::array({"groth16"}));
+  EXPECT_EQ(shown["uniform_timing"], true);
+}
+
+TEST_F(TimingTest, OnlyFastestGoesWithReferences) {
+  EXPECT_EQ(outcome(timed("default", {kFirst})), "/timing");
+  EXPECT_EQ(outcome(timed("uniform", {kFirst})), "/timing");
+  EXPECT_EQ(outcome(files_with({kFirst})), "fastest, warned");
+  EXPECT_EQ(outcome(timed("uniform")), "/timing");
+  EXPECT_EQ(outcome(with_removal(timed("uniform"))), "uniform");
+  auto parts = files_with({kFirst});
+  EXPECT_EQ(outcome(parts), "/timing");
+  parts.erase(parts.begin());  // Without the .r1cs, this would be a new version.
+  EXPECT_EQ(outcome(parts), "/timing");
+  EXPECT_EQ(outcome(timed("fastest", {kFirst})), "fastest, warned");
+}
+
 TEST_F(ReferencesTest, AreDeletedWithTheLastCircuitThatHasThem) {
   const std::string digest = add({kFirst});
   EXPECT_EQ(put("/api/v1/circuits/other", files_with({kFirst})).status, 201U);

@@ -84,6 +84,9 @@ struct CacheTask {
   // The limit for the memory that make_cache() allocates. The cache takes at most half of it.
   std::uint64_t memory_bytes = 0;
   std::optional<References> references = {};  // Their calculation counts towards memory_bytes.
+  statement::Timing timing = statement::Timing::standard;  // References need `fastest`.
+  // The .wasm, whose ranges of wires help the other two timings. An unusable one is ignored.
+  std::optional<base::ByteView> program = {};
 };
 
 // Implementations are thread-safe.
@@ -149,6 +152,12 @@ class Prover {
   virtual base::Status unroll(const LoadedFile& /*program*/, std::uint64_t /*memory_bytes*/,
                               const std::stop_token& /*stop*/) const {
     return base::Error{base::ErrorCode::failed_precondition, "this prover unrolls no programs"};
+  }
+  // Unrolls a program for uniform proofs, within the memory of one witness. Fails with cancelled, or
+  // with a warning that its time can depend on the inputs. The program then works all the same.
+  virtual base::Status make_uniform(const LoadedFile& /*program*/,
+                                    const std::stop_token& /*stop*/) const {
+    return {};
   }
   // Returns the unrolled form of a program as a file. It is empty unless the mode is `confirmed`.
   [[nodiscard]] virtual base::Bytes export_unrolled(const LoadedFile& /*program*/) const {

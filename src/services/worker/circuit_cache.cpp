@@ -70,6 +70,10 @@ base::Result<LoadedFileRef> CircuitCache::get(FileKind kind, const std::string& 
   ZKP_TRY(LoadedFileRef file, kind == FileKind::key ? get_key(digest, sources, stop)
                                                     : find_or_load({kind, digest}, sources, stop));
   files_->mark_used(digest);
+  // As a part of loading, this is not taken for a slow proof, nor the wait of other slots for a stall.
+  if (kind == FileKind::program && sources.timing == statement::Timing::uniform) {
+    ZKP_CHECK(unroller_->make_uniform(digest, {sources.project, sources.circuit}, stop));
+  }
   trim_memory();
   return file;
 }

@@ -23,11 +23,38 @@ bool is_temporary(const base::Error& error) {
          error.code == base::ErrorCode::deadline_exceeded;
 }
 
+// Several digests would be too long for a file's name, so ids have a digest of them.
+std::string hex_digest_of(const std::string& text) {
+  return base::to_hex(base::sha256(base::as_bytes(text)));
+}
+
+bool uses_ranges_of_program(const KeyPreparer::Sources& sources) {
+  return sources.timing != statement::Timing::fastest && !sources.built_in &&
+         !sources.program_digest.empty();
+}
+
+std::string constraints_suffix(const KeyPreparer::Sources& sources) {
+  if (sources.built_in) return ".built-in";
+  const auto r1cs = base::parse_digest_name(sources.r1cs_digest);
+  return r1cs.ok() ? "." + base::to_hex(*r1cs) : "";
+}
+
+std::string id_of_key_alone(const std::string& digest, statement::Timing timing) {
+  return digest + "." + std::string(name_of(timing));
+}
+
+std::string id_with_constraints(const std::string& digest, const KeyPreparer::Sources& sources) {
+  const std::string id = id_of_key_alone(digest, sources.timing);
+  if (!uses_ranges_of_program(sources)) return id + constraints_suffix(sources);
+  return id + ".wasm-" + hex_digest_of(constraints_suffix(sources) + " " + sources.program_digest);
+}
+
 }  // namespace
 
 // The members that can change are guarded by mutex_.
 struct KeyPreparer::Key {
   const std::string id, id_without_references, digest;
+  const statement::Timing timing;
   const bool has_constraints;
   const proofs::LoadedFileRef file;
   const std::uint64_t plain_bytes;  // The memory of the key without any cache.
@@ -43,38 +70,44 @@ struct KeyPreparer::Key {
 
 std::string KeyPreparer::id_of(const std::string& digest, const Sources& sources) const {
   if (options_.after_proofs == 0) return digest;
-  if (sources.built_in) return digest + ".built-in";
-  const auto r1cs = base::parse_digest_name(sources.r1cs_digest);
-  std::string id = r1cs.ok() ? digest + "." + base::to_hex(*r1cs) : digest;
-  if (sources.references_digest.empty()) return id;
-  // The witnesses also depend on the program. Both digests would be too long for a file's name.
-  const std::string both = sources.program_digest + " " + sources.references_digest;
-  return id + ".ref-" + base::to_hex(base::sha256(base::as_bytes(both)));
+  if (sources.built_in || sources.references_digest.empty())
+    return id_with_constraints(digest, sources);
+  // The witnesses also depend on the program. Such a cache is `fastest` in every release.
+  return digest + constraints_suffix(sources) + ".ref-" +
+         hex_digest_of(sources.program_digest + " " + sources.references_digest);
 }
 
 std::string KeyPreparer::name_of(const Key& key, Basis basis) {
   if (basis == Basis::references) return key.id + kCacheSuffix;
-  return (basis == Basis::constraints ? key.id_without_references : key.digest) + kCacheSuffix;
+  if (basis == Basis::constraints) return key.id_without_references + kCacheSuffix;
+  return id_of_key_alone(key.digest, key.timing) + kCacheSuffix;
 }
 
 KeyPreparer::Basis KeyPreparer::basis_below(const Key& key, Basis basis) {
-  if (basis == Basis::references && key.has_constraints) return Basis::constraints;
+  const bool has_more_than_key =
+      key.id_without_references != id_of_key_alone(key.digest, key.timing);
+  if (basis == Basis::references && has_more_than_key) return Basis::constraints;
   return basis > Basis::key ? Basis::key : Basis::none;
 }
 
 void KeyPreparer::add(const std::string& digest, const Sources& sources,
                       proofs::LoadedFileRef file) {
+  // Releases up to 4 have made `fastest` caches under these names, without being asked.
+  deps_.files.remove_derived(digest + kCacheSuffix);
+  deps_.files.remove_derived(digest + constraints_suffix(sources) + kCacheSuffix);
   if (options_.after_proofs == 0 || !file->can_have_cache()) return;
-  const std::string plain_id = id_of(digest, {sources.built_in, sources.r1cs_digest});
+  const std::string plain_id = id_with_constraints(digest, sources);
   const std::uint64_t plain_bytes = file->memory_bytes();
-  const auto key = std::make_shared<Key>(Key{.id = id_of(digest, sources),
-                                             .id_without_references = plain_id,
-                                             .digest = digest,
-                                             .has_constraints = plain_id != digest,
-                                             .file = std::move(file),
-                                             .plain_bytes = plain_bytes,
-                                             .best = Basis::references,
-                                             .proofs_left = options_.after_proofs});
+  const auto key =
+      std::make_shared<Key>(Key{.id = id_of(digest, sources),
+                                .id_without_references = plain_id,
+                                .digest = digest,
+                                .timing = sources.timing,
+                                .has_constraints = !constraints_suffix(sources).empty(),
+                                .file = std::move(file),
+                                .plain_bytes = plain_bytes,
+                                .best = Basis::references,
+                                .proofs_left = options_.after_proofs});
   if (key->id == plain_id) key->best = basis_below(*key, Basis::references);
   std::size_t discarded = 0;
   for (Basis basis = key->best; basis != Basis::none; basis = basis_below(*key, basis)) {
@@ -212,7 +245,9 @@ void KeyPreparer::run(Key& key, Basis basis, const Sources& sources,
   if (status.ok()) {
     deps_.trim_memory();
   } else if (!was_stopped) {
-    const char* with = basis == Basis::constraints ? " with its .r1cs" : "";
+    const char* with = "";
+    if (basis == Basis::constraints)
+      with = key.has_constraints ? " with its .r1cs" : " with its witness program";
     if (basis == Basis::references) with = " with its references";
     base::log_warning("The key {} is not prepared{}: {}", key.digest, with, status.error().message);
   }
@@ -260,13 +295,18 @@ base::Status KeyPreparer::prepare(const Key& key, Basis basis, const Sources& so
   deps_.trim_memory();
   if (stop.stop_requested()) return stopped;
   base::log_info("Preparing the key {}", key.digest);
-  proofs::CacheTask task{.key = *key.file, .memory_bytes = running.memory_bytes};
+  proofs::CacheTask task{
+      .key = *key.file, .memory_bytes = running.memory_bytes, .timing = key.timing};
   std::optional<PinnedFile> r1cs, program, references;
   if (basis >= Basis::constraints && sources.built_in) {
     task.built_in = sources.built_in;
   } else if (basis >= Basis::constraints && !sources.r1cs_digest.empty()) {
     ZKP_TRY(r1cs, deps_.files.get(sources.r1cs_digest, stop, sources.project));
     task.constraints = r1cs->bytes();
+  }
+  if (basis == Basis::constraints && uses_ranges_of_program(sources)) {
+    ZKP_TRY(program, deps_.files.get(sources.program_digest, stop, sources.project));
+    task.program = program->bytes();
   }
   if (basis == Basis::references) {
     ZKP_TRY(references, deps_.files.get(sources.references_digest, stop, sources.project));
@@ -304,10 +344,10 @@ base::Status KeyPreparer::store_and_use(const Key& key, Basis basis, const std::
   }
   ZKP_CHECK(deps_.prover.use_cache(*key.file, cache));
   const bool has_constraints = basis > Basis::key && key.has_constraints;
-  base::log_info("The key {} is prepared, {} .r1cs{}. Its cache has {} KiB", key.digest,
-                 has_constraints ? "with its" : "without a",
+  base::log_info("The key {} is prepared, {} .r1cs{}. Its cache has {} KiB, and the timing {}",
+                 key.digest, has_constraints ? "with its" : "without a",
                  basis == Basis::references ? " and with its references" : "",
-                 cache.bytes.size() >> 10);
+                 cache.bytes.size() >> 10, statement::name_of(key.timing));
   return {};
 }
 

@@ -34,13 +34,15 @@ class KeyPreparer {
         jobs_(deps_.on_work) {}
 
   // What a circuit has for a cache besides its key. The constraints come from a built-in circuit,
-  // an .r1cs file, or neither. The program is needed only for the witnesses of the references.
+  // an .r1cs file, or neither. With the timing `fastest`, the program gives the witnesses of the
+  // references. With the others, there are no references, and it gives the ranges of the wires.
   struct Sources {
     std::optional<statement::Shape> built_in = {};
     std::string r1cs_digest = {};
     std::string program_digest = {}, references_digest = {};
     // The id of the circuit and the project of the task are no part of the id of a key.
     std::string circuit = {}, project = {};
+    statement::Timing timing = statement::Timing::standard;
   };
   // Returns the id under which a key is loaded for these sources. Each id has its own cache, so a
   // task only uses a cache that was made from its own sources. Otherwise one project could learn
@@ -88,6 +90,7 @@ class KeyPreparer {
 
  private:
   // What a cache is made from. Each basis includes the earlier ones, and gives a better cache.
+  // The ranges from a program count as constraints.
   enum class Basis : std::uint8_t { none, key, constraints, references };
   struct Key;
   struct Running {

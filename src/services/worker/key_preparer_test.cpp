@@ -18,6 +18,7 @@
 namespace zkp::services::worker {
 namespace {
 
+using statement::Timing;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
@@ -71,6 +72,8 @@ class TextProver final : public proofs::Prover {
     if (task.built_in) cache += task.built_in->id();
     if (task.constraints) cache += base::as_text(*task.constraints);
     if (cache.ends_with("foreign")) return base::Error{base::ErrorCode::conflict, "foreign"};
+    if (task.program)
+      cache += "/" + base::to_string(*task.program) + "/" + std::string(name_of(task.timing));
     if (task.references) {
       cache += "+" + base::to_string(task.references->program);
       for (const std::string_view inputs : task.references->inputs)
@@ -135,7 +138,8 @@ class KeyPreparerTest : public testing::Test {
     }
   }
   static KeyPreparer::Sources with(const char* references, const char* program = "p") {
-    return {{}, digest_of("r1cs"), digest_of(program), digest_of(references)};
+    return {{}, digest_of("r1cs"), digest_of(program), digest_of(references), {},
+            {}, Timing::fastest};
   }
   static KeyPreparer::Sources of(const char* circuit, KeyPreparer::Sources sources) {
     sources.circuit = circuit;
@@ -166,10 +170,10 @@ class KeyPreparerTest : public testing::Test {
   }
   std::filesystem::path cache_file(const char* key) {
     return folder.path() /
-           (digest_of(key).substr(7) + "." + r1cs.r1cs_digest.substr(7) + ".prepared");
+           (digest_of(key).substr(7) + ".fastest." + r1cs.r1cs_digest.substr(7) + ".prepared");
   }
 
-  const KeyPreparer::Sources r1cs{.r1cs_digest = digest_of("r1cs")};
+  const KeyPreparer::Sources r1cs{.r1cs_digest = digest_of("r1cs"), .timing = Timing::fastest};
   base::TemporaryFolder folder;
   CircuitCache::Options options{
       .folder = folder.path(),
@@ -232,7 +236,7 @@ TEST_F(KeyPreparerTest, CanBeTurnedOff) {
 
 // This happens during an upgrade, because older coordinators do not name the .r1cs.
 TEST_F(KeyPreparerTest, PreparesAgainWhenTheConstraintsBecomeKnown) {
-  prove("a", kProofs);
+  prove("a", kProofs, {.timing = Timing::fastest});
   finish();
   EXPECT_THAT(caches_on_disk(), ElementsAre("a:"));
   EXPECT_EQ(load("a", r1cs).cache_bytes, 2U);
@@ -248,12 +252,40 @@ TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherConstraints) {
   finish();
   for (int run = 0; run < 2; ++run) {
     EXPECT_EQ(load("a", r1cs).cache_bytes, 6U);
-    EXPECT_EQ(load("a").cache_bytes, 0U);
-    EXPECT_EQ(load("a", {.r1cs_digest = digest_of("foreign")}).cache_bytes, 0U);
-    EXPECT_EQ(load("a", {statement::Shape{"test", {1}}}).cache_bytes, 0U);
+    EXPECT_EQ(load("a", {.timing = r1cs.timing}).cache_bytes, 0U);
+    EXPECT_EQ(load("a", {.r1cs_digest = digest_of("foreign"), .timing = r1cs.timing}).cache_bytes,
+              0U);
+    EXPECT_EQ(
+        load("a", {.built_in = statement::Shape{"test", {1}}, .timing = r1cs.timing}).cache_bytes,
+        0U);
     EXPECT_THAT(cache->loaded_keys(), ElementsAre(digest_of("a")));
     restart();
   }
+}
+
+TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfAnotherTimingOrTheRangesOfAnotherProgram) {
+  for (const Timing timing : {Timing::fastest, Timing::standard, Timing::uniform}) {
+    KeyPreparer::Sources sources{
+        .r1cs_digest = r1cs.r1cs_digest, .program_digest = digest_of("p"), .timing = timing};
+    EXPECT_EQ(load("a", sources).cache_bytes, 0U);
+    prove_slowly(kProofs, sources);
+    sources.program_digest = digest_of("q");
+    EXPECT_EQ(load("a", sources).cache_bytes > 0, timing == Timing::fastest);
+    prove_slowly(kProofs, {.timing = timing});
+  }
+  EXPECT_THAT(caches_on_disk(),
+              testing::UnorderedElementsAre("a:r1cs", "a:r1cs/p/default", "a:r1cs/p/uniform",
+                                            "a:", "a:", "a:"));
+}
+
+TEST_F(KeyPreparerTest, RemovesTheCachesOfRelease4WhoseTimingNobodyAskedFor) {
+  const std::string key = digest_of("a").substr(7);
+  for (const std::string& id : {key, key + ".built-in", key + "." + r1cs.r1cs_digest.substr(7)}) {
+    ASSERT_TRUE(base::write_file(folder.path() / (id + ".prepared"), base::as_bytes("a:old")).ok());
+  }
+  EXPECT_EQ(load("a", {.r1cs_digest = r1cs.r1cs_digest}).cache_bytes, 0U);
+  EXPECT_EQ(load("a", {statement::Shape{"test", {1}}}).cache_bytes, 0U);
+  EXPECT_THAT(caches_on_disk(), IsEmpty());
 }
 
 TEST_F(KeyPreparerTest, PreparesAgainWhenTheCircuitGetsReferences) {
@@ -282,7 +314,7 @@ TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherReferencesOrOfAnotherProgram) {
     EXPECT_EQ(load("a", with(kTwo)).cache_bytes, 0U);
     EXPECT_EQ(load("a", with(kOne, "q")).cache_bytes, 0U);
     EXPECT_EQ(load("a", r1cs).cache_bytes, 0U);
-    EXPECT_EQ(load("a").cache_bytes, 0U);
+    EXPECT_EQ(load("a", {.timing = r1cs.timing}).cache_bytes, 0U);
     EXPECT_THAT(cache->loaded_keys(), ElementsAre(digest_of("a")));
     restart();
   }

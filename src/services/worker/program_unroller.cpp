@@ -1,6 +1,7 @@
 #include "services/worker/program_unroller.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/log/log.h"
 #include "services/worker/failure.h"
@@ -27,6 +28,7 @@ struct ProgramUnroller::Program {
   const proofs::LoadedFileRef file;
   bool is_saved = false;  // It is also set if saving has failed.
   bool has_job = false, is_given_up = false;
+  bool was_made_uniform = false;
   std::uint64_t divisor = kFirstDivisor;  // The next try gets this part of the memory.
   // After a job has had to give its memory to proofs, the next one waits for ever more proofs.
   std::uint64_t proofs_left = 0, proofs_between_tries = 1;
@@ -78,6 +80,27 @@ void ProgramUnroller::count_proof(const std::string& digest, const User& user) {
              .run = [this, kept = found->second, user](const std::stop_token& shutdown) {
                run(*kept, user, shutdown);
              }});
+}
+
+base::Status ProgramUnroller::make_uniform(const std::string& digest, const User& user,
+                                           const std::stop_token& stop) {
+  std::unique_lock lock(mutex_);
+  const auto found = programs_.find(digest);
+  if (found == programs_.end() || found->second->was_made_uniform) return {};
+  const std::shared_ptr<Program> program = found->second;
+  lock.unlock();
+  // There is only one try, so idle files give way as for the last one in the background.
+  const MemoryBudget::Reservation reservation(deps_.memory,
+                                              deps_.memory.max_bytes() / kLastDivisor);
+  deps_.trim_memory();
+  base::Status made = deps_.prover.make_uniform(*program->file, stop);
+  if (!made.ok() && made.error().code == base::ErrorCode::cancelled) return made;
+  release_freed_memory();
+  lock.lock();
+  const bool is_first = !std::exchange(program->was_made_uniform, true);
+  lock.unlock();
+  if (is_first && !made.ok()) base::log_warning("In {}, {}", user.circuit, made.error().message);
+  return {};
 }
 
 void ProgramUnroller::run(Program& program, const User& user, const std::stop_token& shutdown) {

@@ -29,6 +29,10 @@ class ProgramUnroller {
   };
   // Counts a finished proof, and queues the work that is due. It does not wait.
   void count_proof(const std::string& digest, const User& user);
+  // Unrolls a program on this thread for its first uniform proof, and logs a warning once if its time
+  // can depend on the inputs. The only error is `cancelled`.
+  base::Status make_uniform(const std::string& digest, const User& user,
+                            const std::stop_token& stop);
 
  private:
   struct Program;

@@ -28,6 +28,7 @@
 #include "services/worker/stage_clock.h"
 #include "services/worker/unreported_work.h"
 #include "services/worker/work_queue.h"
+#include "statement/network_timing.h"
 
 namespace zkp::services::worker {
 namespace {
@@ -61,6 +62,25 @@ base::Error decryption_error(const base::Error& error) {
   const bool is_final =
       error.code == base::ErrorCode::data_loss || error.reason == base::Reason::upload_lost;
   return is_final ? error : error.with(base::Reason::unfit_worker);
+}
+
+// Returns the timing of a task. A name from a later release is an error, and never a weaker timing.
+base::Result<statement::Timing> timing_of(const v1::Assign& assign, statement::Timing for_default) {
+  using statement::Timing;
+  if (assign.timing().empty())
+    return assign.references_digest().empty() ? for_default : Timing::fastest;
+  ZKP_TRY(const Timing timing, statement::timing_named(assign.timing()));
+  return timing == Timing::standard ? for_default : timing;
+}
+
+// An older gateway can give references to a uniform circuit. They are left out.
+KeyPreparer::Sources sources_of(const v1::Assign& assign, statement::Timing timing) {
+  return {
+      .r1cs_digest = assign.r1cs_digest(),
+      .program_digest = assign.program_digest(),
+      .references_digest = timing == statement::Timing::fastest ? assign.references_digest() : "",
+      .project = assign.project(),
+      .timing = timing};
 }
 
 // An attempt, from its assignment until it has ended.
@@ -224,6 +244,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const std::lock_guard lock(mutex_);
     v1::Hello hello = write_hello(machine_.hello(std::move(loaded_keys)));
     hello.set_process_id(process_id_);
+    hello.set_knows_timing(true);
     return hello;
   }
 
@@ -306,12 +327,12 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
   AttemptResult run_attempt(RunningAttempt& attempt) {
     ProgressWatch::Work work(watch_, attempt.ref);
     const v1::Assign& assign = attempt.assignment.assign();
+    const auto timing = timing_of(assign, options_.timing);
+    if (!timing.ok())
+      return network::task::Failure{network::task::FailureCode::declined, timing.error().message};
     const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
     KeyPreparer::Sources& sources = attempt.sources;
-    sources = {.r1cs_digest = assign.r1cs_digest(),
-               .program_digest = assign.program_digest(),
-               .references_digest = assign.references_digest(),
-               .project = assign.project()};
+    sources = sources_of(assign, *timing);
     const auto get_file = [&](proofs::FileKind kind, const std::stop_token& stop) {
       const std::string& digest =
           kind == proofs::FileKind::key ? assign.zkey_digest() : assign.program_digest();
@@ -329,6 +350,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
       feed(machine::Progress{attempt.ref, fraction});
     };
     prover::Job job = new_job(attempt.stop.get_token());
+    job.timing = *timing;
     job.on_stage = [&](prover::Stage stage) {
       if (stage == prover::Stage::proof) {
         cache_use = circuits_->preparer().cache_use(assign.zkey_digest(), sources);
@@ -371,6 +393,7 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     network::task::Stages stages = clock.end();
     stages.is_key_prepared = cache_use.has_cache;
     stages.has_references = cache_use.has_references;
+    stages.timing = job.timing;
     return Success{*proof, stages};
   }
 
@@ -561,6 +584,8 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
 base::Result<std::unique_ptr<Worker>> Worker::start(WorkerOptions options,
                                                     const WorkerPorts& deps) {
   ZKP_ASSERT(options.slots > 0 && options.threads > 0 && options.cores > 0);
+  if (options.timing == statement::Timing::fastest)
+    base::log_warning("{}", statement::fastest_notice_for_network());
   constexpr std::uint64_t kFolderFormat = 2;
   ZKP_CHECK(base::check_or_write_folder_format(options.data_dir, "worker", kFolderFormat));
   ZKP_TRY(Outbox outbox, Outbox::open(options.data_dir / "results"));

@@ -271,17 +271,40 @@ TEST_F(WorkerTest, PreparesAKeyAndUsesItsCacheAfterARestart) {
   restart_and_prove(1);
   ASSERT_TRUE(base::eventually([&] { return worker->state().prepared_keys == 1; }));
   EXPECT_TRUE(std::filesystem::exists(folder.path() / "artifacts" /
-                                      (zkey.substr(7) + ".built-in.prepared")));
+                                      (zkey.substr(7) + ".default.built-in.prepared")));
 
   prepare_after_proofs = 100;
   restart_and_prove(2);
   EXPECT_EQ(worker->state().prepared_keys, 1U);
 }
 
+TEST_F(WorkerTest, TakesTheTimingFromTheAssignmentAndDeclinesAnUnknownOne) {
+  const std::string zkey = make_key("addition").zkey_digest();
+  std::uint64_t attempt = 0;
+  const auto outcome = [&](const char* timing, const std::string& references = "") {
+    auto instruction =
+        assignment(ref_of(++attempt), "addition", zkey, R"({"inputs": {"a": "3", "b": "4"}})");
+    instruction.mutable_assign()->set_timing(timing);
+    instruction.mutable_assign()->set_references_digest(references);
+    leader.send(instruction);
+    const auto end = leader.wait_for([&](const auto& event) {
+      return event.succeeded().ref().attempt() == attempt ||
+             event.failed().ref().attempt() == attempt;
+    });
+    return end.succeeded().timing() + end.failed().code();
+  };
+  EXPECT_EQ(outcome("uniform", zkey), "uniform");
+  EXPECT_EQ(outcome(""), "default");
+  EXPECT_EQ(outcome("", zkey), "fastest");
+  EXPECT_EQ(outcome("stricter"), "declined");
+}
+
 // The client's side is in prover/systems/groth16/private_proving.
 TEST_F(WorkerTest, AnswersAShareForItsClientOnly) {
   namespace private_proving = prover::systems::groth16::private_proving;
   const std::string zkey = make_key("addition").zkey_digest();
+  prepare_after_proofs = 1;
+  restart_worker();
   const base::Sha256Digest digest = base::parse_digest_name(zkey).value();
   const auto file = artifacts->read(zkey, 0, artifacts->size_bytes(zkey).value()).value();
   const auto key = groth16::view_zkey(file, prover::circom::PointChecks::curve).value();
@@ -299,6 +322,7 @@ TEST_F(WorkerTest, AnswersAShareForItsClientOnly) {
   v1::Instruction instruction =
       assignment(ref_of(1), "addition", zkey, base::to_string(sealed.bytes));
   instruction.mutable_assign()->mutable_statement()->set_inputs("share");
+  instruction.mutable_assign()->set_timing("uniform");
   leader.send(instruction);
   const v1::Succeeded result = leader.wait_for(is_succeeded).succeeded();
   const std::string text = nlohmann::json::parse(result.proof_json());
@@ -307,6 +331,17 @@ TEST_F(WorkerTest, AnswersAShareForItsClientOnly) {
   const auto points =
       groth16::prove_share(key, v, {.kernels = prover::math::portable_kernels(), .random = random});
   EXPECT_TRUE(std::ranges::equal(answer->reveal().first(private_proving::kAnswerBytes),
+                                 private_proving::write_answer(*points).reveal()));
+
+  ASSERT_TRUE(base::eventually([&] { return worker->state().prepared_keys == 1; }));
+  *instruction.mutable_assign()->mutable_ref() = ref_of(2);
+  leader.send(instruction);
+  const auto second =
+      leader.wait_for([](const auto& event) { return event.succeeded().ref().attempt() == 2; });
+  const std::string second_text = nlohmann::json::parse(second.succeeded().proof_json());
+  const auto with_cache =
+      base::hpke_open_reply(sealed.answer_key, base::from_base64(second_text).value());
+  EXPECT_TRUE(std::ranges::equal(with_cache->reveal().first(private_proving::kAnswerBytes),
                                  private_proving::write_answer(*points).reveal()));
 }
 

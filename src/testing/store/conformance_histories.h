@@ -156,7 +156,8 @@ class StoreModel {
       if (attempt.value % 3 != 0) {
         stages = {.key = std::chrono::hours(2),
                   .proof = task::Stages::Duration(starts.size()),
-                  .has_references = brings_start};
+                  .has_references = brings_start,
+                  .timing = brings_start ? statement::Timing::fastest : statement::Timing::uniform};
       }
       starts.push_back({id, attempt, started_at});
       completions.push_back(

@@ -172,9 +172,9 @@ class FaultyStore::Circuits final : public CircuitStore {
     return FORWARD(files_of_circuits());
   }
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author,
-                                         const VersionLimits& limits) override {
-    return FORWARD(register_circuit(name, circuit, author, limits));
+                                         const Author& author, const VersionLimits& limits,
+                                         std::optional<statement::Timing> timing) override {
+    return FORWARD(register_circuit(name, circuit, author, limits, timing));
   }
   base::Result<Circuit> set_references(const ReferencesChange& change,
                                        const VersionLimits& limits) override {

@@ -12,7 +12,8 @@ constexpr Query kFindCircuit{"find_circuit",
 constexpr Query kFindCircuitByKey{"find_circuit_by_key",
                                   "SELECT " ZKP_CIRCUIT_COLUMNS
                                   " FROM circuits c WHERE key_digest = $1 AND ready "
-                                  "AND project IN ('', $2) ORDER BY failure <> '', id LIMIT 1"};
+                                  "AND project IN ('', $2) "
+                                  "ORDER BY failure <> '', timing <> 'uniform', id LIMIT 1"};
 constexpr Query kCurrentCircuit{"current_circuit",
                                 "SELECT " ZKP_CIRCUIT_COLUMNS
                                 " FROM circuit_names m JOIN circuits c ON c.project = m.project "
@@ -58,7 +59,8 @@ constexpr Query kFilesOfCircuits{
 
 constexpr Query kRegisterVersion{
     "register_version",
-    "SELECT outcome, registered_id, versions, bytes, more_bytes FROM register_version($1, $2, $3, "
+    "SELECT outcome, registered_id, versions, bytes, more_bytes, "
+    "set_timing(registered_id, $18, $10, $12) FROM register_version($1, $2, $3, "
     "$4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)"};
 constexpr Query kSetReferences{
     "set_references",
@@ -186,9 +188,10 @@ class PostgresCircuits final : public CircuitStore {
   }
 
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author,
-                                         const VersionLimits& limits) override {
-    const Params params = registration_params(name, circuit, author, limits);
+                                         const Author& author, const VersionLimits& limits,
+                                         std::optional<statement::Timing> timing) override {
+    Params params = registration_params(name, circuit, author, limits);
+    params.text(std::string(timing ? name_of(*timing) : ""));
     ZKP_TRY(const Rows rows, run_separately(database_.lock_pool, kRegisterVersion, params));
     ZKP_TRY(const CircuitId id, read_registered(rows, limits));
     auto registered = find_circuit(id);

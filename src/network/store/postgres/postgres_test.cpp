@@ -371,6 +371,28 @@ TEST_F(PostgresTest, ALeaderOfRelease3GetsTasksOfBn254Only) {
   EXPECT_EQ(number("SELECT count(*) FROM runnable_heads(10, 'infinity', NULL, NULL)"), 2);
 }
 
+TEST_F(PostgresTest, NoLeaderOfAReleaseGetsATaskWithTheTimingUniform) {
+  const auto store = open();
+  Submission task = submission();
+  task.statement.circuit =
+      ok(store->circuits().register_circuit({task.project, "vote"}, circuit(), {}, {},
+                                            statement::Timing::uniform))
+          .id;
+  ok(store->tasks().submit(task, kNoLimit));
+  run(*outsider_, "SELECT take_leadership(100)");
+  EXPECT_EQ(number("SELECT count(*) FROM claim_tasks(100, 10, 'infinity')"), 0);
+  EXPECT_EQ(number("SELECT count(*) FROM queue_heads(10, 'infinity')"), 0);
+  EXPECT_EQ(
+      number(
+          "SELECT count(*) FROM runnable_heads(10, 'infinity', '{groth16}', '{999999999999999}')"),
+      0);
+  // A project with many queues is read in another way.
+  EXPECT_EQ(
+      number("SELECT count(*) FROM first_runnable('default', 10, 'infinity', '{groth16+uniform}', "
+             "'{999999999999999}') WHERE proof_system = 'groth16+uniform'"),
+      1);
+}
+
 TEST_F(PostgresTest, OlderReleasesRegisterVersionsAndLogThemThemselves) {
   const auto register_key = [&](const char* key, const char* more) {
     const std::string sql = fmt::format(

@@ -124,8 +124,13 @@ base::Result<Circuit> add_version(Connection& connection, const CircuitName& nam
   ZKP_CHECK(connection.run(
       "INSERT INTO circuits (id, project, circuit_type, version, ready, circuit_digest, "
       "key_digest, program_digest, verification_key_json, setup_kind, constraint_count, "
-      "memory_bytes, created_at, inputs_json, proof_system, wire_count) "
-      "VALUES (?, ?, ?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+      "memory_bytes, created_at, inputs_json, proof_system, wire_count, timing) "
+      "VALUES (?, ?, ?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ifnull(("
+      "SELECT timing FROM live_circuits WHERE project = ?2 AND circuit_type = ?3 "
+      "AND timing = 'uniform' AND version IN ("
+      "(SELECT version FROM circuit_names WHERE project = ?2 AND circuit_type = ?3), "
+      "(SELECT max(version) FROM live_circuits WHERE project = ?2 AND circuit_type = ?3))"
+      "), 'default'))",
       id.to_string(), name.project, name.name, last + 1, circuit.circuit_digest, circuit.key_digest,
       circuit.program_digest, circuit.verification_key_json, name_of(circuit.setup_kind),
       circuit.constraint_count, circuit.memory_bytes, circuit.created_at,
@@ -134,6 +139,19 @@ base::Result<Circuit> add_version(Connection& connection, const CircuitName& nam
       log_change(connection, {circuit.created_at, author, name.project, text_of_registration(id)}));
   ZKP_CHECK(replace_failed_version(connection, name, circuit.created_at));
   return find_live_circuit(connection, id);
+}
+
+base::Result<Circuit> set_timing(Connection& connection, const Circuit& version,
+                                 statement::Timing timing, const Author& author, base::Time now) {
+  const std::string id = version.id.to_string(), name(name_of(timing));
+  ZKP_TRY(const auto same,
+          connection.number("SELECT timing = ? FROM circuits WHERE id = ?", name, id));
+  if (same != 0) return version;
+  ZKP_CHECK(connection.run("UPDATE circuits SET timing = ? WHERE id = ?", name, id));
+  ZKP_CHECK(
+      log_change(connection, {now, author, version.id.name().project,
+                              "set the timing of " + version.id.id_in_project() + " to " + name}));
+  return find_live_circuit(connection, version.id);
 }
 
 base::Result<Circuit> replace_references(Connection& connection, const ReferencesChange& change,
@@ -154,7 +172,7 @@ base::Result<Circuit> replace_references(Connection& connection, const Reference
   ZKP_CHECK(connection.run("UPDATE circuits SET references_digest = ? WHERE id = ?", change.digest,
                            after.id.to_string()));
   ZKP_CHECK(log_change(connection, change.audit_entry()));
-  return after;
+  return find_live_circuit(connection, after.id);
 }
 
 base::Result<Deletion::Facts> facts_for(Connection& connection, const Deletion& deletion) {
@@ -212,7 +230,8 @@ class SqliteCircuits final : public CircuitStore {
                                             const std::string& key_digest) override {
     constexpr const char* kSql = "SELECT " ZKP_CIRCUIT_COLUMNS
                                  " FROM live_circuits c WHERE key_digest = ? AND ready = 1 "
-                                 "AND project IN ('', ?) ORDER BY failure <> '', id LIMIT 1";
+                                 "AND project IN ('', ?) "
+                                 "ORDER BY failure <> '', timing <> 'uniform', id LIMIT 1";
     ZKP_TRY(auto found, database_.all<Circuit>(read_circuit, kSql, key_digest, project));
     if (found.empty()) return no_circuit_with_key(key_digest);
     return std::move(found.front());
@@ -287,10 +306,12 @@ class SqliteCircuits final : public CircuitStore {
   }
 
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
-                                         const Author& author,
-                                         const VersionLimits& limits) override {
+                                         const Author& author, const VersionLimits& limits,
+                                         std::optional<statement::Timing> timing) override {
     return database_.write([&](Connection& c, Notifications&) {
-      return add_version(c, name, circuit, author, limits);
+      auto version = add_version(c, name, circuit, author, limits);
+      if (!version.ok() || !timing) return version;
+      return set_timing(c, *version, *timing, author, circuit.created_at);
     });
   }
   base::Result<Circuit> set_references(const ReferencesChange& change,

@@ -68,6 +68,12 @@ std::string notice(const Circuit& previous, const Circuit& current) {
       current.id.name().name, old_id);
 }
 
+std::string notice_of_timing(const Circuit& previous, const Circuit& current) {
+  if (previous.timing == current.timing) return "";
+  return fmt::format(R"( The timing of proofs changes from "{}" to "{}".)",
+                     name_of(previous.timing), name_of(current.timing));
+}
+
 }  // namespace
 
 base::Result<http::Response> change_current_version(const http::Request& request,
@@ -106,7 +112,7 @@ base::Result<http::Response> change_current_version(const http::Request& request
   next.current = true;
   nlohmann::ordered_json json = circuit_json(next, compatibility);
   json["previous"] = previous.id.id_in_project();
-  json["notice"] = notice(previous, next);
+  json["notice"] = notice(previous, next) + notice_of_timing(previous, next);
   return json_reply(200, json);
 }
 

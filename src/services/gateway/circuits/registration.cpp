@@ -169,6 +169,40 @@ base::Status Registry::check_removal(const CircuitUpload& upload) const {
                                 keeper->circuit_digest.empty() ? "without a" : "with its")});
 }
 
+// Refuses a request after which a version would have references and another timing than `fastest`.
+// If concurrent requests bring that about, `uniform` prevails, and workers ignore the references.
+base::Status Registry::check_timing(const CircuitUpload& upload) const {
+  using statement::Timing;
+  if (upload.timing == Timing::fastest || (!upload.timing && upload.references.empty())) return {};
+  const auto refuse = [](const std::string& message) {
+    return in_member("/timing", {ErrorCode::invalid_argument, message});
+  };
+  if (upload.timing) {
+    const auto allowed =
+        statement::check_references_allowed(*upload.timing, upload.references.size());
+    if (!allowed.ok()) return refuse(allowed.error().message);
+  }
+  ZKP_TRY(const auto versions, versions_of(upload));
+  const auto same = std::ranges::find_if(
+      versions, [&](const Circuit& version) { return has_files_of(upload, version); });
+  if (upload.timing) {
+    if (same == versions.end() || references_after(upload, *same).empty()) return {};
+    return refuse(same->id.id_in_project() +
+                  " has references, which need the timing \"fastest\": send remove_references too "
+                  "(in `zkp circuit add`, --remove-references)");
+  }
+  for (const Circuit& version : versions) {
+    const bool passes_on = same != versions.end()
+                               ? version.id == same->id
+                               : version.current || version.id == versions.back().id;
+    if (!passes_on || version.timing != Timing::uniform) continue;
+    return refuse(version.id.id_in_project() +
+                  " has the timing \"uniform\", which allows no references: leave them out, or ask "
+                  "for the timing \"fastest\"");
+  }
+  return {};
+}
+
 // The check takes minutes for a large key, so a request may be the retry of a client that has timed out.
 base::Result<std::optional<Circuit>> Registry::find_checked(const CircuitUpload& upload) const {
   if (upload.sym || upload.example) return {std::nullopt};
@@ -246,6 +280,7 @@ base::Status Registry::check_not_revoked(const CircuitUpload& upload,
 base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
   ZKP_TRY(const auto limits, check_quota(upload));
   ZKP_CHECK(check_removal(upload));
+  ZKP_CHECK(check_timing(upload));
   ZKP_CHECK(check_not_revoked(upload, {}));  // The very file that was revoked needs no check.
   Registration registration;
   ZKP_TRY(Circuit circuit, check(upload, registration, stop));
@@ -294,7 +329,8 @@ base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
   };
   if (id.name().name != upload.name || is_other(upload.r1cs, circuit.circuit_digest) ||
       is_other(upload.zkey, circuit.key_digest) || is_other(upload.wasm, circuit.program_digest) ||
-      references_after(upload, circuit) != circuit.references_digest) {
+      references_after(upload, circuit) != circuit.references_digest ||
+      upload.timing.value_or(circuit.timing) != circuit.timing) {
     return Error{ErrorCode::not_found, "the uploads were used for another circuit"};
   }
   ZKP_TRY(registration.key_warnings, deps_.checker.key_warnings(circuit.verification_key_json,
@@ -356,8 +392,9 @@ base::Result<Circuit> Registry::store(const CircuitUpload& upload, const Circuit
   const FilePins::Pin pin(deps_.pins, digests_of(upload));
   for (int tries = 0; tries < kMaxTries; ++tries) {
     ZKP_CHECK(store_files(upload, stop));
-    auto registered = deps_.store.circuits().register_circuit(
-        {upload.caller.project, upload.name}, circuit, upload.caller.author(), limits);
+    auto registered =
+        deps_.store.circuits().register_circuit({upload.caller.project, upload.name}, circuit,
+                                                upload.caller.author(), limits, upload.timing);
     if (registered.ok()) registered = set_references(upload, *registered);
     if (registered.ok() || registered.error().code != ErrorCode::not_found) return registered;
   }

@@ -26,6 +26,8 @@ struct CircuitUpload {
   std::optional<TemporaryFile> joined_references;
   // Without references and without this flag, a version that exists keeps those that it has.
   bool removes_references = false;
+  // CircuitStore::register_circuit() says what a version gets without a timing.
+  std::optional<statement::Timing> timing;
   std::vector<network::store::Upload> uploads;  // These files were sent before this request.
   // Whether to accept a key with which anybody can forge proofs. It is then labelled `insecure`.
   bool allow_insecure_setup = false;
@@ -95,6 +97,7 @@ class Registry {
   base::Status check_not_revoked(const CircuitUpload& upload,
                                  const std::string& verification_key_json) const;
   base::Status check_removal(const CircuitUpload& upload) const;
+  base::Status check_timing(const CircuitUpload& upload) const;
   base::Result<std::vector<network::store::Circuit>> versions_of(const CircuitUpload& upload) const;
   // Returns the bytes that the project gets back if the request replaces the version's references.
   base::Result<std::uint64_t> freed_bytes(const CircuitUpload& upload,

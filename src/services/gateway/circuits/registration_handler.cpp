@@ -12,6 +12,7 @@
 #include "services/gateway/requests/body_reader.h"
 #include "services/gateway/requests/plain_content.h"
 #include "services/gateway/requests/replies.h"
+#include "statement/network_timing.h"
 #include "statement/references.h"
 
 namespace zkp::services::gateway {
@@ -25,7 +26,7 @@ Error unexpected_part(const std::string& name) {
   return in_member("/" + name,
                    {ErrorCode::invalid_argument,
                     fmt::format("there is no part {}: want wasm, zkey, and perhaps r1cs, "
-                                "sym, input, reference and remove_references",
+                                "sym, input, timing, reference and remove_references",
                                 name)});
 }
 
@@ -88,6 +89,15 @@ base::Status read_removal(const std::optional<std::string>& value, CircuitUpload
   return {};
 }
 
+// The timing is a part for the same reason.
+base::Status read_timing(const std::optional<std::string>& value, CircuitUpload& upload) {
+  if (!value) return {};
+  const auto timing = statement::timing_named(*value);
+  if (!timing.ok()) return in_member("/timing", timing.error());
+  upload.timing = *timing;
+  return {};
+}
+
 // Adds the part's name to an error, unless the gateway itself is at fault.
 base::Status in_part(std::string_view name, base::Status status) {
   if (status.ok() || status.error().code == ErrorCode::unavailable) return status;
@@ -112,6 +122,10 @@ http::Awaitable<RegistrationHandler::Reply> RegistrationHandler::put(const Reque
   if (!named.ok()) co_return named.error();
   upload.allow_insecure_setup = request.query_value("allow_insecure_setup") == "true";
   upload.has_unsafe_powers = request.query_value("unsafe_powers") == "true";
+  if (request.query_value("timing")) {
+    co_return Error{ErrorCode::invalid_argument,
+                    "want the timing as a part of the form, not in the query"};
+  }
   auto parts = http::MultipartReader::open(request, body);
   if (!parts.ok()) {
     co_return unsupported_media_type(request, "multipart/form-data with wasm and zkey");
@@ -132,7 +146,7 @@ http::Awaitable<RegistrationHandler::Reply> RegistrationHandler::put(const Reque
   const auto registration = co_await deps_.lanes.run(
       Lane::registration, request.owner, [&] { return register_files(ids, upload, body); });
   if (!registration.ok()) co_return registration.error();
-  co_return reply_to(*registration);
+  co_return reply_to(upload, *registration);
 }
 
 base::Result<Registration> RegistrationHandler::register_files(const UploadIds& ids,
@@ -170,13 +184,14 @@ base::Result<Registration> RegistrationHandler::repeat(const UploadIds& ids, Cir
 http::Awaitable<base::Status> RegistrationHandler::receive(http::MultipartReader& parts,
                                                            CircuitUpload& upload, UploadIds& ids) {
   using Parser = http::MultipartParser;
-  std::string name;                    // The name of the current part.
-  std::optional<std::string> removal;  // The content of the part remove_references.
+  std::string name;                            // The name of the current part.
+  std::optional<std::string> removal, timing;  // The contents of these two parts.
   while (true) {
     auto event = co_await parts.next();
     if (!event.ok()) co_return event.error();
     if (std::holds_alternative<http::MultipartReader::End>(*event)) {
-      co_return read_removal(removal, upload);
+      const base::Status read = read_removal(removal, upload);
+      co_return read.ok() ? read_timing(timing, upload) : read;
     }
     base::Status status;
     if (const auto* part = std::get_if<Parser::PartBegin>(&*event)) {
@@ -185,6 +200,8 @@ http::Awaitable<base::Status> RegistrationHandler::receive(http::MultipartReader
         if (!ids.try_emplace(kind_of_upload_part(name)).second) status = unexpected_part(name);
       } else if (name == "remove_references" && !removal) {
         removal.emplace();
+      } else if (name == "timing" && !timing) {
+        timing.emplace();
       } else {
         status = begin_file(name, upload);
       }
@@ -198,6 +215,8 @@ http::Awaitable<base::Status> RegistrationHandler::receive(http::MultipartReader
                                           [&] { return append_to_reference(upload, data->bytes); });
       } else if (name == "remove_references") {
         *removal += data->bytes.substr(0, kMaxIdBytes - removal->size());
+      } else if (name == "timing") {
+        *timing += data->bytes.substr(0, kMaxIdBytes - timing->size());
       } else if (name == "input") {
         status = append_example(*upload.example, data->bytes, options_.max_example_bytes, parts);
       } else if (std::string& id = ids[kind_of_upload_part(name)]; id.size() < kMaxIdBytes) {
@@ -371,11 +390,16 @@ base::Status RegistrationHandler::unpack_file(const CircuitUpload& upload,
   return files::unpack(content.bytes(), wanted, keep);
 }
 
-http::Response RegistrationHandler::reply_to(const Registration& registration) const {
+http::Response RegistrationHandler::reply_to(const CircuitUpload& upload,
+                                             const Registration& registration) const {
   auto json = circuit_json(registration.circuit, options_.compatibility);
   if (!registration.key_warnings.empty()) json["key_warnings"] = registration.key_warnings;
   for (const auto& [pointer, detail] : registration.reference_warnings) {
     json["warnings"].push_back({{"pointer", pointer}, {"detail", detail}});
+  }
+  if (upload.timing == statement::Timing::fastest || !upload.references.empty()) {
+    json["warnings"].push_back(
+        {{"pointer", "/timing"}, {"detail", statement::fastest_notice_for_network()}});
   }
   json["input_schema"] = input_schema(registration.circuit.inputs);
   if (registration.trial && registration.trial->ok()) {

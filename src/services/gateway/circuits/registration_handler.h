@@ -17,9 +17,9 @@
 namespace zkp::services::gateway {
 
 // Serves PUT /api/v1/circuits/{name}, which registers a circuit. The body is multipart/form-data
-// with the files wasm and zkey, and optionally r1cs, sym, an example, `input`, and several parts
-// `reference` or one `remove_references`. The files are written to disk as they arrive. Instead of
-// a file, a part such as zkey_upload can name an earlier upload. Thread-safe.
+// with the files wasm and zkey, and optionally r1cs, sym, an example, `input`, a `timing`, and
+// several parts `reference` or one `remove_references`. The files are written to disk as they
+// arrive. Instead of a file, a part such as zkey_upload can name an earlier upload. Thread-safe.
 class RegistrationHandler {
  public:
   static constexpr std::size_t kMaxUploads = 8;  // The limit of concurrent registrations.
@@ -74,7 +74,8 @@ class RegistrationHandler {
   // Answers the retry of a request whose uploads are already registered, or fails with not_found.
   base::Result<Registration> repeat(const UploadIds& ids, CircuitUpload& upload,
                                     network::http::BodySource& body) const;
-  [[nodiscard]] network::http::Response reply_to(const Registration& registration) const;
+  [[nodiscard]] network::http::Response reply_to(const CircuitUpload& upload,
+                                                 const Registration& registration) const;
 
   const Options options_;
   const Dependencies deps_;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "services/gateway/lookup/problems.h"
+#include "statement/network_timing.h"
 
 namespace zkp::services::gateway {
 
@@ -43,11 +44,12 @@ std::optional<WaitReason> WaitReasons::find(
     if (problem) return WaitReason{"storage_unable", *std::move(problem)};
   }
   if (!circuit->ready) return WaitReason{"no_key", "a worker must make the circuit's key first"};
-  const auto* largest = largest_worker(known->cluster, circuit->proof_system);
+  const std::string system = statement::needed_system(circuit->proof_system, circuit->timing);
+  const auto* largest = largest_worker(known->cluster, system);
   if (largest == nullptr) {
-    return WaitReason{"needs_proof_system",
-                      fmt::format("the proof needs a worker that knows {}; none does at present",
-                                  circuit->proof_system)};
+    return WaitReason{
+        "needs_proof_system",
+        fmt::format("the proof needs a worker that knows {}; none does at present", system)};
   }
   const std::uint64_t max = largest->memory_bytes;
   const std::uint64_t min =

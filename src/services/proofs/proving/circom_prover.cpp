@@ -87,6 +87,22 @@ const char* why_reference_failed(const Error& error) {
   return "the witness program has failed, or has exceeded its memory";
 }
 
+// Returns null unless the task has a program that fits its key.
+std::unique_ptr<const engine::WitnessProgram> read_for_ranges(const systems::LoadedKey& key,
+                                                              const CacheTask& task,
+                                                              const circom::Limits& limits) {
+  if (!task.program) return nullptr;
+  auto program = engine::read_program(*task.program, {.limits = limits});
+  if (!program.ok() || !engine::check_one_circuit(key, **program).ok()) return nullptr;
+  return *std::move(program);
+}
+
+// Estimates the memory that a program takes while it is unrolled, apart from the result.
+std::uint64_t unrolling_bytes_of(const engine::WitnessProgram& program) {
+  const auto& unrolled = engine::implementation_for<UnrolledPrograms>(program.curve());
+  return program.memory_bytes() + 2 * unrolled.running_bytes(program);
+}
+
 }  // namespace
 
 struct CircomProver::Key final : LoadedFile {
@@ -139,7 +155,10 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
     ZKP_TRY(auto key, engine::load_key(file.bytes()));
     return LoadedFileRef(std::make_shared<Key>(std::move(file), std::move(key)));
   }
-  ZKP_TRY(auto program, engine::read_program(file.bytes(), {.limits = options_.witness_limits}));
+  const circom::Limits& limits = options_.witness_limits;
+  ZKP_TRY(auto program,
+          engine::read_program(file.bytes(),
+                               {.limits = limits, .max_unrolling_bytes = limits.memory_bytes}));
   return LoadedFileRef(std::make_shared<Program>(std::move(program)));
 }
 
@@ -147,6 +166,11 @@ base::Status CircomProver::unroll(const LoadedFile& program, std::uint64_t memor
                                   const std::stop_token& stop) const {
   const auto& loaded = dynamic_cast<const Program&>(program);
   return loaded.unrolled.unroll(*loaded.program, memory_bytes, stop);
+}
+
+base::Status CircomProver::make_uniform(const LoadedFile& program,
+                                        const std::stop_token& stop) const {
+  return dynamic_cast<const Program&>(program).program->make_uniform(stop);
 }
 
 base::Bytes CircomProver::export_unrolled(const LoadedFile& program) const {
@@ -293,11 +317,10 @@ Result<std::vector<Witness>> CircomProver::calculate_references(const systems::L
   return witnesses;
 }
 
-// The cache has no unrolled program: circuits with the same key can have different programs.
 Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
                                                    const prover::Job& job) const {
-  engine::Preparation preparation{.constraints = task.constraints,
-                                  .memory_bytes = task.memory_bytes};
+  engine::Preparation preparation{
+      .constraints = task.constraints, .memory_bytes = task.memory_bytes, .timing = task.timing};
   base::Bytes built_in_r1cs;
   if (task.built_in) {
     ZKP_TRY(const auto system, catalogue::build(*task.built_in));
@@ -313,6 +336,13 @@ Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
     preparation.references = references;
     preparation.memory_bytes -=
         std::min(preparation.memory_bytes, references.size() * witness_bytes_of(key));
+  }
+  // A program that would take more than half of the memory is left out.
+  const auto program = read_for_ranges(key, task, options_.witness_limits);
+  const std::uint64_t program_bytes = program ? unrolling_bytes_of(*program) : 0;
+  if (program_bytes <= preparation.memory_bytes / 2) {
+    preparation.program = program.get();
+    preparation.memory_bytes -= program_bytes;
   }
   ZKP_TRY(auto cache, engine::prepare(key, preparation, job));
   return std::move(cache.file);

@@ -41,6 +41,7 @@ class CircomProver final : public Prover {
   base::Status use_cache(const LoadedFile& key, const base::SharedBytes& cache) const override;
   base::Status unroll(const LoadedFile& program, std::uint64_t memory_bytes,
                       const std::stop_token& stop) const override;
+  base::Status make_uniform(const LoadedFile& program, const std::stop_token& stop) const override;
   [[nodiscard]] base::Bytes export_unrolled(const LoadedFile& program) const override;
   base::Status use_unrolled(const LoadedFile& program, base::ByteView file) const override;
 

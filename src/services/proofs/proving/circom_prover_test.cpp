@@ -15,6 +15,7 @@
 #include "prover/circom/formats/r1cs.h"
 #include "prover/circom/formats/wtns.h"
 #include "prover/circom/witness/inputs/test_module.h"
+#include "prover/engine/prepared.h"
 #include "prover/math/parallel/threads.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
@@ -32,6 +33,7 @@ using base::ErrorCode;
 using circom::witness::TestModule;
 using statement::InputKind;
 using statement::Statement;
+using statement::Timing;
 
 std::string fault_of(const base::Result<statement::Proof>& proof) {
   if (proof.ok()) return "none";
@@ -172,11 +174,14 @@ class CircomProverCacheTest : public CircomProverTest {
 
 TEST_F(CircomProverCacheTest, ABuiltInCircuitGetsTheCacheOfItsConstraints) {
   const base::Bytes r1cs = circom::write_r1cs(catalogue::build(shape_).value());
-  const auto cache = prover_.make_cache({key(), shape_, {}, kMemory}, job_).value();
+  const auto cache =
+      prover_.make_cache({key(), shape_, {}, kMemory, {}, Timing::fastest}, job_).value();
   EXPECT_TRUE(std::ranges::equal(
-      cache.bytes, prover_.make_cache({key(), {}, r1cs, kMemory}, job_).value().bytes));
+      cache.bytes,
+      prover_.make_cache({key(), {}, r1cs, kMemory, {}, Timing::fastest}, job_).value().bytes));
   EXPECT_FALSE(std::ranges::equal(
-      cache.bytes, prover_.make_cache({key(), {}, {}, kMemory}, job_).value().bytes));
+      cache.bytes,
+      prover_.make_cache({key(), {}, {}, kMemory, {}, Timing::fastest}, job_).value().bytes));
 
   const std::uint64_t plain_bytes = key().memory_bytes();
   ASSERT_TRUE(prover_.use_cache(key(), cache).ok());
@@ -195,7 +200,8 @@ TEST_F(CircomProverCacheTest, AProofRefutesACacheOfForgedConstraints) {
   auto& forged = system.c.terms[system.c.row_start[row]].coefficient;
   forged = forged + forged;
   const base::Bytes r1cs = circom::write_r1cs(system);
-  const auto cache = prover_.make_cache({key(), {}, r1cs, kMemory}, job_).value();
+  const auto cache =
+      prover_.make_cache({key(), {}, r1cs, kMemory, {}, Timing::fastest}, job_).value();
   ASSERT_TRUE(prover_.use_cache(key(), cache).ok());
   EXPECT_TRUE(proves());
   EXPECT_TRUE(key().has_refuted_cache());
@@ -217,7 +223,8 @@ class CircomProverReferenceTest : public CircomProverTest {
     const auto note = [&](std::size_t index, std::string_view why) { unusable_[index] = why; };
     return prover_.make_cache({.key = *files_.at(FileKind::key),
                                .memory_bytes = memory_bytes,
-                               .references = References{wasm_, std::move(inputs), note}},
+                               .references = References{wasm_, std::move(inputs), note},
+                               .timing = Timing::fastest},
                               job_);
   }
 
@@ -231,7 +238,8 @@ class CircomProverReferenceTest : public CircomProverTest {
     job.on_stage = job_.on_stage;
     return hurried.make_cache({.key = *files_.at(FileKind::key),
                                .memory_bytes = 1 << 28,
-                               .references = References{wasm_, std::move(inputs), note}},
+                               .references = References{wasm_, std::move(inputs), note},
+                               .timing = Timing::fastest},
                               job);
   }
 
@@ -256,6 +264,23 @@ class CircomProverUnrollingTest : public CircomProverReferenceTest {
     ASSERT_EQ(program().program_mode(), ProgramMode::confirmed);
   }
 };
+
+TEST_F(CircomProverUnrollingTest, ACacheHasTheTimingOfItsTaskAndIgnoresAnUnusableProgram) {
+  for (const Timing timing : {Timing::standard, Timing::uniform}) {
+    CacheTask task{.key = *files_.at(FileKind::key),
+                   .memory_bytes = 1 << 28,
+                   .timing = timing,
+                   .program = base::as_bytes("no program")};
+    const auto without = prover_.make_cache(task, job_).value();
+    task.program = wasm_;
+    const auto cache = prover_.make_cache(task, job_).value();
+    EXPECT_FALSE(std::ranges::equal(cache.bytes, without.bytes));
+    EXPECT_EQ(prover::engine::Cache::read(cache)->timing(), timing);
+    ASSERT_TRUE(prover_.use_cache(task.key, cache).ok());
+    EXPECT_TRUE(prove_marked().ok());
+    EXPECT_FALSE(task.key.has_refuted_cache());
+  }
+}
 
 TEST_F(CircomProverUnrollingTest, AnExportedProgramIsTestedAgain) {
   EXPECT_EQ(prover_.unroll(program(), 100, {}).error().code, ErrorCode::too_large);
@@ -360,7 +385,7 @@ TEST_F(CircomProverCacheTest, APausedPreparationLeavesAllThreadsToAProof) {
       }));
     });
   };
-  ASSERT_TRUE(prover_.make_cache({key(), shape_, {}, kMemory}, job_).ok());
+  ASSERT_TRUE(prover_.make_cache({key(), shape_, {}, kMemory, {}, Timing::fastest}, job_).ok());
   ASSERT_GT(allowed.size(), 2U);
   EXPECT_EQ(std::ranges::min(allowed), 4U);
 }

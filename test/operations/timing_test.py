@@ -1,0 +1,48 @@
+"""The timing of a circuit reaches its proofs and its cache."""
+
+from pathlib import Path
+from typing import Any
+
+from harness import attempt, program
+from harness.operated import TINY, vote
+from proof_systems import SYSTEMS, files_of
+from references import WithReferences
+
+LEAK = "the time of the witness program can reveal its inputs"  # It has a loop whose length is an input.
+
+
+def timing_of(cache: Path) -> str:
+    """Reads the timing from the bytes of a cache, whose layout is in src/prover/engine/prepared.cpp."""
+    content = cache.read_bytes()
+    if int.from_bytes(content[8:16], "little") < 3:
+        return "fastest"
+    steps_bytes = int.from_bytes(content[64:72], "little")
+    return ["default", "fastest", "uniform"][content[192 + (steps_bytes + 63) // 64 * 64]]
+
+
+class Timings(WithReferences):
+    def proof_of(self, task: dict[str, Any]) -> tuple[str, bool]:
+        ended = self.completes(self.api.submit(task))
+        return ended["timing"], ended["key_prepared"]
+
+    def test_circuits_with_one_key_have_the_proofs_and_caches_of_their_timings(self) -> None:
+        self.up_without_workers()
+        with self.worker("--prepare-after", "1") as worker:
+            for timing in ("fastest", "uniform", "default"):
+                told = self.zkp(self.api, "circuit", "add", timing, *files_of("groth16"), "--timing", timing)
+                self.assertRegex(told.stdout, f"Timing +{timing}")
+                self.assertEqual((told.stderr.count("prove_ms"), told.stderr.count(LEAK)), (timing == "fastest", timing == "uniform"))
+                before = set(self.caches())
+                self.assertEqual(self.proof_of(vote(name=timing)), (timing, False))
+                self.assertTrue(worker.says(f"is prepared.*the timing {timing}"))
+                self.assertEqual([timing_of(cache) for cache in set(self.caches()) - before], [timing])
+            for system in SYSTEMS:
+                self.zkp_ok(self.api, "circuit", "add", system, *files_of(system), "--timing", "uniform")
+                self.assertEqual(self.proof_of(vote(name=system)), ("uniform", system == "groth16"))
+            self.assertEqual(worker.log.read_text().count(LEAK), 1)
+
+        with self.worker(ZKP_TIMING="uniform"):
+            self.assertEqual(self.proof_of(vote(name="default")), ("uniform", True))
+            self.assertEqual(self.proof_of(vote(name="fastest")), ("fastest", True))
+            self.assertEqual(self.proof_of(TINY), ("uniform", False))
+        self.assertIn("want the timing", attempt(program("zkp-worker"), settings={"ZKP_TIMING": "unifrom"}).stderr)
