@@ -213,6 +213,14 @@ template <class Modulus>
 #define ZKP_SIX_LIMBS(t)                                                    \
   [t0] "+&r"((t).limb[0]), [t1] "+&r"((t).limb[1]), [t2] "+&r"((t).limb[2]), \
   [t3] "+&r"((t).limb[3]), [t4] "+&r"((t).limb[4]), [t5] "+&r"((t).limb[5])
+
+// Conditionally moves the limbs that ZKP_KEPT_LIMBS names into t0 .. t5.
+#define ZKP_RESTORE(move)                                                     \
+  move " %[k0], %[t0]\n\t" move " %[k1], %[t1]\n\t" move " %[k2], %[t2]\n\t"  \
+  move " %[k3], %[t3]\n\t" move " %[k4], %[t4]\n\t" move " %[k5], %[t5]\n\t"
+#define ZKP_KEPT_LIMBS(k)                                              \
+  [k0] "r"((k).limb[0]), [k1] "r"((k).limb[1]), [k2] "r"((k).limb[2]), \
+  [k3] "r"((k).limb[3]), [k4] "r"((k).limb[4]), [k5] "r"((k).limb[5])
 // clang-format on
 
 [[gnu::always_inline, maybe_unused]] inline Value<6> plus(Value<6> a, const Value<6>& b) {
@@ -223,18 +231,30 @@ template <class Modulus>
 // Returns a - b, plus the modulus if that is negative.
 template <class Modulus>
 [[gnu::always_inline]] inline Value<6> difference(Value<6> a, const Value<6>& b) {
-  Word is_negative;
-  __asm__(ZKP_CHAIN("subq", "sbbq") "sbbq %[mask], %[mask]"
-          : ZKP_SIX_LIMBS(a), [mask] "=r"(is_negative)
-          : [b] "r"(&b), "m"(b)
+  __asm__(ZKP_CHAIN("subq", "sbbq") : ZKP_SIX_LIMBS(a) : [b] "r"(&b), "m"(b) : "cc");
+  // Adding the modulus carries only if the difference is negative.
+  Value<6> t = a;
+  __asm__(ZKP_CHAIN("addq", "adcq") ZKP_RESTORE("cmovncq")
+          : ZKP_SIX_LIMBS(t)
+          : [b] "r"(&Modulus::kValue), ZKP_KEPT_LIMBS(a)
           : "cc");
-  static constexpr Value<6> kAddends[2] = {{}, Modulus::kValue};
-  return plus(a, kAddends[is_negative & 1]);
+  return t;
+}
+
+// Returns a minus the modulus, or a if that is negative.
+template <class Modulus>
+[[gnu::always_inline]] inline Value<6> reduced_once(Value<6> a) {
+  Value<6> t = a;
+  __asm__(ZKP_CHAIN("subq", "sbbq") ZKP_RESTORE("cmovcq")
+          : ZKP_SIX_LIMBS(t)
+          : [b] "r"(&Modulus::kValue), ZKP_KEPT_LIMBS(a)
+          : "cc");
+  return t;
 }
 
 template <class Modulus>
 [[gnu::always_inline]] inline Value<6> sum(const Value<6>& a, const Value<6>& b) {
-  return difference<Modulus>(plus(a, b), Modulus::kValue);
+  return reduced_once<Modulus>(plus(a, b));
 }
 
 // Each round of the CIOS method adds a times a limb of b, and the multiple of p that makes t0 zero.
@@ -257,13 +277,15 @@ template <class Modulus>
             : "cc", "memory");
     t = {{t.limb[1], t.limb[2], t.limb[3], t.limb[4], t.limb[5], top}};
   }
-  *out = difference<Modulus>(t, Modulus::kValue);
+  *out = reduced_once<Modulus>(t);
 }
 
 #undef ZKP_CHAIN
 #undef ZKP_ADD_ROW
 #undef ZKP_ADD_LIMB
 #undef ZKP_SIX_LIMBS
+#undef ZKP_RESTORE
+#undef ZKP_KEPT_LIMBS
 
 template <class Modulus, std::size_t N>
 [[gnu::always_inline]] inline void squared(Value<N>* out, const Value<N>* a) {
