@@ -12,7 +12,7 @@ from fractions import Fraction
 from functools import reduce
 from math import ceil, floor
 
-from instructions import FRACTION_BITS, INSTRUCTIONS, WORD, Machine
+from instructions import FRACTION_BITS, INSTRUCTIONS, WORD, Machine, Mask
 from integers import NotProved, Polynomial, polynomial
 
 Number = int | Fraction
@@ -107,6 +107,8 @@ class DoublesMachine(Machine):
         return self.near(exact, 1, min(exact.unit() - 1, 0), 0)
 
     def either_bit(self, a: Vector, b: Vector) -> Polynomial:
+        if isinstance(a, Mask):
+            return self.bitwise_or(a, b)
         if possible_bits(self.bits(a)) & possible_bits(self.bits(b)):
             raise NotProved("the operands of OR have no bit in common")
         return self.bits(a) + self.bits(b)

@@ -160,6 +160,9 @@ class Machine:
         return self.lower_bits(self.word(a), b)
 
     def bitwise_or(self, a, b):
+        # This is the empty mask `secret`. A full one takes the branch whose trace assumes nothing.
+        if isinstance(a, Mask) and b == 0:
+            return a
         low, high = self.word(a).interval()
         if low < 0 or b % (1 << high.bit_length()):
             raise NotProved("the operands of OR have no bit in common")

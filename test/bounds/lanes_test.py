@@ -12,6 +12,7 @@ AVX512F = ("__AVX512F__",)
 WITH_MASKS: dict[str, Callable] = {
     "movepi64_mask": lambda call, a: call("cmpgt_epi64", call("setzero_si"), a),
     "mask_mov_epi64": lambda call, elsewhere, mask, where_set: call("blendv_epi8", elsewhere, where_set, mask),
+    "_kor_mask8": lambda call, a, b: call("or_si", a, b),
     "maskz_mov_epi64": lambda call, mask, a: call("and_si", mask, a),
 }
 

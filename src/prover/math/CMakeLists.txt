@@ -3,7 +3,7 @@
 #   field     Fr, Fq and its extensions
 #   kernels   a folder for each instruction set, and the formulas that they share: `lanes`, and the Miller loop's in miller_steps.h
 #   parallel  threads and parallel loops
-#   points    G1 and G2, and additions in batches
+#   points    G1 and G2, additions in batches, and multiplications by secrets in constant time
 #   msm       multi-scalar multiplications; `runners` computes those of a proof on threads or on web workers, and
 #             `uniform` makes their work independent of the scalars
 #   pairing   pairings, which run the steps of kernels/miller_steps.h, and subgroup checks of many points
@@ -16,7 +16,7 @@ zkp_module(prover/math/field PER_CURVE EACH_CURVE constant_time_inverse_test DEP
 zkp_module(prover/math/kernels PER_CURVE EACH_CURVE kernels_test kernels_fuzz DEPS prover/math/field)
 include(kernels/instruction_sets.cmake)
 zkp_module(prover/math/parallel DEPS base/os TBB::tbb)
-zkp_module(prover/math/points PER_CURVE EACH_CURVE batch_adder_test batch_adder_fuzz point_test short_scalar_test
+zkp_module(prover/math/points PER_CURVE EACH_CURVE batch_adder_test batch_adder_fuzz point_test secret_multiplier_test short_scalar_test
   DEPS prover prover/math/kernels prover/math/parallel)
 zkp_module(prover/math/random PER_CURVE DEPS prover/math/points)
 zkp_module(prover/math/msm PER_CURVE EACH_CURVE msm_fuzz scale_test table_msm_test DEPS prover/math/points)

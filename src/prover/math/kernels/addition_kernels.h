@@ -28,17 +28,24 @@ struct Additions {
   Point* const* out;
   const std::uint8_t* negate;  // Each entry is kNegateA, kNegateB, both or 0.
   std::size_t count;
+  // If this is set, no branch and no address depends on the coordinates or on the signs. The points
+  // must then be finite, and either all additions are doublings (a[i] == b[i], without signs) or
+  // none is. If two different points have the same x, the batch fails, and all its sums are wrong.
+  bool are_secret;
 };
 inline constexpr std::uint8_t kNegateA = 1;
 inline constexpr std::uint8_t kNegateB = 2;
 
+// Inverts an element of Fq in place, and returns false if it is 0. It must not use floating point:
+// the rounding mode is undefined.
+using Invert = bool (*)(std::uint64_t* element) noexcept;
+
 template <std::size_t Words>
 struct AdditionKernel {
   std::size_t (*scratch_bytes)(std::size_t count);
-  // `scratch` holds scratch_bytes(batch.count) bytes and is aligned to 64. invert() inverts a
-  // nonzero element of Fq in place. It must not use floating point: the rounding mode is undefined.
-  void (*add)(const Additions<PointWords<Words>>& batch, void* scratch,
-              void (*invert)(std::uint64_t* element) noexcept);
+  // `scratch` holds scratch_bytes(batch.count) bytes and is aligned to 64. Returns false if a
+  // secret batch has failed.
+  bool (*add)(const Additions<PointWords<Words>>& batch, void* scratch, Invert invert);
 };
 
 extern const AdditionKernel<kFqWords> kAvx2FmaG1Addition, kAvx512FG1Addition, kAvx512IfmaG1Addition,

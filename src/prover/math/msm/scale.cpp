@@ -7,15 +7,16 @@
 #include "prover/math/parallel/loops.h"
 #include "prover/math/parallel/per_thread.h"
 #include "prover/math/points/multiplier.h"
+#include "prover/math/points/secret_multiplier.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
 
-template <class Params>
-base::Status scale_chunks(std::span<AffinePoint<Params>> points,
+template <class Method>
+base::Status scale_chunks(std::span<typename Method::Affine> points,
                           const std::function<Fr(std::size_t)>& factor_of,
                           const ScaleOptions& options) {
-  parallel::PerThread<Multiplier<Params>> multipliers(std::cref(options.kernels));
+  parallel::PerThread<Method> multipliers(std::cref(options.kernels));
   const auto scale_chunk = [&](std::size_t begin, std::size_t end) {
     if (options.stop.stop_requested()) return;
     base::SecretVector<Fr> factors(end - begin);
@@ -23,7 +24,7 @@ base::Status scale_chunks(std::span<AffinePoint<Params>> points,
     multipliers.local().multiply(points.subspan(begin, end - begin), factors.reveal());
     if (options.progress) options.progress(end - begin);
   };
-  parallel::for_chunks(points.size(), Multiplier<Params>::kCapacity, scale_chunk);
+  parallel::for_chunks(points.size(), Method::kCapacity, scale_chunk);
   if (options.stop.stop_requested()) {
     return base::Error{base::ErrorCode::cancelled, "multiplication of points: cancelled"};
   }
@@ -53,17 +54,30 @@ void add_products(std::span<G1Affine> sums, std::span<const Multiple> multiples,
 
 base::Status scale(std::span<G1Affine> points, const Fr& factor, const Kernels& kernels,
                    std::stop_token stop) {
-  return scale_each(points, [&factor](std::size_t) { return factor; }, {kernels, std::move(stop)});
+  return scale_by_secrets(points, [&factor](std::size_t) { return factor; },
+                          {kernels, std::move(stop)});
 }
 
 base::Status scale_each(std::span<G1Affine> points, const std::function<Fr(std::size_t)>& factor_of,
                         const ScaleOptions& options) {
-  return scale_chunks<G1Params>(points, factor_of, options);
+  return scale_chunks<Multiplier<G1Params>>(points, factor_of, options);
 }
 
 base::Status scale_each(std::span<G2Affine> points, const std::function<Fr(std::size_t)>& factor_of,
                         const ScaleOptions& options) {
-  return scale_chunks<G2Params>(points, factor_of, options);
+  return scale_chunks<Multiplier<G2Params>>(points, factor_of, options);
+}
+
+base::Status scale_by_secrets(std::span<G1Affine> points,
+                              const std::function<Fr(std::size_t)>& factor_of,
+                              const ScaleOptions& options) {
+  return scale_chunks<SecretMultiplier<G1Params>>(points, factor_of, options);
+}
+
+base::Status scale_by_secrets(std::span<G2Affine> points,
+                              const std::function<Fr(std::size_t)>& factor_of,
+                              const ScaleOptions& options) {
+  return scale_chunks<SecretMultiplier<G2Params>>(points, factor_of, options);
 }
 
 base::Status add_multiples(std::span<G1Affine> sums, std::span<const Multiple> multiples,

@@ -1,23 +1,10 @@
+#include "prover/math/field/secrets.h"
 #include "prover/math/points/array_arithmetic.h"
 #include "prover/math/points/batch_adder.h"
 
 // This file implements BatchAdder with field arithmetic on arrays, for backends without vectors.
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
-
-// Returns -value if `negate` is set. It avoids a branch, which would often be mispredicted.
-Fq negated_if(bool negate, const Fq& value) {
-  const Fq opposite = -value;
-  const std::uint64_t mask = std::uint64_t{0} - static_cast<std::uint64_t>(negate);
-  Fq result;
-  for (std::size_t i = 0; i < Fq::kWords; ++i) {
-    result.limb[i] = (value.limb[i] & ~mask) | (opposite.limb[i] & mask);
-  }
-  return result;
-}
-Fq2 negated_if(bool negate, const Fq2& value) {
-  return {negated_if(negate, value.c0), negated_if(negate, value.c1)};
-}
 
 template <class Params>
 class ArrayAdder final : public BatchAdder<Params> {
@@ -34,9 +21,10 @@ class ArrayAdder final : public BatchAdder<Params> {
         rise_(Math::make(capacity)),
         run_(Math::make(capacity)) {}
 
-  void add(const Additions<Affine>& batch) override {
+  bool add(const Additions<Affine>& batch) override {
     count_ = 0;
     settled_.clear();
+    if (batch.are_secret) return add_secrets(batch);
     for (std::size_t i = 0; i < batch.count; ++i) {
       if (i + kAhead < batch.count) {
         prefetch(*batch.a[i + kAhead]);
@@ -48,7 +36,9 @@ class ArrayAdder final : public BatchAdder<Params> {
       enqueue(batch.out[i], {a.x, negated_if((negate & kNegateA) != 0, a.y)},
               {b.x, negated_if((negate & kNegateB) != 0, b.y)});
     }
+    if (count_ > 0) math_.invert(run_, count_);
     finish();
+    return true;
   }
 
  private:
@@ -68,20 +58,43 @@ class ArrayAdder final : public BatchAdder<Params> {
     __builtin_prefetch(&point.y);
   }
 
-  void enqueue(Affine* out, const Affine& a, const Affine& b) {
-    Coordinate run = b.x - a.x;
-    Coordinate rise = b.y - a.y;
-    if (run.is_zero() || a.is_infinity() || b.is_infinity()) [[unlikely]] {
-      if (settle(out, a, b)) return;
-      run = a.y.doubled();
-      const Coordinate square = a.x.squared();
-      rise = square.doubled() + square;
+  bool add_secrets(const Additions<Affine>& batch) {
+    for (std::size_t i = 0; i < batch.count; ++i) {
+      const Affine &a = *batch.a[i], &b = *batch.b[i];
+      if (&a == &b) {
+        push_tangent(batch.out[i], a);
+        continue;
+      }
+      const Coordinate y_a = negated_if((batch.negate[i] & kNegateA) != 0, a.y);
+      const Coordinate y_b = negated_if((batch.negate[i] & kNegateB) != 0, b.y);
+      push(batch.out[i], {a.x, y_a}, b.x, y_b - y_a, b.x - a.x);
     }
+    const bool has_inverses = math_.invert(run_, count_, /*are_secret=*/true);
+    finish();
+    return has_inverses;
+  }
+
+  void enqueue(Affine* out, const Affine& a, const Affine& b) {
+    const Coordinate run = b.x - a.x;
+    if (run.is_zero() || a.is_infinity() || b.is_infinity()) [[unlikely]] {
+      if (!settle(out, a, b)) push_tangent(out, a);
+    } else {
+      push(out, a, b.x, b.y - a.y, run);
+    }
+  }
+
+  void push_tangent(Affine* out, const Affine& a) {
+    const Coordinate square = a.x.squared();
+    push(out, a, a.x, square.doubled() + square, a.y.doubled());
+  }
+
+  [[gnu::always_inline]] void push(Affine* out, const Affine& a, const Coordinate& x_other,
+                                   const Coordinate& rise, const Coordinate& run) {
     const std::size_t i = count_++;
     out_[i] = out;
     Math::set(x_, i, a.x);
     Math::set(y_, i, a.y);
-    Math::set(x_other_, i, b.x);
+    Math::set(x_other_, i, x_other);
     Math::set(rise_, i, rise);
     Math::set(run_, i, run);
   }
@@ -100,9 +113,9 @@ class ArrayAdder final : public BatchAdder<Params> {
   }
 
   // Computes slope = rise / run, x3 = slope^2 - x - x_other, and y3 = slope (x - x3) - y.
+  // REQUIRES: run_ has been inverted.
   void finish() {
     if (count_ > 0) {
-      math_.invert(run_, count_);
       math_.multiply(rise_, rise_, run_, count_);
       math_.square(run_, rise_, count_);
       math_.subtract(run_, run_, x_, count_);

@@ -35,13 +35,14 @@ class ArrayArithmetic<Fq> {
     kernels_.square(out.data(), a.data(), count);
   }
   // Inverts all elements, with one inversion in total and three multiplications per element.
-  // REQUIRES: no element is 0.
-  void invert(Array& values, std::size_t count) {
-    invert_halves(values.data(), count, scratch_.data());
+  // Secret elements take constant time. If one of them is 0, it returns false, and the others may
+  // become 0 too. REQUIRES: no element is 0, unless they are secret.
+  bool invert(Array& values, std::size_t count, bool are_secret = false) {
+    return invert_halves(values.data(), count, scratch_.data(), are_secret);
   }
 
  private:
-  void invert_halves(Fq* values, std::size_t count, Fq* scratch) const;
+  bool invert_halves(Fq* values, std::size_t count, Fq* scratch, bool are_secret) const;
 
   const kernels::FieldKernels<Fq>& kernels_;
   Array scratch_;
@@ -76,8 +77,7 @@ class ArrayArithmetic<Fq2> {
   }
   void multiply(Array& out, const Array& a, const Array& b, std::size_t count);
   void square(Array& out, const Array& a, std::size_t count);
-  // REQUIRES: no element is 0.
-  void invert(Array& values, std::size_t count);
+  bool invert(Array& values, std::size_t count, bool are_secret = false);
 
  private:
   const kernels::FieldKernels<Fq>& kernels_;

@@ -2,6 +2,8 @@
 
 #include <new>
 
+#include "prover/math/field/constant_time_inverse.h"
+
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
 
@@ -11,11 +13,13 @@ struct ScratchDeleter {
   void operator()(void* scratch) const { ::operator delete(scratch, kScratchAlignment); }
 };
 
-void invert_element(std::uint64_t* element) noexcept {
+template <bool IsSecret>
+bool invert_element(std::uint64_t* element) noexcept {
   Fq value;
   std::memcpy(value.limb.data(), element, sizeof value.limb);
-  value = value.inverse();
+  value = IsSecret ? constant_time_inverse(value) : value.inverse();
   std::memcpy(element, value.limb.data(), sizeof value.limb);
+  return !value.is_zero();
 }
 
 template <class Params>
@@ -40,8 +44,9 @@ class KernelAdder final : public BatchAdder<Params> {
       : kernel_(kernel),
         scratch_(::operator new(kernel.scratch_bytes(capacity), kScratchAlignment)) {}
 
-  void add(const Additions<Affine>& batch) override {
-    kernel_.add(words_of(batch), scratch_.get(), invert_element);
+  bool add(const Additions<Affine>& batch) override {
+    return kernel_.add(words_of(batch), scratch_.get(),
+                       batch.are_secret ? invert_element<true> : invert_element<false>);
   }
 
  private:
@@ -50,7 +55,8 @@ class KernelAdder final : public BatchAdder<Params> {
             .b = reinterpret_cast<const Point* const*>(batch.b),
             .out = reinterpret_cast<Point* const*>(batch.out),
             .negate = batch.negate,
-            .count = batch.count};
+            .count = batch.count,
+            .are_secret = batch.are_secret};
   }
 
   const Kernel& kernel_;

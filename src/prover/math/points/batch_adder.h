@@ -17,8 +17,9 @@ template <class Params>
 class BatchAdder {
  public:
   virtual ~BatchAdder() = default;
+  // Returns false if a secret batch has failed. Other batches never fail.
   // REQUIRES: batch.count is at most the `capacity` with which the adder was made.
-  virtual void add(const Additions<AffinePoint<Params>>& batch) = 0;
+  virtual bool add(const Additions<AffinePoint<Params>>& batch) = 0;
 };
 
 // Returns the fastest adder of this backend. REQUIRES: `kernels` outlives the adder.

@@ -6,6 +6,7 @@
 
 // The endomorphism (x, y) -> (beta * x, y) multiplies a point of G1 by lambda (Gallant, Lambert,
 // Vanstone 2001, "GLV"). Splitting a scalar accordingly halves the doublings of a multiplication.
+// These functions run in constant time.
 namespace zkp::prover::math::inline ZKP_CURVE {
 
 // Matching cube roots of 1 in Fq and Fr.

@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "base/secret.h"
+#include "prover/math/field/secrets.h"
 #include "prover/math/points/point_sign.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
@@ -30,7 +31,7 @@ Field draw_element(ChaCha& generator) {
   do {
     for (std::uint64_t& limb : limbs) limb = generator.next_u64();
     limbs.back() &= ~std::uint64_t{0} >> (64 * Field::kWords - Field::kBits);
-  } while (!less_than(limbs, Field::kModulus));
+  } while (!is_accepted<Field>(limbs));
   return Field{limbs};
 }
 
@@ -47,7 +48,9 @@ AffinePoint<Params> draw_curve_point(ChaCha& generator) {
     typename Params::Coordinate x;
     draw(generator, x);
     const bool negative = (generator.next_u32() & 1) != 0;
-    if (const auto point = point_with_x<Params>(x, negative)) return *point;
+    // The point is drawn to be published, and no output of ChaCha tells anything about another.
+    if (const auto point = point_with_x<Params>(declassified(x), declassified(negative)))
+      return *point;
   }
 }
 

@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "prover/math/field/secrets.h"
 #include "prover/systems/fflonk/protocol.h"
 #include "prover/systems/plonkish/arguments.h"
 
@@ -19,7 +20,7 @@ constexpr std::size_t kCommittedPerRow = 8 + 9 + 9 + 9;
 // Fills the last rows with random values. Those rows have no gates and no copy constraints.
 plonkish::Assignment blinded(plonkish::Assignment assignment, base::Random& random) {
   for (Polynomial& column : assignment.columns) {
-    for (Fr& value : column.span().last(kBlindingRows)) value = Fr::random(random);
+    for (Fr& value : column.span().last(kBlindingRows)) value = math::random_secret(random);
   }
   return assignment;
 }
@@ -102,6 +103,7 @@ class Rounds final : public plonkish::Rounds {
     set(0, key_.coefficients(), challenges_.xi);
     set(kAtA, std::array<Elements, 4>{wires_[0], wires_[1], wires_[2], z_}, challenges_.xi);
     set(kNextZ, c2(), challenges_.next_xi);
+    math::declassify(std::span(proof_.values));  // The proof publishes them.
   }
 
   // Returns F. Dividing by X^k - x divides each of k parts by X - x, and drops the remainder.

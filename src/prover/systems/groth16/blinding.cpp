@@ -1,49 +1,41 @@
 #include "prover/systems/groth16/blinding.h"
 
 #include "base/secret.h"
-#include "prover/math/msm/msm.h"
-#include "prover/math/points/endomorphism.h"
+#include "prover/math/field/secrets.h"
+#include "prover/math/points/complete_point.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {
 
-// Returns the sum of factors[i] * points[i], in only 127 doublings thanks to the endomorphism.
-template <class Params, std::size_t Count>
-math::JacobianPoint<Params> linear_combination(const math::AffinePoint<Params> (&points)[Count],
-                                               const Fr (&factors)[Count]) {
-  base::SecretVector<math::AffinePoint<Params>> bases(2 * Count);
-  base::SecretVector<math::Uint256> scalars(2 * Count);
-  for (std::size_t i = 0; i < 2 * Count; ++i) {
-    const base::Secret<math::HalfScalars> halves(math::split(factors[i / 2]));
-    const math::HalfScalar& half = i % 2 == 0 ? halves.reveal().first : halves.reveal().second;
-    const auto point = i % 2 == 0 ? points[i / 2] : math::times_lambda(points[i / 2]);
-    bases.reveal_mutable()[i] = half.negative ? -point : point;
-    scalars.reveal_mutable()[i] = {static_cast<std::uint64_t>(half.magnitude),
-                                   static_cast<std::uint64_t>(half.magnitude >> 64)};
-  }
-  return math::msm(bases.reveal(), scalars.reveal(), math::portable_kernels()).value();
+using CompleteG1 = math::CompletePoint<math::G1Params>;
+using CompleteG2 = math::CompletePoint<math::G2Params>;
+
+// The blinded points are the proof, which is public.
+Proof published(const CompleteG1& a, const CompleteG2& b, const CompleteG1& c) {
+  return math::declassified(Proof{a.to_affine(), b.to_affine(), c.to_affine()});
 }
 
 }  // namespace
 
 Proof rerandomize(const Unblinded& proof, const G2Affine& delta, base::Random& random) {
-  base::Secret<Fr> secret_u, secret_s(Fr::random(random));
-  while (secret_u.reveal().is_zero()) secret_u.reveal_mutable() = Fr::random(random);
+  base::Secret<Fr> secret_u, secret_s(math::random_secret(random));
   const Fr& u = secret_u.reveal();
   const Fr& s = secret_s.reveal();
-  const G1Affine a = proof.a.to_affine();
-  return {linear_combination({a}, {u.inverse()}).to_affine(),
-          linear_combination({proof.b.to_affine(), delta}, {u, u * s}).to_affine(),
-          (proof.c + linear_combination({a}, {s})).to_affine()};
+  // Everybody knows that the u of a proof is not 0.
+  while (math::declassified(u.is_zero())) secret_u.reveal_mutable() = math::random_secret(random);
+  const CompleteG1 a(proof.a);
+  return published(CompleteG1::sum_of({{a, math::constant_time_inverse(u)}}),
+                   CompleteG2::sum_of({{CompleteG2(proof.b), u}, {CompleteG2(delta), u * s}}),
+                   CompleteG1(proof.c) + CompleteG1::sum_of({{a, s}}));
 }
 
 // The result is (A + r delta, B + s delta, C + s (A + r delta) + r B).
 Proof blind(const Unblinded& proof, const math::G1& b1, const ProvingKeyHeader& key,
             const Blinding& blinding) {
   const auto& [r, s] = blinding;
-  const math::G1 a = proof.a + math::G1::from_affine(key.delta1) * r;
-  const math::G2 b = proof.b + math::G2::from_affine(key.verifying.delta2) * s;
-  return {a.to_affine(), b.to_affine(), (proof.c + a * s + b1 * r).to_affine()};
+  const CompleteG1 a = CompleteG1(proof.a) + CompleteG1(key.delta1) * r;
+  const CompleteG2 b = CompleteG2(proof.b) + CompleteG2(key.verifying.delta2) * s;
+  return published(a, b, CompleteG1(proof.c) + a * s + CompleteG1(b1) * r);
 }
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

@@ -4,6 +4,7 @@
 #include "prover/systems/groth16/keys.h"
 
 // Blinding adds the randomness that makes a proof zero-knowledge (docs/PREPARED_KEYS.md).
+// No branch and no address in it depends on the blinding factors or on the unblinded points.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
 // The proof whose blinding factors are both zero. It is as secret as the witness.
@@ -17,7 +18,7 @@ struct Unblinded {
 // statement as (A, B, C), and has the distribution of an ordinary proof: the first two points are
 // uniform and independent, and they determine the third.
 // Unlike blind(), it does not need B in G1, which saves an MSM.
-// REQUIRES: A is not infinity, B is in G2, and delta is a generator of G2.
+// REQUIRES: A is in G1 and not infinity, B is in G2, and delta is a generator of G2.
 Proof rerandomize(const Unblinded& proof, const G2Affine& delta, base::Random& random);
 
 // The blinding factors r and s of Groth 2016, which are uniformly random elements of Fr.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "prover/math/field/secrets.h"
 #include "prover/systems/plonk/protocol.h"
 #include "prover/systems/plonkish/arguments.h"
 
@@ -113,7 +114,7 @@ class Rounds final : public plonkish::Rounds {
       Polynomial& piece = polynomials_[kT1 + i] = Polynomial(n_ + (is_last ? kTopCount : 1));
       std::copy_n(&t[i * n_], piece.size(), &piece[0]);
       if (is_last) break;
-      piece[n_] = Fr::random(job_.random);
+      piece[n_] = math::random_secret(job_.random);
       t[(i + 1) * n_] -= piece[n_];
     }
     return {};
@@ -129,6 +130,7 @@ class Rounds final : public plonkish::Rounds {
                      at_xi(key_.fixed[kS1].coefficients),
                      at_xi(key_.fixed[kS2].coefficients),
                      plonkish::evaluate(polynomials_[kZ], next_xi(), job_.kernels)};
+    math::declassify(std::span(proof_.values));  // The proof publishes them.
   }
 
   // Division drops the remainder, which is the value at the point, so that need not be subtracted.

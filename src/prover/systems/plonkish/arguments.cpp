@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "prover/math/field/secrets.h"
+
 namespace zkp::prover::systems::plonkish::inline ZKP_CURVE {
 namespace {
 
@@ -12,7 +14,7 @@ void accumulate_ratios(Polynomial& numerators, Polynomial& denominators,
   Polynomial totals(numerators.size() / kChunk + 1);
   math::parallel::for_chunks(numerators.size(), kChunk, [&](std::size_t begin, std::size_t end) {
     Polynomial scratch(end - begin);
-    math::invert_batch(denominators.span().subspan(begin, end - begin), scratch.span());
+    math::invert_secrets(denominators.span().subspan(begin, end - begin), scratch.span());
     tables_of(kernels).fr.multiply(&numerators[begin], &numerators[begin], &denominators[begin],
                                    end - begin);
     Fr& product = totals[begin / kChunk] = Fr::one();
@@ -35,7 +37,7 @@ void accumulate_ratios(Polynomial& numerators, Polynomial& denominators,
 void Arguments::blind(Polynomial& p) const {
   const std::size_t n = key_.table().size();
   for (std::size_t i = n; i < p.size(); ++i) {
-    p[i] = Fr::random(job_.random);
+    p[i] = math::random_secret(job_.random);
     p[i - n] -= p[i];
   }
 }

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "prover/circom/formats/points.h"
+#include "prover/math/points/complete_point.h"
 #include "prover/tools/ceremony/first_challenge.h"
 
 namespace zkp::prover::tools::ceremony::inline ZKP_CURVE {
@@ -147,8 +148,8 @@ ContributorKey draw_key(math::ChaCha& generator, const TranscriptHash& challenge
     const math::Fr& secret = key.secrets.reveal()[what];
     KnowledgeProof& proof = key.proofs[what];
     proof.g1.from = generator.draw_g1();
-    proof.g1.to = (math::G1::from_affine(proof.g1.from) * secret).to_affine();
-    proof.g2 = (math::G2::from_affine(proof_base(what, challenge, proof.g1)) * secret).to_affine();
+    proof.g1.to = math::published_multiple(proof.g1.from, secret);
+    proof.g2 = math::published_multiple(proof_base(what, challenge, proof.g1), secret);
   }
   return key;
 }

@@ -8,7 +8,15 @@
 namespace zkp::prover::math::kernels::inline ZKP_CURVE {
 namespace {
 
-// Pads the last, incomplete group of a batch with additions of infinity to infinity.
+// Returns all lanes for a secret batch, and otherwise none. The kernels combine this mask with the
+// condition of each branch, so that the branch goes the same way for all secrets.
+template <class Point>
+ZKP_LANES Mask secret_lanes(const Additions<Point>& batch) {
+  return batch.are_secret ? ~Mask{} : Mask{};
+}
+
+// Pads the last, incomplete group of a batch with additions of infinity to infinity. A secret batch
+// cannot have those, and repeats an addition.
 template <class Point>
 struct Padded {
   const Point* a[kLanes];
@@ -17,12 +25,13 @@ struct Padded {
   std::uint8_t negate[kLanes];
   Point nowhere;
 
-  Padded(const Additions<Point>& rest) {
+  Padded(const Additions<Point>& rest, bool are_secret) {
     static constexpr Point kInfinity{};
+    const bool repeats = are_secret && rest.count > 0;
     for (std::size_t i = 0; i < kLanes; ++i) {
       const bool there = i < rest.count;
-      a[i] = there ? rest.a[i] : &kInfinity;
-      b[i] = there ? rest.b[i] : &kInfinity;
+      a[i] = there ? rest.a[i] : repeats ? rest.a[0] : &kInfinity;
+      b[i] = there ? rest.b[i] : repeats ? rest.b[0] : &kInfinity;
       out[i] = there ? rest.out[i] : &nowhere;
       negate[i] = there ? rest.negate[i] : 0;
     }

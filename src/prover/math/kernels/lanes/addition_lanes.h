@@ -175,26 +175,28 @@ struct Adder {
 
   // Uses Montgomery's trick: the first pass multiplies all divisors, and the second pass, in
   // reverse order, derives the inverse of each divisor from the inverse of the product.
-  static void add_batch(const Additions<Point>& batch, void* scratch,
-                        void (*invert)(std::uint64_t*) noexcept) {
+  static bool add_batch(const Additions<Point>& batch, void* scratch, Invert invert) {
     const ArithmeticMode mode;
     auto* const works = static_cast<Work<Group>*>(scratch);
     const std::size_t full = batch.count / kLanes;
-    Padded<Point> rest(group_of(batch, full));
+    Padded<Point> rest(group_of(batch, full), batch.are_secret);
+    const Mask secret = secret_lanes(batch);
     FqFactor<kProduct> product = one();
     for (std::size_t i = 0; i < kAhead; ++i) prefetch(batch, i * kLanes);
     for (std::size_t i = 0; i < full; ++i) {
       prefetch(batch, (i + kAhead) * kLanes);
-      prepare(group_of(batch, i), works[i], product);
+      prepare(group_of(batch, i), works[i], product, secret);
     }
-    if (full * kLanes < batch.count) prepare(rest.additions(), works[full], product);
-    FqFactor<kProduct> inverse = inverse_over_d(product, invert);
-    if (full * kLanes < batch.count) finish(rest.additions(), 1, &works[full], inverse);
+    if (full * kLanes < batch.count) prepare(rest.additions(), works[full], product, secret);
+    bool has_inverse = false;
+    FqFactor<kProduct> inverse = inverse_over_d(product, invert, has_inverse);
+    if (full * kLanes < batch.count) finish(rest.additions(), 1, &works[full], inverse, secret);
     for (std::size_t left = full; left > 0;) {
       const std::size_t count = left < kBlock ? left : kBlock;
       left -= count;
-      finish(group_of(batch, left), count, &works[left], inverse);
+      finish(group_of(batch, left), count, &works[left], inverse, secret);
     }
+    return has_inverse;
   }
 
  private:
@@ -202,28 +204,30 @@ struct Adder {
   static constexpr std::size_t kBlock = kLanes == 8 ? 4 : 64 / kFqWords;
 
   [[gnu::noinline]] static void prepare(const Additions<Point>& at, Work<Group>& work,
-                                        FqFactor<kProduct>& product_before) {
-    if (!are_doublings(at) || !set_doublings(at, work)) set_additions(at, work);
+                                        FqFactor<kProduct>& product_before, const Mask& secret) {
+    if (!are_doublings(at) || !set_doublings(at, work, secret)) set_additions(at, work, secret);
     work.divisor = Group::divisor(work.run);
     work.product_before = product_before;
     product_before = factor_of(product(product_before, work.divisor.of(work.run)));
   }
 
   // Sets up `work` for doublings. Does nothing and returns false if any of the points is infinity.
-  [[gnu::noinline]] static bool set_doublings(const Additions<Point>& at, Work<Group>& work) {
+  [[gnu::noinline]] static bool set_doublings(const Additions<Point>& at, Work<Group>& work,
+                                              const Mask& secret) {
     Coordinate<1> x, y;
     Group::load(at.a, x, y);
-    if (Group::is_zero(y).any()) return false;
+    if ((Group::is_zero(y) & ~secret).any()) return false;
     work.x_a = x;
     work.y_a = negated_where(Mask{}, y);
     work.run = factor_of(sum(y, y));
-    work.rise = tangent_rise(x);
+    work.rise = tangent_rise(x, secret);
     work.x_sum = sum(x, x);
     work.to_infinity = work.to_a = work.to_b = Mask{};
     return true;
   }
 
-  ZKP_LANES static void set_additions(const Additions<Point>& at, Work<Group>& work) {
+  ZKP_LANES static void set_additions(const Additions<Point>& at, Work<Group>& work,
+                                      const Mask& secret) {
     Coordinate<1> x_a, y_a, x_b, y_b;
     Group::load(at.a, x_a, y_a);
     Group::load(at.b, x_b, y_b);
@@ -237,7 +241,7 @@ struct Adder {
         Group::operand_of(difference(negated_where(bits_of(at.negate, kNegateB), y_b), work.y_a));
     work.x_sum = sum(x_b, x_a);
     work.to_infinity = work.to_a = work.to_b = Mask{};
-    if ((same_x | infinite_a | infinite_b).any()) [[unlikely]] {
+    if (((same_x | infinite_a | infinite_b) & ~secret).any()) [[unlikely]] {
       set_special(at, same_x, infinite_a, infinite_b, work);
     }
   }
@@ -259,8 +263,8 @@ struct Adder {
 
   // Returns the numerator of the slope 3 x^2 / (2 y). Since the lanes represent x / d^2 and
   // y / d^2, the numerator is 3 * (d * x / d^2)^2.
-  ZKP_LANES static typename Group::Slope tangent_rise(const Coordinate<1>& x) {
-    const Coordinate<1> squared = canonical(square(carried(shifted<kHalfSlack>(x))));
+  ZKP_LANES static typename Group::Slope tangent_rise(const Coordinate<1>& x, Mask secret = {}) {
+    const Coordinate<1> squared = canonical(square(carried(shifted<kHalfSlack>(x))), secret);
     return Coordinate<kSlope>(carried(sum(sum(squared, squared), squared)));
   }
 
@@ -284,7 +288,8 @@ struct Adder {
   //   x = s^2 - x_a - x_b, y = d s (x_a - x) - y_a
   // Each step has its own loop, whose independent multiplications hide each other's latency.
   [[gnu::noinline]] static void finish(const Additions<Point>& at, std::size_t count,
-                                       Work<Group>* works, FqFactor<kProduct>& inverse) {
+                                       Work<Group>* works, FqFactor<kProduct>& inverse,
+                                       const Mask& secret) {
     for (std::size_t i = count; i-- > 0;) {
       works[i].product_before = factor_of(product(inverse, works[i].product_before));
       inverse = factor_of(product(inverse, works[i].divisor.of(works[i].run)));
@@ -295,13 +300,13 @@ struct Adder {
     }
     Coordinate<1> sum_x[kBlock];
     for (std::size_t i = 0; i < count; ++i) {
-      sum_x[i] = canonical(difference(square(works[i].rise), works[i].x_sum));
+      sum_x[i] = canonical(difference(square(works[i].rise), works[i].x_sum), secret);
     }
     for (std::size_t i = 0; i < count; ++i) {
       const Work<Group>& work = works[i];
       Coordinate<1> x = sum_x[i];
       const auto to_sum = Group::operand_of(shifted<kHalfSlack>(difference(work.x_a, x)));
-      Coordinate<1> y = canonical(difference(product(work.rise, to_sum), work.y_a));
+      Coordinate<1> y = canonical(difference(product(work.rise, to_sum), work.y_a), secret);
       if ((work.to_infinity | work.to_a | work.to_b).any()) [[unlikely]] {
         take_special(at, i * kLanes, work, x, y);
       }
@@ -324,8 +329,8 @@ struct Adder {
 
   // Returns the inverse of each lane divided by d, using a single scalar inversion. If P is the
   // product of all lanes, the inverse of a lane is 1 / P times the product of the other lanes.
-  [[gnu::noinline]] static FqFactor<kProduct> inverse_over_d(
-      const FqFactor<kProduct>& lanes, void (*invert)(std::uint64_t*) noexcept) {
+  [[gnu::noinline]] static FqFactor<kProduct> inverse_over_d(const FqFactor<kProduct>& lanes,
+                                                             Invert invert, bool& has_inverse) {
     FqFactor<kProduct> all = lanes;
     FqFactor<kProduct> partners = one();
     if constexpr (kLanes > 4) combine<4>(all, partners);
@@ -333,8 +338,9 @@ struct Adder {
     const FqFactor<kProduct> rotated = kernels::rotated<1>(all);
     partners = rare_product(partners, rotated);
     std::uint64_t element[kFqWords];
-    first_lane(canonical(product(all, rotated)), element);
-    invert(element);  // The input R P becomes R / (d^4 P), which the next product makes R / (d P).
+    first_lane(canonical(product(all, rotated), ~Mask{}), element);
+    // The input R P becomes R / (d^4 P), which the next product makes R / (d P).
+    has_inverse = invert(element);
     const FqFactor<kProduct> inverse = rare_product(
         broadcast_words<Fq>(element), power_of_two<Fq, Fq::kRadixBits + 3 * kHalfSlack>());
     return rare_product(inverse, partners);

@@ -75,6 +75,10 @@ template <template <unsigned> class Form, unsigned Bound>
 ZKP_LANES Fq2Lanes<1> canonical(const Fq2Form<Form, Bound>& a) {
   return {canonical(a.c0), canonical(a.c1)};
 }
+template <unsigned Bound>
+ZKP_LANES Fq2Lanes<1> canonical(const Fq2Uncarried<Bound>& a, Mask secret) {
+  return {canonical(a.c0, secret), canonical(a.c1, secret)};
+}
 ZKP_LANES Fq2Uncarried<1> negated_where(Mask mask, const Fq2Lanes<1>& a) {
   return {negated_where(mask, a.c0), negated_where(mask, a.c1)};
 }

@@ -229,13 +229,15 @@ ZKP_LANES Lanes<Modulus, 1> canonical(const Lanes<Modulus, Bound>& value) {
 // and propagating the carries once. Pending carries make `top` differ from the true top limb by at
 // most 1, plus 1 for each earlier step. So a multiple of p is subtracted only if the result is
 // positive, and the last result exceeds p by a few units of the top limb at most. That result is
-// compared with p exactly if its top limb reaches the top limb of p.
+// compared with p exactly if its top limb reaches the top limb of p, or if `secret` has a lane.
 template <class Modulus, unsigned Bound, unsigned Step = 1>
-ZKP_LANES Lanes<Modulus, 1> canonical_by_top(const Uncarried<Modulus, Bound>& value, Vector top) {
+ZKP_LANES Lanes<Modulus, 1> canonical_by_top(const Uncarried<Modulus, Bound>& value, Vector top,
+                                             Mask secret) {
   if constexpr (Bound == 1) {
     const Lanes<Modulus, 2> result = carried(value);
     constexpr std::uint64_t kTop = Modulus::kValue.limb[Modulus::kLimbs - 1];
-    if (is_negative(broadcast(kTop - 1) - result.limb[Modulus::kLimbs - 1]).any()) [[unlikely]] {
+    const Mask doubtful = is_negative(broadcast(kTop - 1) - result.limb[Modulus::kLimbs - 1]);
+    if ((doubtful | secret).any()) [[unlikely]] {
       return canonical(result);
     }
     Lanes<Modulus, 1> same;
@@ -251,19 +253,19 @@ ZKP_LANES Lanes<Modulus, 1> canonical_by_top(const Uncarried<Modulus, Bound>& va
     for (std::size_t i = 0; i < Modulus::kLimbs; ++i) {
       lower.limb[i] = value.limb[i] + where(larger, broadcast(kDifference.limb[i]));
     }
-    return canonical_by_top<Modulus, Bound - kHalf, Step + 1>(lower,
-                                                              top - where(larger, broadcast(kTop)));
+    return canonical_by_top<Modulus, Bound - kHalf, Step + 1>(
+        lower, top - where(larger, broadcast(kTop)), secret);
   }
 }
 
 template <class Modulus, unsigned Bound>
-ZKP_LANES Lanes<Modulus, 1> canonical(const Uncarried<Modulus, Bound>& value) {
+ZKP_LANES Lanes<Modulus, 1> canonical(const Uncarried<Modulus, Bound>& value, Mask secret = {}) {
   static_assert(Bound <= kMaxCanonicalBound);
   if constexpr (kSignedCarries) {
     return canonical(carried(value));
   } else {
     return canonical_by_top(
-        value, value.limb[Modulus::kLimbs - 1] + carry_of(value.limb[Modulus::kLimbs - 2]));
+        value, value.limb[Modulus::kLimbs - 1] + carry_of(value.limb[Modulus::kLimbs - 2]), secret);
   }
 }
 

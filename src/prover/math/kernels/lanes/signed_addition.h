@@ -8,8 +8,6 @@
 namespace zkp::prover::math::kernels::inline ZKP_CURVE {
 namespace {
 
-using Invert = void (*)(std::uint64_t*) noexcept;
-
 [[gnu::noinline]] Small small_product(const Small& a, const Small& b) {
   return multiple<1>(computed(a * b));
 }
@@ -29,15 +27,15 @@ struct LaneProducts {
 };
 
 // Inverts the product of all lanes, and multiplies that by the other lanes.
-[[gnu::noinline]] Small inverse_of_lanes(const Small& lanes, Invert invert) {
+[[gnu::noinline]] Small inverse_of_lanes(const Small& lanes, Invert invert, bool& has_inverse) {
   LaneProducts products{.with_own = lanes};
   products.take_others<kLanes / 2>();
   // invert() turns v into (kExcess S)^2 / v, but the inverse for these products is S^2 / v.
   Vector word[kWords];
-  to_canonical_words(digits_of(multiple<kExcess * kExcess>(products.with_own)), word);
+  to_canonical_words(digits_of(multiple<kExcess * kExcess>(products.with_own)), word, ~Mask{});
   std::uint64_t element[kWords];
   for (std::size_t i = 0; i < kWords; ++i) element[i] = first_lane(word[i]);
-  invert(element);
+  has_inverse = invert(element);
   for (std::size_t i = 0; i < kWords; ++i) word[i] = broadcast(element[i]);
   return small_product(balanced(digits_of(word)), products.without_own);
 }
@@ -52,18 +50,20 @@ class SignedAdder {
     return (1 + (count + kLanes - 1) / kLanes) * sizeof(Group);
   }
 
-  static void add_batch(const Additions<Point>& batch, void* scratch, Invert invert) {
-    if (batch.count == 0) return;
+  static bool add_batch(const Additions<Point>& batch, void* scratch, Invert invert) {
+    if (batch.count == 0) return true;
     const ArithmeticMode mode(kToNearest);
-    Padded<Point> rest(group_of(batch, batch.count / kLanes));
-    const SignedAdder adder(static_cast<Group*>(scratch), (batch.count + kLanes - 1) / kLanes);
+    Padded<Point> rest(group_of(batch, batch.count / kLanes), batch.are_secret);
+    const SignedAdder adder(static_cast<Group*>(scratch), (batch.count + kLanes - 1) / kLanes,
+                            secret_lanes(batch));
     if (adder.load(batch, rest)) adder.compute_tangents();
     if constexpr (Degree == 2) adder.multiply_norms();
-    adder.invert_divisors(invert);
+    const bool has_inverses = adder.invert_divisors(invert);
     if constexpr (Degree == 2) adder.compute_numerators();
     adder.compute_slopes();
     adder.compute_x();
     adder.compute_y_and_store();
+    return has_inverses;
   }
 
  private:
@@ -72,7 +72,8 @@ class SignedAdder {
 
   // Each turn of a loop finishes the work of the previous turn. The first group of the scratch
   // memory takes that role for the first turn.
-  SignedAdder(Group* scratch, std::size_t groups) : begin_(scratch + 1), end_(begin_ + groups) {}
+  SignedAdder(Group* scratch, std::size_t groups, Mask secret)
+      : begin_(scratch + 1), end_(begin_ + groups), secret_(secret) {}
 
   // Loads the points, and in G1 multiplies the divisors. Returns whether any lane has a tangent.
   [[gnu::noinline]] bool load(const Additions<Point> batch, Padded<Point>& rest) const {
@@ -85,7 +86,8 @@ class SignedAdder {
     for (std::size_t i = 0; i < kAhead; ++i) prefetch(batch, i * kLanes);
     for (std::size_t i = 0; ++group != end_; ++i) {
       prefetch(batch, (i + kAhead) * kLanes);
-      group->load(i < batch.count / kLanes ? group_of(batch, i) : rest.additions(), &rest.nowhere);
+      group->load(i < batch.count / kLanes ? group_of(batch, i) : rest.additions(), &rest.nowhere,
+                  secret_);
       tangents = tangents | group->tangents;
       if constexpr (Degree == 1) {
         group->product_before = computed(group[-1].divisor() * group[-1].product_before);
@@ -109,16 +111,19 @@ class SignedAdder {
   }
 
   // Derives the inverse of each divisor from the inverse of their product, in reverse order.
-  [[gnu::noinline]] void invert_divisors(Invert invert) const {
+  // Returns false if a divisor is 0.
+  [[gnu::noinline]] bool invert_divisors(Invert invert) const {
     Group* group = end_ - 1;
     const Small whole = small_product(group->divisor(), multiple<1>(group->product_before));
-    Balanced<kChain> inverses[2] = {{inverse_of_lanes(whole, invert)}};
+    bool has_inverse = false;
+    Balanced<kChain> inverses[2] = {{inverse_of_lanes(whole, invert, has_inverse)}};
     Pipeline pipeline(inverses[1]);
     for (std::size_t now = 0; group >= begin_; --group, now ^= 1) {
       pipeline.compute(inverses[now ^ 1], group->divisor() * inverses[now]);
       pipeline.compute(group->inverse, group->product_before * inverses[now]);
     }
     pipeline.finish();
+    return has_inverse;
   }
 
   // Runs a pass with one product for each part. multiply(group, c, compute) passes its formula to
@@ -212,13 +217,14 @@ class SignedAdder {
           if constexpr (Degree == 1) compute(part[c].to_sum * part[c].slope);
           if constexpr (Degree == 2) compute(product(part, &Part::to_sum, &Part::small_slope, c));
         },
-        [&y](const Group& group, std::size_t c, const auto& result, std::size_t step) ZKP_INLINED {
+        [&](const Group& group, std::size_t c, const auto& result, std::size_t step) ZKP_INLINED {
           group.part[c].compute_y(step, result, group.sign, y);
-          if (step == kTop) group.store(c, y);
+          if (step == kTop) group.store(c, y, secret_);
         });
   }
 
   Group *begin_, *end_;
+  Mask secret_;
 };
 
 template <std::size_t Degree>

@@ -27,25 +27,26 @@ struct alignas(64) SignedGroup {
 
   // Sets all that depends on the points alone, except the norm and the rise of tangents. Sums that
   // need no slope are stored at once, and their lanes go on with `nowhere` as their output.
-  ZKP_LANES void load(const Additions<Point>& at, Point* nowhere) {
+  ZKP_LANES void load(const Additions<Point>& at, Point* nowhere, const Mask& secret) {
     for (std::size_t i = 0; i < kLanes; ++i) out[i] = at.out[i];
-    if ((are_doublings(at) ? load_tangents(at.a) : load_chords(at)).any()) [[unlikely]] {
+    const Mask doubtful = are_doublings(at) ? load_tangents(at.a) : load_chords(at);
+    if ((doubtful & ~secret).any()) [[unlikely]] {
       take_special(at.a, at.b, at.negate, nowhere);
     }
   }
   // Stores coefficient c of the sums, given the digits of y.
-  ZKP_LANES void store(std::size_t c, const Limbs& y) const {
-    store_digits(part[c].x, kX + c * kWords);
-    store_digits(y, kY + c * kWords);
+  ZKP_LANES void store(std::size_t c, const Limbs& y, const Mask& secret) const {
+    store_digits(part[c].x, kX + c * kWords, secret);
+    store_digits(y, kY + c * kWords, secret);
   }
 
  private:
   static constexpr std::size_t kX = 0, kY = Degree * kWords;  // A coordinate starts at this word.
   using Words = Vector[kWords];
 
-  ZKP_LANES void store_digits(const Limbs& digits, std::size_t at) const {
+  ZKP_LANES void store_digits(const Limbs& digits, std::size_t at, const Mask& secret) const {
     Words word;
-    to_canonical_words(digits, word);
+    to_canonical_words(digits, word, secret);
     scatter(word, at, out);
   }
 

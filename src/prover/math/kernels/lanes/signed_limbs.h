@@ -129,10 +129,11 @@ ZKP_LANES void to_words(const Limbs& digits, Vector (&word)[kWords]) {
 }
 
 // Converts the digits of a lowered value, and subtracts p in the rare case that it is too large.
-ZKP_LANES void to_canonical_words(const Limbs& digits, Vector (&word)[kWords]) {
+// If `secret` has a lane, it always takes the time of that case.
+ZKP_LANES void to_canonical_words(const Limbs& digits, Vector (&word)[kWords], Mask secret = {}) {
   to_words(digits, word);
   constexpr std::uint64_t kTopWord = curve_constants::FqParams::kModulus[kWords - 1];
-  if (is_negative(broadcast(kTopWord - 1) - word[kWords - 1]).any()) [[unlikely]] {
+  if ((is_negative(broadcast(kTopWord - 1) - word[kWords - 1]) | secret).any()) [[unlikely]] {
     to_words(canonical(FqLanes<2>(from_words<Fq>(word))), word);
   }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "prover/math/field/secrets.h"
 #include "prover/systems/groth16/blinding.h"
 #include "prover/systems/groth16/verify.h"
 
@@ -86,7 +87,7 @@ base::Result<Attempt> split(const circom::ConstraintSystem& system, const circom
   for (Share& share : attempt.shares) share = Share(w.size());
   RandomInBlocks blocks(random);
   for (std::size_t wire = 0; wire < w.size(); ++wire) {
-    const Secret<Fr> rho(Fr::random(blocks));
+    const Secret<Fr> rho(math::random_secret(blocks));
     Secret<Fr> value(Fr::from_standard(w.reveal()[wire]));
     for (Share& share : attempt.shares) {
       value.reveal_mutable() += rho.reveal();

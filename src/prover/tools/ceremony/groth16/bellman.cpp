@@ -124,7 +124,7 @@ class BellmanWriter {
     for (std::size_t first = 0; first < count; first += kBellmanPiece) {
       ZKP_TRY(auto some,
               read_bellman_points(bytes, first, std::min(kBellmanPiece, count - first), name));
-      ZKP_CHECK(math::scale_each(some, [&factor](std::size_t) { return factor; }, options));
+      ZKP_CHECK(math::scale_by_secrets(some, [&factor](std::size_t) { return factor; }, options));
       ZKP_CHECK(points(some));
     }
     return {};

@@ -2,6 +2,9 @@
 
 #include <cstring>
 
+#include "prover/math/field/constant_time_inverse.h"
+#include "prover/math/points/complete_point.h"
+
 namespace zkp::prover::tools::ceremony::inline ZKP_CURVE {
 namespace {
 
@@ -18,22 +21,17 @@ base::Status check_delta(const Delta& delta, const KeyContributions& past) {
       "damaged");
 }
 
-template <class Params>
-math::AffinePoint<Params> times(const math::AffinePoint<Params>& point, const Fr& factor) {
-  return (math::JacobianPoint<Params>::from_affine(point) * factor).to_affine();
-}
-
 KeyContribution make_contribution(const KeyContributions& past, const Delta& delta,
                                   math::ChaCha& generator, const Fr& secret,
                                   const ContributionInfo& parameters) {
   KeyTranscript transcript(past.circuit_hash);
   for (const KeyContribution& contribution : past.list) transcript.add(contribution);
   KeyContribution entry;
-  entry.delta_after = times(delta.g1, secret);
+  entry.delta_after = math::published_multiple(delta.g1, secret);
   entry.proof_g1.from = generator.draw_g1();
-  entry.proof_g1.to = times(entry.proof_g1.from, secret);
+  entry.proof_g1.to = math::published_multiple(entry.proof_g1.from, secret);
   entry.transcript = transcript.next(entry.proof_g1);
-  entry.proof_g2 = times(hash_to_g2(entry.transcript), secret);
+  entry.proof_g2 = math::published_multiple(hash_to_g2(entry.transcript), secret);
   entry.parameters = parameters;
   return entry;
 }
@@ -59,9 +57,10 @@ base::Result<DeltaChange> change_delta(const Delta& delta, const KeyContribution
   const base::Secret<Fr> secret(generator.draw_scalar());
   const KeyContribution entry =
       make_contribution(past, delta, generator, secret.reveal(), parameters);
-  return DeltaChange{.contribution = entry,
-                     .after = {entry.delta_after, times(delta.g2, secret.reveal())},
-                     .inverse = base::Secret<Fr>(secret.reveal().inverse())};
+  return DeltaChange{
+      .contribution = entry,
+      .after = {entry.delta_after, math::published_multiple(delta.g2, secret.reveal())},
+      .inverse = base::Secret<Fr>(math::constant_time_inverse(secret.reveal()))};
 }
 
 // Delta is the last pair of points. The numbers come before the points.

@@ -1,12 +1,10 @@
 #include "prover/tools/ceremony/powers/contribute.h"
 
 #include <algorithm>
-#include <functional>
 
 #include <fmt/format.h>
 
 #include "base/hex.h"
-#include "prover/math/msm/msm.h"
 #include "prover/math/msm/scale.h"
 #include "prover/progress_meter.h"
 #include "prover/tools/ceremony/powers/exchange.h"
@@ -39,16 +37,8 @@ class KeyMultiplier {
     const auto report = [&](std::size_t count) {
       meter_.add(static_cast<double>(count * sizeof(points[0])), section.name);
     };
-    // All points are equal in a ceremony's first contribution. A table then replaces all doublings.
-    if (std::ranges::adjacent_find(points, std::not_equal_to()) == points.end()) {
-      ZKP_TRY(const auto products,
-              math::multiply_fixed_base(points[0], factors, job_.kernels, job_.stop));
-      std::ranges::copy(products, points.begin());
-      report(points.size());
-      return {};
-    }
-    return math::scale_each(points, [factors](std::size_t i) { return factors[i]; },
-                            {job_.kernels, job_.stop, report});
+    return math::scale_by_secrets(points, [factors](std::size_t i) { return factors[i]; },
+                                  {job_.kernels, job_.stop, report});
   }
 
  private:
