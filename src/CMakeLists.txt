@@ -146,6 +146,9 @@ zkp_module(testing/store DEPS network/store)  # the conformance suite, and store
 zkp_module(testing/memory_store DEPS network/store/sqlite testing/store)
 # A cluster in one thread, with virtual time.
 zkp_module(testing/simulation DEPS services/coordinator services/worker testing/memory_store)
+# The tests that Valgrind runs to find branches and addresses that depend on secrets.
+zkp_module(testing/constant_time PER_CURVE EACH_CURVE blinding_test contributions_test secrets_test
+  DEPS prover/tools/ceremony/groth16 prover/tools/ceremony/powers)
 
 file(GLOB dashboard CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
 zkp_files(services/gateway embedded_files.h dashboard_files ${dashboard} /usr/share/javascript/chart.js/chart.min.js)

@@ -1,0 +1,77 @@
+// These tests follow each kind of contribution from its entropy to its file.
+#include "prover/circom/formats/r1cs.h"
+#include "prover/tools/ceremony/groth16/bellman.h"
+#include "prover/tools/ceremony/groth16/contribute.h"
+#include "prover/tools/ceremony/groth16/first_key.h"
+#include "prover/tools/ceremony/powers/test_ceremonies.h"
+#include "testing/constant_time/test_circuit.h"
+#include "testing/constant_time/test_watch.h"
+
+namespace zkp::testing::constant_time::contributions_test {
+namespace {
+
+namespace ceremony = prover::tools::ceremony;
+namespace powers = ceremony::powers;
+using base::append_to;
+using base::Bytes;
+using math::ChaCha;
+using prover::Job;
+
+// The numbers of points that a contribution multiplies by a secret.
+struct Points {
+  std::size_t g1, g2;
+};
+constexpr Points kOfKey = {8, 2}, kOfBellman = {7, 2}, kOfPowers = {9, 5};
+
+// Runs contribute(generator, job, out) with each backend, and returns the file that all have written.
+template <class Contribute>
+Bytes expect_no_leak(Points points, const Contribute& contribute) {
+  std::vector<Bytes> files;
+  for (const math::Kernels* kernels : backends()) {
+    SCOPED_TRACE(kernels->name);
+    const Watch watch;
+    SecretRandom random;
+    std::string entropy = "what the user types";
+    mark_secret(std::span(entropy));
+    ChaCha generator = ceremony::generator_of(random, entropy);
+    base::SeededRandom for_checks(1);
+    contribute(generator, Job{*kernels, for_checks}, files.emplace_back());
+    EXPECT_TRUE(files.back() == files.front());
+    watch.expect_no_leak(points.g1 * sizeof(math::G1Affine) + points.g2 * sizeof(math::G2Affine));
+  }
+  return files.front();
+}
+
+TEST(Contribution, ToAKeyLeaksNothingInEitherFormat) {
+  Bytes first, exported;
+  ASSERT_TRUE(ceremony::write_first_key(
+                  {prover::circom::write_r1cs(circuit().system), known_powers(2, true)},
+                  ceremony::SetupPieces::within(1 << 28), append_to(first), powers::fast_job())
+                  .ok());
+  const Bytes second = expect_no_leak(kOfKey, [&](ChaCha& generator, const Job& job, Bytes& out) {
+    EXPECT_TRUE(ceremony::contribute(first, generator, {}, append_to(out), job).ok());
+  });
+  const auto key = groth16::ZkeyLayout::parse(second).value();
+  ASSERT_TRUE(ceremony::export_bellman(key, append_to(exported), powers::fast_job()).ok());
+  const auto parameters = ceremony::BellmanLayout::parse(exported).value();
+  expect_no_leak(kOfBellman, [&](ChaCha& generator, const Job& job, Bytes& out) {
+    EXPECT_TRUE(ceremony::contribute_to_bellman(parameters, generator, append_to(out), job).ok());
+  });
+}
+
+// The first contribution multiplies equal points, and the second one different points.
+TEST(Contribution, ToPowersOfTauLeaksNothingInEitherFormat) {
+  const Bytes ptau = expect_no_leak(kOfPowers, [](ChaCha& generator, const Job& job, Bytes& out) {
+    out = powers::written_by([&](base::NewFile& file) {
+            return powers::contribute(powers::new_ptau(1), generator, {}, file, job);
+          }).value();
+  });
+  Bytes challenge;
+  ASSERT_TRUE(powers::export_challenge(ptau, append_to(challenge), powers::fast_job()).ok());
+  expect_no_leak(kOfPowers, [&](ChaCha& generator, const Job& job, Bytes& out) {
+    EXPECT_TRUE(powers::respond(challenge, generator, append_to(out), job).ok());
+  });
+}
+
+}  // namespace
+}  // namespace zkp::testing::constant_time::contributions_test
