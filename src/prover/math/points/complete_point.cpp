@@ -112,8 +112,8 @@ CompletePoint<Params> CompletePoint<Params>::operator+(const CompletePoint& othe
 
 template <class Params>
 CompletePoint<Params> CompletePoint<Params>::operator*(const Fr& factor) const {
-  constexpr std::size_t kWindowBits = 4;
-  std::array<CompletePoint, 1 << kWindowBits> table;
+  constexpr std::size_t kWindowBits = 4, kEntries = 16;
+  std::array<CompletePoint, kEntries> table;
   for (std::size_t i = 1; i < table.size(); ++i) table[i] = table[i - 1] + *this;
   const base::Secret<Uint256> bits(factor.to_standard());
   CompletePoint sum, addend;
