@@ -57,7 +57,10 @@ TEST_F(Groth16Blinding, OfALoadedKey) { expect_them_with_both_runners(); }
 TEST_F(Groth16Blinding, OfAPreparedKey) {
   base::SeededRandom random(1);
   const base::Bytes r1cs = test_file("product.r1cs");
-  const auto cache = prepare(*key_, {.constraints = r1cs}, {kernels_, random}).value().file;
+  const auto cache =
+      prepare(*key_, {.constraints = r1cs, .timing = Timing::fastest}, {kernels_, random})
+          .value()
+          .file;
   ASSERT_TRUE(Cache::read(cache)->use_for(*key_).ok());
   expect_them_with_both_runners();
   EXPECT_EQ(key_->cache_state(), systems::CacheState::in_use);

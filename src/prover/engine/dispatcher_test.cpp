@@ -46,7 +46,8 @@ class DispatchedProofs : public testing::Test {
   base::Bytes cache_of(std::optional<base::ByteView> constraints,
                        std::span<const circom::Witness> references = {}) {
     base::SeededRandom random(2);
-    const Preparation preparation{.constraints = constraints, .references = references};
+    const Preparation preparation{
+        .constraints = constraints, .references = references, .timing = Timing::fastest};
     const auto made = prepare(*key_, preparation, {kernels_, random}).value().file;
     return {made.bytes.begin(), made.bytes.end()};
   }

@@ -26,7 +26,7 @@ struct Preparation {
   std::uint64_t memory_bytes = std::uint64_t{4} << 30;
   // Only `fastest` allows references. A preparation that nobody has asked for must use `standard`.
   // With `uniform`, all proofs of a key that is given the cache are uniform, whatever their jobs say.
-  Timing timing = Timing::fastest;
+  Timing timing = Timing::standard;
 };
 
 // Checks that a witness can be a reference for this key, as prepare() does. It need not satisfy the

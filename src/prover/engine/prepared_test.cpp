@@ -51,7 +51,8 @@ std::span<std::uint8_t> find_value(Bytes& file, std::uint64_t value) {
 
 class PreparedKeys : public testing::Test {
  protected:
-  Bytes cache_of(const Preparation& preparation) {
+  Bytes cache_of(Preparation preparation, Timing timing = Timing::fastest) {
+    preparation.timing = timing;
     const auto made = prepare(*load_key(zkey_).value(), preparation, job_).value().file;
     return {made.bytes.begin(), made.bytes.end()};
   }
@@ -95,7 +96,7 @@ TEST_F(PreparedKeys, ACacheHasTheKeysPointsAndTheUnrolledProgram) {
 
 TEST_F(PreparedKeys, ACacheKeepsItsTimingAndOnlyTheFastestHasTheOldVersion) {
   for (const Timing timing : {Timing::fastest, Timing::standard, Timing::uniform}) {
-    const Bytes file = cache_of({.constraints = r1cs_, .timing = timing});
+    const Bytes file = cache_of({.constraints = r1cs_}, timing);
     EXPECT_EQ(file[kVersionAt], timing == Timing::fastest ? 2 : 3);
     EXPECT_EQ(read(file)->timing(), timing);
     ASSERT_TRUE(read(file)->use_for(*key_).ok());
@@ -169,7 +170,10 @@ TEST_F(PreparedKeys, ACacheRevealsItsReferenceAndNoProvedWitness) {
   const auto inputs =
       circom::witness::read_inputs_json(R"({"x": "7777777777777777", "y": 7})").value();
   ASSERT_TRUE(full_prove(*key_, used, inputs, job_).ok());
-  const Preparation of_used{r1cs_, &used, {&reference, 1}};
+  const Preparation of_used{.constraints = r1cs_,
+                            .program = &used,
+                            .references = {&reference, 1},
+                            .timing = Timing::fastest};
   const base::SharedBytes made = prepare(*key_, of_used, job_).value().file;
   Bytes file(made.bytes.begin(), made.bytes.end());
   EXPECT_FALSE(find_value(file, 1234567891).empty());
@@ -179,15 +183,21 @@ TEST_F(PreparedKeys, ACacheRevealsItsReferenceAndNoProvedWitness) {
 
 TEST_F(PreparedKeys, AReferenceMustFitTheKey) {
   circom::Witness reference(key_->wire_count() + 1);
-  const auto error = [&] { return prepare(*key_, {.references = {&reference, 1}}, job_).error(); };
+  const auto error = [&] {
+    return prepare(*key_, {.references = {&reference, 1}, .timing = Timing::fastest}, job_).error();
+  };
   EXPECT_EQ(error().code, ErrorCode::conflict);
   reference = witness_of(R"({"x": 6, "y": 7})");
   reference.reveal_mutable()[2] = math::Fr::kModulus;
   EXPECT_EQ(error().code, ErrorCode::invalid_argument);
   EXPECT_EQ(error().subject, base::Subject::wtns);
   reference.reveal_mutable()[2] = {};
-  EXPECT_EQ(prepare(*key_, {.references = {&reference, 1}, .memory_bytes = 100}, job_).error().code,
-            ErrorCode::resource_exhausted);
+  EXPECT_EQ(
+      prepare(*key_,
+              {.references = {&reference, 1}, .memory_bytes = 100, .timing = Timing::fastest}, job_)
+          .error()
+          .code,
+      ErrorCode::resource_exhausted);
 }
 
 TEST_F(PreparedKeys, AWrongWitnessRefutesNothing) {

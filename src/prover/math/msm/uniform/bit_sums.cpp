@@ -7,7 +7,6 @@
 #include "prover/math/points/affine_adder.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
-namespace {
 
 constexpr std::size_t kBitsPerTask = 8192, kMaxPartialSums = 256;
 
@@ -20,6 +19,8 @@ struct BitTask {
     return std::min(kMaxPartialSums, std::bit_ceil((end - begin) / 8 + 1));
   }
 };
+
+namespace {
 
 template <class Params>
 JacobianPoint<Params> generator_times(std::uint64_t factor) {
