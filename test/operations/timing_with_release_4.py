@@ -22,7 +22,7 @@ class TimingWithRelease4(Operated):
         self.assertEqual(self.api.send("GET", "/api/v1/circuits/other")[0], 404)
         self.register(self.api, key="second")
         task = self.accepted(vote(name="vote@2"))
-        self.restart("api-gateway")
+        self.restart("api-gateway", programs=program(""))
 
         self.cluster("start", "worker-1", OLD_PROGRAMS)
         self.expect_passed_over(task)
@@ -30,5 +30,5 @@ class TimingWithRelease4(Operated):
         self.restart(*COORDINATORS, programs=OLD_PROGRAMS)
         self.cluster("start", "worker-2")
         self.expect_passed_over(task)
-        self.restart(*COORDINATORS)
+        self.restart(*COORDINATORS, programs=program(""))
         self.assertEqual(self.completes(task)["timing"], "uniform")
