@@ -51,11 +51,11 @@ async function checkGroth16(source) {
     assert.doesNotMatch(prepare("--timing", "default"), /reveal/);
     expectSameWork(spread(...cache));
   });
-  await check("a uniform cache needs no option, and holds nothing random", () => {
+  await check("a uniform cache needs no option, stays uniform when it is made again, and holds nothing random", () => {
     prepare(...uniform);
     const first = readFileSync(cache[1]);
     expectSameWork(spread(...cache));
-    prepare(...uniform);
+    prepare();
     assert.deepEqual(readFileSync(cache[1]), first);
   });
   await check("snarkjs accepts uniform proofs, and wrong inputs get the usual error", async () => {
@@ -120,7 +120,8 @@ async function checkProgramWith(condition) {
 }
 
 async function checkCacheOfOtherProgram() {
-  const source = (hint) => `pragma circom 2.0.0; template T() { signal input x; signal h <-- ${hint}; signal output y <== h * x; } component main = T();`;
+  const source = (hint) =>
+    `pragma circom 2.0.0; template T() { signal input x; signal h <-- ${hint}; signal output y <== h * x; } component main = T();`;
   const [r1cs, withBit, zkey] = compile("bit", source("x & 1"));
   const [, withByte] = compile("byte", source("x & 255"));
   writeFileSync(file("x.json"), '{"x": 7}');

@@ -18,7 +18,7 @@ class PreparedKeys(Operated):
 
     def test_a_worker_in_its_sandbox_makes_keeps_and_repairs_a_cache(self):
         self.up_without_workers()
-        self.zkp_ok(self.api, "circuit", "add", "vote", *circuit_files("first"), "--r1cs", compiled() / "vote.r1cs")
+        self.zkp_ok(self.api, "circuit", "add", "vote", *circuit_files("first"), "--r1cs", compiled() / "vote.r1cs", "--timing", "fastest")
         with self.worker("--prepare-after", "2") as worker:
             self.prove(vote(), 2)
             (cache,) = self.folder.glob(f"worker/artifacts/{worker.says(PREPARED)[1]}.*.prepared")

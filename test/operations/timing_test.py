@@ -46,3 +46,14 @@ class Timings(WithReferences):
             self.assertEqual(self.proof_of(vote(name="fastest")), ("fastest", True))
             self.assertEqual(self.proof_of(TINY), ("uniform", False))
         self.assertIn("want the timing", attempt(program("zkp-worker"), settings={"ZKP_TIMING": "unifrom"}).stderr)
+
+    def test_a_task_says_whether_its_witness_was_uniform_and_no_variable_weakens_a_circuit(self) -> None:
+        data = Path(__file__).parents[1] / "data"
+        product = ["--wasm", data / "product.wasm", "--zkey", data / "product.zkey"]
+        self.up_without_workers()
+        self.zkp_ok(self.api, "circuit", "add", "vote", *files_of("groth16"), "--timing", "uniform")
+        for variable in ("uniform", "default"):
+            self.assertRegex(self.zkp_ok(self.api, "circuit", "add", "product", *product, ZKP_TIMING=variable), "Timing +uniform")
+        with self.worker():
+            for task, varies in (vote(), True), ({"circuit_type": "product", "inputs": {"x": "6", "y": "7"}}, False):
+                self.assertEqual(self.completes(self.api.submit(task))["witness_time_varies"], varies)

@@ -208,7 +208,7 @@ void declare_timing(CLI::App& command, BenchOptions& options) {
   command.add_option("wasm", files.wasm, "Witness program (.wasm)")->required();
   command.add_option("inputs", files.inputs, "Inputs to compare (JSON)")->required();
   command.add_option("--cache", files.cache, "Use this result of `zkp zkey prepare`");
-  add_timing_option(command, options.timing, "uniform: do the same work for every witness");
+  cli::add_timing_option(command, options.timing, "uniform: do the same work for every witness");
 }
 
 }  // namespace
@@ -268,7 +268,8 @@ void add_bench_commands(CLI::App& app, cli::Chosen& chosen) {
             .add_option("--save", options.save,
                         "Keep the new key and its witness as NAME.zkey and NAME.wtns")
             ->excludes(zkey);
-        add_timing_option(command, options.timing, "uniform: do the same work for every witness");
+        cli::add_timing_option(command, options.timing,
+                               "uniform: do the same work for every witness");
         command.add_option("--at-once", options.at_once, "Make several proofs at the same time")
             ->check(CLI::Range(1, 64));
         command.add_flag("--scaling", options.scaling,

@@ -145,9 +145,13 @@ base::Result<cli::Json> send_files(const cli::ApiClient& api, const CircuitOptio
         {"unsafe_powers", has_unsafe_powers}}) {
     if (is_set) request.target += fmt::format("{}{}=true", std::exchange(separator, '&'), name);
   }
-  // A gateway of release 4 refuses this part, and registers nothing.
-  if (*options.timing_option)
-    request.parts.push_back({"timing", "text/plain", name_of(options.timing)});
+  // A gateway of release 4 refuses this part, and registers nothing. A variable that was meant for
+  // another program must not weaken a circuit's timing, so only its value "uniform" counts.
+  ZKP_TRY(const bool wants_uniform, cli::environment_wants_uniform_timing());
+  if (*options.timing_option || wants_uniform) {
+    request.parts.push_back({"timing", "text/plain",
+                             name_of(*options.timing_option ? options.timing : Timing::uniform)});
+  }
   if (options.remove_references)
     request.parts.push_back({"remove_references", "text/plain", "true"});
   // The references come first, so that one above the limit is refused before the key is sent.
@@ -329,10 +333,12 @@ void declare_add(CLI::App& command, CircuitOptions& options) {
       .add_flag("--remove-references", options.remove_references,
                 "Remove the references of the version that has these files")
       ->excludes(reference);
-  options.timing_option = add_timing_option(
-      command, options.timing,
-      "What the time of a proof may reveal: default, fastest (the most; implied by --reference) or "
-      "uniform (the same work for all inputs; later versions keep it)");
+  options.timing_option =
+      cli::add_timing_option(command, options.timing,
+                             "What the time of a proof may reveal: default, fastest (the most; "
+                             "implied by --reference) or "
+                             "uniform (the same work for all inputs; later versions keep it)")
+          ->envname("");
   command.add_flag("--allow-insecure-setup", options.allow_insecure_setup,
                    "Accept a key with which anyone can forge proofs");
   command

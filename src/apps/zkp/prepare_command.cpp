@@ -19,6 +19,7 @@ struct PrepareArguments {
   unsigned threads = 0;
   std::uint64_t memory_mb = 0;
   Timing timing = Timing::fastest;
+  const CLI::Option* timing_option = nullptr;
 
   [[nodiscard]] std::uint64_t memory_bytes() const {
     if (memory_mb != 0) return memory_mb << 20;
@@ -84,10 +85,19 @@ base::Result<std::string> output_path(const PrepareArguments& arguments) {
                      "the key is not a regular file, so say with --output where its cache goes"};
 }
 
-base::Status prepare_key(const PrepareArguments& arguments, const cli::Environment& environment) {
+bool is_uniform_cache(const std::string& path) {
+  if (std::error_code missing; !std::filesystem::is_regular_file(path, missing)) return false;
+  auto file = prover::engine::Cache::map_file(path);
+  if (!file.ok()) return false;
+  const auto cache = prover::engine::Cache::read(*std::move(file));
+  return cache.ok() && cache->timing() == Timing::uniform;
+}
+
+base::Status prepare_key(PrepareArguments arguments, const cli::Environment& environment) {
   namespace engine = prover::engine;
-  ZKP_CHECK(statement::check_references_allowed(arguments.timing, arguments.references.size()));
   ZKP_TRY(const std::string path, output_path(arguments));
+  if (!*arguments.timing_option && is_uniform_cache(path)) arguments.timing = Timing::uniform;
+  ZKP_CHECK(statement::check_references_allowed(arguments.timing, arguments.references.size()));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   std::vector<std::string> inputs = {arguments.zkey, arguments.r1cs, arguments.wasm};
   inputs.insert(inputs.end(), arguments.references.begin(), arguments.references.end());
@@ -171,10 +181,11 @@ void add_prepare_command(CLI::App& zkey, cli::Chosen& chosen) {
                         "Made-up or public inputs (JSON) or a witness, which the cache reveals: "
                         "proofs pay only for what differs. Can be repeated")
             ->allow_extra_args(false);
-        add_timing_option(
+        arguments.timing_option = cli::add_timing_option(
             command, arguments.timing,
-            "fastest (if not set): the time of a proof reveals much of its witness. default: no "
-            "more than without a cache. uniform: the same work for every witness");
+            "fastest: the time of a proof reveals much of its witness. default: no more than "
+            "without a cache. uniform: the same work for every witness. If not set, it is fastest, "
+            "unless a uniform cache is replaced");
         command.add_option("-o,--output", arguments.out, "Write the cache to this file instead");
         command
             .add_option(

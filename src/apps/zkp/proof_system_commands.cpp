@@ -151,9 +151,10 @@ void declare_proof(CLI::App& command, ProofArguments& arguments) {
                          "Public signals to write (JSON)");
   command.add_option("--threads", arguments.threads, "Threads (default: all cores)")
       ->check(CLI::Range(1, 1024));
-  add_timing_option(command, arguments.timing,
-                    "uniform: do the same work for every witness. With default or fastest, the "
-                    "key's cache decides");
+  cli::add_timing_option(
+      command, arguments.timing,
+      "uniform: do the same work for every witness. With default or fastest, the "
+      "key's cache decides");
 }
 
 // Prints the verdict of `verify` for the proof system with this name. A refusal is printed only if

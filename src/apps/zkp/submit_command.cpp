@@ -6,6 +6,7 @@
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/network_names.h"
 #include "apps/zkp/task_result.h"
+#include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
 #include "cli/client/task_request.h"
 #include "cli/client/uploads.h"
@@ -59,7 +60,10 @@ base::Status submit_privately(const SubmitOptions& options, const cli::Environme
   warn_if_unsafe(key_path, {.verification_key_json = key.text()});
   const WitnessFiles files{.wasm = operators.circuit.wasm, .input = options.inputs_file};
   ZKP_TRY(auto read, read_witness_files(files));
-  ZKP_TRY(const auto witness, calculate_witness(read, files, environment));
+  ZKP_TRY(const bool is_uniform, cli::environment_wants_uniform_timing());
+  if (is_uniform) ZKP_CHECK(make_uniform_or_warn(*read.program, files.wasm, environment.stop));
+  ZKP_TRY(const auto witness, calculate_witness(read, files, environment,
+                                                is_uniform ? Timing::uniform : Timing::standard));
   read = {};
   ZKP_TRY(const cli::PrivateProof proved,
           cli::prove_privately(operators, witness,

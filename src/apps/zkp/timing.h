@@ -1,16 +1,12 @@
 #pragma once
 
-#include <CLI/CLI.hpp>
-
+#include "cli/program/timing_setting.h"
 #include "prover/engine/witness_program.h"
 
-// The option --timing, which says how much the time of a proof may reveal about its witness.
+// What the commands with the option --timing share.
 namespace zkp::apps {
 
 using statement::Timing;
-
-// Adds the option. Without it, `timing` gets the value of ZKP_TIMING, or keeps its own.
-CLI::Option* add_timing_option(CLI::App& command, Timing& timing, const std::string& description);
 
 // Unrolls the program for Timing::uniform, and warns if its time can still reveal its inputs. The
 // only error is `cancelled`.

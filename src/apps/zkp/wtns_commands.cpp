@@ -257,7 +257,8 @@ void add_wtns_commands(CLI::App& app, cli::Chosen& chosen) {
       "error",
       [](CLI::App& command, CalculateArguments& arguments) {
         declare_calculation(command, arguments);
-        add_timing_option(command, arguments.timing, "uniform: do the same work for all inputs");
+        cli::add_timing_option(command, arguments.timing,
+                               "uniform: do the same work for all inputs");
       },
       calculate);
   cli::add_command<DebugArguments>(

@@ -4,9 +4,16 @@
 
 #include "statement/timing.h"
 
+// The option --timing, which says how much the time of a proof may reveal about its witness.
 namespace zkp::cli {
 
-// Declares the setting `timing` of the programs that have a worker.
+// Adds the option. Without it, `timing` gets the value of ZKP_TIMING, or keeps its own.
+CLI::Option* add_timing_option(CLI::App& command, statement::Timing& timing,
+                               const std::string& description);
+// Adds it for a program that has a worker.
 void add_timing_setting(CLI::App& app, statement::Timing& timing);
+
+// Returns whether ZKP_TIMING is "uniform". Fails with invalid_argument if it names no timing.
+base::Result<bool> environment_wants_uniform_timing();
 
 }  // namespace zkp::cli

@@ -17,7 +17,8 @@ void write_stages(const task::Stages& stages, v1::Succeeded& message) {
   message.set_verify_ms(StageMilliseconds(stages.verification).count());
   message.set_is_key_prepared(stages.is_key_prepared);
   message.set_has_references(stages.has_references);
-  message.set_timing(std::string(name_of(stages.timing)));
+  if (stages.timing) message.set_timing(std::string(name_of(*stages.timing)));
+  message.set_witness_time_varies(stages.witness_time_varies);
 }
 
 std::optional<task::Stages> read_stages(const v1::Succeeded& message) {
@@ -38,7 +39,8 @@ std::optional<task::Stages> read_stages(const v1::Succeeded& message) {
                             .verification = read(message.verify_ms()),
                             .is_key_prepared = message.is_key_prepared(),
                             .has_references = message.is_key_prepared() && message.has_references(),
-                            .timing = timing.ok() ? *timing : statement::Timing::standard};
+                            .timing = timing.ok() ? std::optional(*timing) : std::nullopt,
+                            .witness_time_varies = message.witness_time_varies()};
   return is_possible && has_time ? std::optional(stages) : std::nullopt;
 }
 

@@ -70,6 +70,8 @@ struct Claimed {
   task::Failure failure;
   // The message with the task's encrypted inputs. The scheduler only passes it on to SendAssign.
   std::shared_ptr<v1::Instruction> instruction;
+  // If set, the worker must know this. The circuit's timing may have changed since the queue was read.
+  std::string proof_system = {};
 };
 struct AttemptEnded {
   AttemptRef ref;

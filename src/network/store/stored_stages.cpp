@@ -23,7 +23,8 @@ std::optional<std::string> write_stages(const std::optional<Stages>& stages) {
   nlohmann::json json;
   for (const auto& [name, time] : kStageTimes) json[name] = ((*stages).*time).count();
   for (const auto& [name, flag] : kStageFlags) json[name] = (*stages).*flag;
-  if (stages->timing != statement::Timing::standard) json["timing"] = name_of(stages->timing);
+  if (stages->timing) json["timing"] = name_of(*stages->timing);
+  if (stages->witness_time_varies) json["varies"] = true;
   return json.dump();
 }
 
@@ -37,9 +38,11 @@ std::optional<Stages> parse_stages(std::string_view text) {
       stages.*time = Stages::Duration(json[name].get<std::int64_t>());
   }
   for (const auto& [name, flag] : kStageFlags) stages.*flag = json[name] == true;
-  for (const auto timing : {statement::Timing::fastest, statement::Timing::uniform}) {
-    if (json["timing"] == std::string(name_of(timing))) stages.timing = timing;
+  if (json["timing"].is_string()) {
+    const auto timing = statement::timing_named(json["timing"].get<std::string>());
+    if (timing.ok()) stages.timing = *timing;
   }
+  stages.witness_time_varies = json["varies"] == true;
   return stages;
 }
 

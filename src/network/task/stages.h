@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <optional>
 
 #include "statement/timing.h"
 
@@ -19,7 +20,8 @@ struct Stages {
   Duration verification{0};  // The worker blinded the proof, and verified it.
   bool is_key_prepared = false;
   bool has_references = false;  // The key was prepared with the circuit's references.
-  statement::Timing timing = statement::Timing::standard;
+  std::optional<statement::Timing> timing = {};  // Workers of release 4 report none.
+  bool witness_time_varies = false;  // The timing was uniform, but that of the witness was not.
 
   friend bool operator==(const Stages&, const Stages&) = default;
 };

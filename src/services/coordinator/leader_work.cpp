@@ -117,7 +117,11 @@ Result<Answers> LeaderWork::claim(Term term, const std::vector<scheduler::Claim>
       // The result can be negative, because the two times may come from different clocks.
       const base::Duration waited = clock_.now() - e.due_since;
       stages_.observe(std::max(waited, base::Duration(0)), {{"stage", "waiting"}});
-      event = {e.ref, ClaimResult::claimed, {}, write_assign(e, *circuit, sealed->second)};
+      event = {e.ref,
+               ClaimResult::claimed,
+               {},
+               write_assign(e, *circuit, sealed->second),
+               statement::needed_system(circuit->circuit.proof_system, circuit->circuit.timing)};
     }
     answers.emplace_back(std::move(event));
   }

@@ -220,8 +220,10 @@ base::Result<Witness> calculate(const Program& program, const Inputs& inputs,
     return run_machine(program.image(), inputs, options);
   }
   // Foreign steps know whether they guess only if their cache is for uniform sums.
-  const bool is_uniform = options.is_uniform || ((options.prefers_uniform_steps || is_foreign) &&
-                                                 !steps->guesses_paths.value_or(true));
+  const bool has_uniform_sums =
+      options.prefers_uniform_steps || (is_foreign && steps->guesses_paths.has_value());
+  const bool is_uniform =
+      options.is_uniform || (has_uniform_sums && !steps->guesses_paths.value_or(false));
   auto fast = run_steps(*steps, declared, arranged.reveal(), is_uniform);
   if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
   // A uniform calculation cannot test the steps, because the interpreter's time shows the inputs.

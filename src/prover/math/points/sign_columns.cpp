@@ -1,5 +1,6 @@
 #include "prover/math/points/sign_columns.h"
 
+#include "base/secret.h"
 #include "prover/math/points/endomorphism.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
@@ -27,14 +28,14 @@ template <class Params>
 SignColumns<Params> SignColumns<Params>::of(const Fr& factor) {
   constexpr Fr kOnes = (Fr::one() + kLambda) * (kIsG1 ? Fr::one() : Fr::one() + kQModuloR);
   constexpr std::size_t kBits = kCount * kDoublings;
-  const Fr half = (factor - kOnes) * kOneHalf;
+  const base::Secret<Fr> half((factor - kOnes) * kOneHalf);
   std::array<Wide, 4 / kDoublings> rows;
   if constexpr (kIsG1) {
-    const HalfScalars parts = split(half);
-    rows = {signs_of(parts.first, kBits), signs_of(parts.second, kBits)};
+    const base::Secret parts(split(half.reveal()));
+    rows = {signs_of(parts.reveal().first, kBits), signs_of(parts.reveal().second, kBits)};
   } else {
-    const auto parts = split_in_four(half);
-    for (std::size_t j = 0; j < rows.size(); ++j) rows[j] = signs_of(parts[j], kBits);
+    const base::Secret parts(split_in_four(half.reveal()));
+    for (std::size_t j = 0; j < rows.size(); ++j) rows[j] = signs_of(parts.reveal()[j], kBits);
   }
   SignColumns columns;
   for (std::uint8_t& code : columns.codes) {

@@ -103,7 +103,9 @@ void add_stages(ordered_json& json, const Task& task, const AttemptRecord& attem
       {"storing_ms", ms(storing)}};
   json["key_prepared"] = stages.is_key_prepared;
   json["references_used"] = stages.has_references;
-  json["timing"] = name_of(stages.timing);
+  if (stages.timing) json["timing"] = name_of(*stages.timing);
+  if (stages.timing == statement::Timing::uniform)
+    json["witness_time_varies"] = stages.witness_time_varies;
 }
 
 }  // namespace

@@ -343,6 +343,8 @@ Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
   if (program_bytes <= preparation.memory_bytes / 2) {
     preparation.program = program.get();
     preparation.memory_bytes -= program_bytes;
+  } else if (task.timing == statement::Timing::standard) {
+    preparation.memory_bytes = 0;  // Its time may vary, and faster sums would make that stand out.
   }
   ZKP_TRY(auto cache, engine::prepare(key, preparation, job));
   return std::move(cache.file);

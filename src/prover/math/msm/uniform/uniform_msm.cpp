@@ -6,6 +6,7 @@
 #include "prover/math/msm/uniform/bit_sums.h"
 #include "prover/math/msm/uniform/masks.h"
 #include "prover/math/parallel/loops.h"
+#include "prover/math/points/complete_point.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
@@ -87,9 +88,12 @@ base::Result<Msm<Params>> UniformMsm<Params>::begin(
     const MaskSeed& seed, const Job& job) const {
   const auto scalars =
       std::make_shared<base::SecretVector<Uint256>>(base::large_vector<Uint256>(masked_.size()));
-  base::Secret<JacobianPoint<Params>> sum_of_masks;
+  base::Secret<AffinePoint<Params>> sum_of_masks;
   const auto multiply_pattern = [&] {
-    sum_of_masks.reveal_mutable() = sum_of_pattern_ * seed.factor;
+    if (masked_.empty()) return;
+    using Complete = CompletePoint<Params>;
+    sum_of_masks.reveal_mutable() =
+        Complete::sum_of({{Complete(sum_of_pattern_), seed.factor}}).to_affine();
   };
   const auto mask_scalars = [&] {
     const Masks masks(masked_.size(), seed.factor);
