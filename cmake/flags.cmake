@@ -12,8 +12,7 @@ if(EMSCRIPTEN)
   set(ZKP_QUICK -Oz)
   set(ZKP_FAST -Os)
   set(ZKP_FAST_MODULES prover/math/kernels prover/math/field prover/math/points prover/math/msm prover/math/pairing prover/math/ntt
-    prover/math/random prover/math/msm/uniform prover/systems/groth16 prover/systems/plonkish prover/circom/witness/machine
-    prover/circom/witness/unrolled)
+    prover/math/random prover/systems/groth16 prover/systems/plonkish prover/circom/witness/machine prover/circom/witness/unrolled)
   # The same code in the prover and in its tests.
   set(ZKP_KERNEL_OPTIONS -O3 -fno-lto -fno-whole-program-vtables -fno-virtual-function-elimination)
   return()

@@ -44,7 +44,8 @@ async function checkGroth16(source) {
 
   await check("the fastest timing says what it reveals, and its counts of instructions tell empty ballots from full ones", () => {
     assert.match(prepare(), /the time of a single proof can reveal private inputs/);
-    assert.ok(spread(...cache) > 50);
+    assert.ok(spread() > 50);
+    assert.equal(zkpJson("bench", "timing", zkey, wasm, ...inputs, "--runs", "1").timing, "fastest");
   });
   await check("uniform proofs do the same work, even beside such a cache", () => expectSameWork(spread(...cache, ...uniform)));
   await check("a cache with the default timing is faster only by sums that do the same work", () => {

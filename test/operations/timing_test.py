@@ -57,3 +57,9 @@ class Timings(WithReferences):
         with self.worker():
             for task, varies in (vote(), True), ({"circuit_type": "product", "inputs": {"x": "6", "y": "7"}}, False):
                 self.assertEqual(self.completes(self.api.submit(task))["witness_time_varies"], varies)
+        inputs = self.folder / "inputs.json"
+        inputs.write_text('{"x": 6, "y": 7}')
+        self.zkp_ok(self.api, "proof", "submit", "product", "--inputs", inputs, ZKP_TIMING="uniform")
+        self.zkp_ok(self.api, "circuit", "add", "product", *product, "--timing", "default")
+        refused = self.zkp(self.api, "proof", "submit", "product", "--inputs", inputs, ZKP_TIMING="uniform")
+        self.assertIn("nothing was sent", refused.stderr)

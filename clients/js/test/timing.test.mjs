@@ -50,7 +50,8 @@ for (const [place, needs, env] of PLACES) {
   test(`${place}: the option, configure() and ZKP_TIMING make a call uniform, and warn once of a loop`, needs, () => {
     for (const [script, more] of [
       ["await prove(uniform); await prove(); await zkp.groth16.fullProve(inputs, wasm, key, null, uniform);"],
-      ["await prove(); zkp.configure(uniform); zkp.configure({}); await prove();"],
+      ["await prove(); zkp.configure(uniform); zkp.configure({}); zkp.configure({ timing: undefined }); await prove();"],
+      ["await prove(); await zkp.groth16.fullProve(inputs, wasm, key, uniform);"],
       ["await prove(); await prove({ timing: 'default' });", { ZKP_TIMING: "uniform" }],
     ]) {
       const { stdout, stderr } = run(script, { ...env, ...more });
@@ -163,7 +164,9 @@ test('a preparation in idle time has the timing "default" and the program', with
 test("a server gets no inputs of a uniform call until it has confirmed the timing", async (context) => {
   const zkp = interop(main);
   let answer;
-  const server = await startServer(({ url }) => (url.includes("/circuits/") ? answer : { body: completed }));
+  const server = await startServer(({ url }) =>
+    url.includes("/circuits/") ? answer : { body: { ...completed, witness_time_varies: true } },
+  );
   context.after(server.stop);
   context.after(() => zkp.configure({}));
   zkp.configure({ url: server.url });
@@ -185,6 +188,8 @@ test("a server gets no inputs of a uniform call until it has confirmed the timin
   answer = { body: { circuit: "vote@1", timing: "uniform" } };
   assert.equal(await client.timingOf(await register()), "uniform");
   assert.match(server.requests.at(-2).body, /name="timing"\r\n\r\nuniform\r\n/);
+  const warn = context.mock.method(console, "warn", () => {});
   await client.prove("vote", inputs, { ...UNIFORM, idempotencyKey: "once" });
+  assert.match(warn.mock.calls[0].arguments[0], /can reveal its inputs/);
   assert.equal(JSON.parse(server.requests.at(-1).body).circuit_type, "vote@1");
 });

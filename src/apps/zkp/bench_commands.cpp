@@ -207,7 +207,7 @@ void declare_timing(CLI::App& command, BenchOptions& options) {
   command.add_option("zkey", files.zkey, "Proving key (.zkey)")->required();
   command.add_option("wasm", files.wasm, "Witness program (.wasm)")->required();
   command.add_option("inputs", files.inputs, "Inputs to compare (JSON)")->required();
-  command.add_option("--cache", files.cache, "Use this result of `zkp zkey prepare`");
+  command.add_option("--cache", files.cache, "Use this cache instead of KEY.zkey.prepared");
   cli::add_timing_option(command, options.timing, "uniform: do the same work for every witness");
 }
 

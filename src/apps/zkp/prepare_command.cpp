@@ -96,7 +96,11 @@ bool is_uniform_cache(const std::string& path) {
 base::Status prepare_key(PrepareArguments arguments, const cli::Environment& environment) {
   namespace engine = prover::engine;
   ZKP_TRY(const std::string path, output_path(arguments));
-  if (!*arguments.timing_option && is_uniform_cache(path)) arguments.timing = Timing::uniform;
+  if (!*arguments.timing_option && is_uniform_cache(path)) {
+    arguments.timing = Timing::uniform;
+    cli::say_as_zkp(stderr,
+                    {path + " has the timing uniform, and keeps it unless you pass --timing"});
+  }
   ZKP_CHECK(statement::check_references_allowed(arguments.timing, arguments.references.size()));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   std::vector<std::string> inputs = {arguments.zkey, arguments.r1cs, arguments.wasm};

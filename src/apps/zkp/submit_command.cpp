@@ -97,11 +97,27 @@ bool is_about_labels(const base::Error& error) {
   return !error.details.empty() && error.details.front().pointer.starts_with("/labels");
 }
 
-base::Status submit(const SubmitOptions& options, const cli::Environment& environment) {
+// Returns the version of a circuit whose timing the network has just confirmed to be uniform.
+base::Result<std::string> uniform_version_of(const std::string& circuit, const cli::ApiClient& api,
+                                             const std::stop_token& stop) {
+  ZKP_TRY(const cli::Json found, api.call({.target = cli::circuit_path(circuit), .stop = stop}));
+  if (cli::text_at(found, "timing") == name_of(Timing::uniform))
+    return cli::text_at(found, "circuit");
+  return base::Error{base::ErrorCode::failed_precondition,
+                     fmt::format("ZKP_TIMING is uniform, but {} was not registered with --timing "
+                                 "uniform, so nothing was sent",
+                                 circuit)};
+}
+
+base::Status submit(SubmitOptions options, const cli::Environment& environment) {
   ZKP_CHECK(
       check_proof_folder(options.result.folder, {options.inputs_file, options.operators_file}));
   if (!options.operators_file.empty()) return submit_privately(options, environment);
   ZKP_TRY(const cli::ApiClient api, cli::ApiClient::open(options.api));
+  ZKP_TRY(const bool is_uniform, cli::environment_wants_uniform_timing());
+  if (is_uniform) {
+    ZKP_TRY(options.circuit, uniform_version_of(options.circuit, api, environment.stop));
+  }
   ZKP_TRY(std::string body, request_body(options, api, environment.stop));
   cli::ApiClient::Request request{.idempotency_key = options.idempotency_key,
                                   .stop = environment.stop};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cmath>
+#include <filesystem>
 #include <numeric>
 
 #include "apps/zkp/timing.h"
@@ -53,8 +54,14 @@ std::optional<double> largest_t(const SortedTimes& first, const SortedTimes& sec
   return largest;
 }
 
+const char* verdict_on(std::optional<double> t, double ratio_of_medians) {
+  if (!t) return "a test needs two inputs and 20 runs";
+  if (*t > 4.5) return "the time tells these inputs apart: t is above 4.5";
+  if (ratio_of_medians > 1.02) return "inconclusive: use more runs, or a quieter machine";
+  return "no difference was found; more runs can find a smaller one";
+}
+
 cli::Json compare_times(std::vector<SortedTimes> times) {
-  constexpr double kSignificantT = 4.5;
   std::vector<double> medians, spreads;
   std::optional<double> t;
   for (std::size_t i = 0; i < times.size(); ++i) {
@@ -63,13 +70,12 @@ cli::Json compare_times(std::vector<SortedTimes> times) {
     spreads.push_back((quantile_of(times[i], 0.75) - quantile_of(times[i], 0.25)) / medians[i]);
     for (std::size_t j = 0; j < i; ++j) t = std::max(t, largest_t(times[i], times[j]));
   }
+  const double ratio = std::ranges::max(medians) / std::ranges::min(medians);
   return {{"seconds", medians},
           {"interquartile_spread", std::ranges::max(spreads)},
-          {"slowest_to_fastest", std::ranges::max(medians) / std::ranges::min(medians)},
+          {"slowest_to_fastest", ratio},
           {"t", t ? cli::Json(*t) : cli::Json()},
-          {"verdict", !t                   ? "a test needs two inputs and 20 runs"
-                      : *t > kSignificantT ? "the time tells these inputs apart"
-                                           : "these runs show no difference"}};
+          {"verdict", verdict_on(t, ratio)}};
 }
 
 // Callgrind counts the instructions of this function by its name.
@@ -98,10 +104,13 @@ base::Result<cli::Json> measure_time_leaks(const LeakFiles& files, int runs,
   ZKP_TRY_FILE(const auto key, files.zkey, engine::load_key(zkey.bytes(), job.threads));
   ZKP_TRY_FILE(const auto program, files.wasm, engine::read_program(wasm.bytes()));
   ZKP_CHECK(about_file(files.wasm, engine::check_one_circuit(*key, *program)));
-  if (!files.cache.empty()) {
-    ZKP_TRY(auto file, engine::Cache::map_file(files.cache));
-    ZKP_TRY_FILE(const auto cache, files.cache, engine::Cache::read(std::move(file)));
-    ZKP_CHECK(about_file(files.cache, cache.use_for(*key)));
+  const std::string cache_path =
+      files.cache.empty() ? engine::cache_path_of(files.zkey) : files.cache;
+  if (std::error_code missing;
+      !files.cache.empty() || std::filesystem::exists(cache_path, missing)) {
+    ZKP_TRY(auto file, engine::Cache::map_file(cache_path));
+    ZKP_TRY_FILE(const auto cache, cache_path, engine::Cache::read(std::move(file)));
+    ZKP_CHECK(about_file(cache_path, cache.use_for(*key)));
     cache.use_for(*program);
   }
   // With any timing, a process that makes many proofs unrolls its program.

@@ -5,10 +5,10 @@ import { platform } from "./platform.js";
 // An application can load this package twice: with import, and with require() in a library. Both have these settings.
 const shared = globalThis as { zkpNetworkSettings?: Settings };
 
-/** Replaces the settings. The timing stays unless `next` has that member. */
+/** Replaces the settings. The timing stays unless `next` names another. */
 export function storeSettings(next: Settings): void {
-  const timing = configuredTiming();
-  shared.zkpNetworkSettings = timing ? { timing, ...next } : next;
+  const timing = next?.timing ?? configuredTiming();
+  shared.zkpNetworkSettings = timing ? { ...next, timing } : next;
   platform().shareSettings?.(shared.zkpNetworkSettings ?? {});
 }
 

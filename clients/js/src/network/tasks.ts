@@ -47,6 +47,7 @@ export interface Task {
   error?: Blame & { code: string; message: string };
   /** Why a pending task has no worker. */
   waiting?: { code: string; message: string };
+  witness_time_varies?: boolean;
   /** Only the answer to a submission has warnings. */
   warnings?: { pointer: string; detail: string }[];
 }
@@ -66,7 +67,8 @@ export function optionsAndLabels({ priority, deadlineSeconds, labels }: TaskOpti
   };
 }
 
-export function proofOf({ result, circuit, task_id }: Task): NetworkProof {
+export function proofOf({ result, circuit, task_id, witness_time_varies }: Task): NetworkProof {
+  if (witness_time_varies) warnOnce(`${circuit}: the time of the witness program can reveal its inputs even with the timing "uniform"`);
   const { proof, public_signals: publicSignals, receipt } = result!;
   return { proof, publicSignals, circuit, taskId: task_id, ...(receipt && { receipt }) };
 }

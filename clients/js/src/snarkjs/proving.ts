@@ -79,7 +79,10 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
 
 async function run(system: System, job: Job, given: unknown, logger?: Logger | null): Promise<Result> {
   const { singleThread, signal, onProgress, onUpload, timing: own } = (given ?? {}) as ProverOptions;
-  const timing = [checkTiming(own), checkTiming(job.timing)].includes("uniform") ? "uniform" : chosenTiming(own ?? job.timing);
+  // Options are easily passed in the logger's place. A logger may have a method with this name.
+  const misplaced = (logger as { timing?: unknown } | null | undefined)?.timing;
+  const asked = [own, job.timing, typeof misplaced === "string" ? misplaced : undefined].map((value) => checkTiming(value));
+  const timing = asked.includes("uniform") ? "uniform" : chosenTiming(asked.find(Boolean));
   signal?.throwIfAborted();
   let reached = -1;
   const grow = (fraction: number) => fraction > reached && !signal?.aborted && onProgress?.((reached = fraction));

@@ -6,6 +6,8 @@
 #include <numeric>
 #include <optional>
 
+#include "base/heap_sort.h"
+
 namespace zkp::prover::circom::inline ZKP_CURVE {
 namespace {
 
@@ -114,7 +116,7 @@ class RangeProver {
         if (term.wire != 0) wires.push_back(term.wire);
       }
     }
-    std::sort(wires.begin(), wires.end());
+    base::heap_sort(wires);
     wires.erase(std::unique(wires.begin(), wires.end()), wires.end());
     return wires;
   }
