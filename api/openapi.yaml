@@ -1864,10 +1864,10 @@ components:
             storing_ms: {type: number, minimum: 0, description: "The proof went to the leader, which verified it too"}
         key_prepared: {type: boolean, description: The worker had a prepared key}
         references_used: {type: boolean, description: That key was prepared with the circuit's references}
-        timing: {description: The worker made the proof with it. Workers of release 4 omit it, $ref: "#/components/schemas/Timing"}
+        timing: {description: The worker used it. Release 4 omits it, $ref: "#/components/schemas/Timing"}
         witness_time_varies:
           type: boolean
-          description: Only with the timing uniform. If true, the time to calculate the witness can still depend on the inputs
+          description: Only with the timing uniform. If true, the time of the witness can still depend on the inputs
     Timing:
       description: >-
         How much the time of a proof may reveal about private inputs. default: no more than with an unprepared key.

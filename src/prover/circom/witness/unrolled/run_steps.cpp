@@ -23,7 +23,7 @@ std::int64_t choose(bool condition, std::int64_t a, std::int64_t b) {
 
 // Works like from_signed().
 Uint256 widened(std::int64_t value) {
-  const std::uint64_t sign = math::opaque(as_unsigned(value >> 63));
+  const std::uint64_t sign = math::opaque(0 - (as_unsigned(value) >> 63));
   const std::uint64_t low = Fr::kModulus[0] & sign, sum = low + as_unsigned(value);
   static_assert(Fr::kModulus[1] != 0, "the borrow must end in the second limb");
   return {sum, (Fr::kModulus[1] - std::uint64_t{sum > low}) & sign, Fr::kModulus[2] & sign,
