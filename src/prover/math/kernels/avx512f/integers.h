@@ -122,20 +122,30 @@ ZKP_LANES void transpose(__m512i (&row)[8]) {
   }
 }
 
-// The mask of the words from `first` on, of which one vector holds at most eight.
-constexpr __mmask8 words_left(std::size_t first, std::size_t count) {
-  return static_cast<__mmask8>(count - first < 8 ? (1U << (count - first)) - 1 : 255);
+// These functions move the first `count` words of a vector: four, six, or else all eight. A masked
+// move of a whole vector would wait for the cache line after them, which nobody has prefetched.
+ZKP_LANES __m512i load_first(std::size_t count, const std::uint64_t* from) {
+  if (count >= 8) return _mm512_loadu_si512(from);
+  const __m512i half =
+      _mm512_zextsi256_si512(_mm256_loadu_si256(reinterpret_cast<const __m256i*>(from)));
+  if (count == 4) return half;
+  return _mm512_inserti64x2(half, _mm_loadu_si128(reinterpret_cast<const __m128i*>(from + 4)), 2);
+}
+ZKP_LANES void store_first(std::size_t count, __m512i words, std::uint64_t* to) {
+  if (count >= 8) return _mm512_storeu_si512(to, words);
+  _mm256_storeu_si256(reinterpret_cast<__m256i*>(to), _mm512_castsi512_si256(words));
+  if (count == 4) return;
+  _mm_storeu_si128(reinterpret_cast<__m128i*>(to + 4), _mm512_extracti64x2_epi64(words, 2));
 }
 
 // These functions transpose Count words at each row(i) to one vector per word, and back.
 template <std::size_t Count, class Row>
 ZKP_LANES void load_rows(const Row& row, Vector (&word)[Count]) {
+  static_assert(Count % 2 == 0 && Count % 8 != 2);
   ZKP_UNROLL
   for (std::size_t first = 0; first < Count; first += 8) {
     __m512i part[kLanes];
-    for (std::size_t i = 0; i < kLanes; ++i) {
-      part[i] = _mm512_maskz_loadu_epi64(words_left(first, Count), row(i) + first);
-    }
+    for (std::size_t i = 0; i < kLanes; ++i) part[i] = load_first(Count - first, row(i) + first);
     transpose(part);
     for (std::size_t i = 0; i < 8 && first + i < Count; ++i) word[first + i].lanes = part[i];
   }
@@ -147,9 +157,7 @@ ZKP_LANES void store_rows(const Vector (&word)[Count], const Row& row) {
     __m512i part[8];
     for (std::size_t i = 0; i < 8; ++i) part[i] = word[first + i % (Count - first)].lanes;
     transpose(part);
-    for (std::size_t i = 0; i < kLanes; ++i) {
-      _mm512_mask_storeu_epi64(row(i) + first, words_left(first, Count), part[i]);
-    }
+    for (std::size_t i = 0; i < kLanes; ++i) store_first(Count - first, part[i], row(i) + first);
   }
 }
 

@@ -11,6 +11,7 @@
 #define ZKP_EMULATED [[gnu::always_inline, maybe_unused]] static inline
 
 using __m512i = std::uint64_t __attribute__((vector_size(64)));
+using __m256i = std::uint64_t __attribute__((vector_size(32)));
 using __m128i = std::uint64_t __attribute__((vector_size(16)));
 using __mmask8 = std::uint8_t;
 
@@ -47,13 +48,29 @@ ZKP_EMULATED __m512i _mm512_loadu_si512(const void* from) {
 ZKP_EMULATED void _mm512_storeu_si512(void* to, __m512i value) {
   std::memcpy(to, &value, sizeof value);
 }
-ZKP_EMULATED __m512i _mm512_maskz_loadu_epi64(__mmask8 mask, const std::uint64_t* from) {
-  return lanes_of([&](std::size_t i) { return mask >> i & 1 ? from[i] : 0; });
+ZKP_EMULATED __m256i _mm256_loadu_si256(const void* from) {
+  __m256i value;
+  std::memcpy(&value, from, sizeof value);
+  return value;
 }
-ZKP_EMULATED void _mm512_mask_storeu_epi64(std::uint64_t* to, __mmask8 mask, __m512i value) {
-  for (std::size_t i = 0; i < 8; ++i) {
-    if (mask >> i & 1) to[i] = value[i];
-  }
+ZKP_EMULATED void _mm256_storeu_si256(void* to, __m256i value) {
+  std::memcpy(to, &value, sizeof value);
+}
+ZKP_EMULATED __m128i _mm_loadu_si128(const void* from) {
+  __m128i value;
+  std::memcpy(&value, from, sizeof value);
+  return value;
+}
+ZKP_EMULATED void _mm_storeu_si128(void* to, __m128i value) {
+  std::memcpy(to, &value, sizeof value);
+}
+ZKP_EMULATED __m512i _mm512_zextsi256_si512(__m256i a) { return __m512i{a[0], a[1], a[2], a[3]}; }
+ZKP_EMULATED __m256i _mm512_castsi512_si256(__m512i a) { return __m256i{a[0], a[1], a[2], a[3]}; }
+ZKP_EMULATED __m512i _mm512_inserti64x2(__m512i a, __m128i pair, std::size_t place) {
+  return lanes_of([&](std::size_t i) { return i / 2 == place ? pair[i % 2] : a[i]; });
+}
+ZKP_EMULATED __m128i _mm512_extracti64x2_epi64(__m512i a, std::size_t place) {
+  return __m128i{a[2 * place], a[2 * place + 1]};
 }
 ZKP_EMULATED __m512i _mm512_load_si512(const void* from) {
   return *static_cast<const __m512i*>(from);
