@@ -5,6 +5,7 @@ import os
 import re
 import shlex
 import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ from semaphore import SOURCES, expect_to_prove, expect_valid, is_static
 STRICT = ["-Wall", "-Wextra", "-pedantic", "-Werror"]
 HEADERS = {"zkp": "zkp.h", "rapidsnark": "rapidsnark/prover.h"}
 CACHE = "circuit.zkey.prepared"
+ORDER = 21888242871839275222246405745257275088548364400416034343698204186575808495617
 
 
 @pytest.fixture(scope="session")
@@ -96,6 +98,20 @@ def test_with_find_package(prefix, files):
 @pytest.mark.parametrize("name", ["threads", "fork", "no_memory", "wipe"])
 def test_a_host_that_checks_itself(prefix, name):
     run(compiled(prefix, SOURCES / f"{name}.c"))
+
+
+def test_no_mask_or_blinding_factor_stays_in_a_cache_a_log_or_memory(prefix):
+    """A core dump has the memory that this searches."""
+    command, pipe = compiled(prefix, SOURCES / "masks.c"), subprocess.PIPE
+    with open("log", "w") as log, subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=log, text=True) as host:
+        assert host.stdout.readline() == "ready\n", Path("log").read_text()
+        drawn = Path("drawn.bin").read_bytes()
+        candidates = [int.from_bytes(drawn[i : i + 32], "little") % 2**254 for i in range(0, len(drawn), 32)]
+        *numbers, kept = [number for number in candidates if number < ORDER]
+        secrets = [str(secret) for secret in (*numbers, *(pow(number, -1, ORDER) for number in numbers), kept)]
+        found = [run(TOP / "test/e2e/find_secret.py", secret, "log", CACHE, "--process", str(host.pid)) for secret in secrets]
+    assert len(numbers) >= 2 * 5, "each proof has at least three masked sums, and two blinding factors"
+    assert found == [""] * (len(secrets) - 1) + [f"the memory of process {host.pid}\n"]
 
 
 def test_a_host_unloads_the_library(prefix):

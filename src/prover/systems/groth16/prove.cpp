@@ -19,11 +19,11 @@ base::Result<math::G1> sum_of_b_in_g1(const ProofSums& sums, std::span<const Uin
   const Job& job = sums.job;
   if (!sums.is_uniform) return math::msm(sums.key.b1, wires, job.kernels, {.stop = job.stop});
   ZKP_TRY(const auto plan, math::UniformMsm<G1Params>::plan(sums.key.b1, job));
-  const base::Secret<math::MaskSeed> seed(math::MaskSeed::random(job.random));
+  const auto seed = math::draw_mask_seed(job.random);
   const auto scalar_of = [wires](std::size_t i) -> const Uint256& { return wires[i]; };
   math::G1 sum = math::G1::infinity();
-  ZKP_TRY(const auto msm, plan.begin(sum, scalar_of, seed.reveal(), job));
-  ZKP_CHECK(math::ThreadMsmRunner(job).add(msm));
+  ZKP_CHECK(math::ThreadMsmRunner(job).add(plan.masked_terms(sum, scalar_of, seed.reveal())));
+  ZKP_CHECK(plan.add_rest(sum, scalar_of, seed.reveal(), job));
   return sum;
 }
 

@@ -1,7 +1,6 @@
 #include "prover/systems/groth16/uniform_proof.h"
 
 #include <algorithm>
-#include <atomic>
 
 #include "prover/circom/constraints/wire_ranges.h"
 #include "prover/math/parallel/loops.h"
@@ -60,6 +59,48 @@ bool UniformPlan::suits(const circom::Witness& witness, const math::Kernels& ker
           suits_prepared_c(*prepared_, witness.reveal(), Values::witness, kernels));
 }
 
+// A sum of one proof, with fresh masks for each of its parts.
+template <class Params>
+class UniformPlan::MaskedSum {
+ public:
+  MaskedSum(const Sum<Params>& parts, Phase phase, math::JacobianPoint<Params>& point,
+            ProofSums& sums)
+      : parts_(parts), phase_(phase), point_(point), sums_(sums) {
+    seeds_.reserve(parts.size());
+    while (seeds_.size() < parts.size()) seeds_.push_back(math::draw_mask_seed(sums.job.random));
+  }
+
+  base::Status add_masked_terms(const NumberedValues& values) const {
+    for (std::size_t i = 0; i < parts_.size(); ++i) {
+      Stopwatch stopwatch(sums_.seconds_of(phase_));
+      auto msm =
+          parts_[i].msm.masked_terms(point_, scalars_of(parts_[i], values), seeds_[i].reveal());
+      stopwatch.stop();
+      ZKP_CHECK(sums_.add(phase_, std::move(msm), 1 / double(parts_.size())));
+    }
+    return {};
+  }
+  base::Status add_rest(const NumberedValues& wires) const {
+    const Stopwatch stopwatch(sums_.seconds_of(phase_));
+    for (std::size_t i = 0; i < parts_.size(); ++i) {
+      ZKP_CHECK(parts_[i].msm.add_rest(point_, scalars_of(parts_[i], wires), seeds_[i].reveal(),
+                                       sums_.job));
+    }
+    return {};
+  }
+
+ private:
+  static auto scalars_of(const Part<Params>& part, const NumberedValues& values) {
+    return [&](std::size_t i) -> const math::Uint256& { return values.at(part.number_of(i)); };
+  }
+
+  const Sum<Params>& parts_;
+  Phase phase_;
+  math::JacobianPoint<Params>& point_;
+  ProofSums& sums_;
+  std::vector<base::Secret<math::MaskSeed>> seeds_;
+};
+
 base::Status UniformPlan::begin_proof(ProofSums& sums, const circom::Witness& witness) const {
   const ProvingKeyView& key = sums.key;
   const NumberedValues wires{ValueNumbers(key), witness.reveal()};
@@ -68,34 +109,33 @@ base::Status UniformPlan::begin_proof(ProofSums& sums, const circom::Witness& wi
            math::G1::infinity()};
   sums.is_uniform = true;
 
-  base::SecretVector<math::MaskSeed> seeds(a_.size() + b_.size() + c_.size() + h_.size());
-  for (math::MaskSeed& seed : seeds.reveal_mutable())
-    seed = math::MaskSeed::random(sums.job.random);
-  std::atomic<std::size_t> used_seeds = 0;
-  const auto add = [&](Phase phase, auto& point, const auto& sum,
-                       const NumberedValues& scalars) -> base::Status {
-    for (const auto& part : sum) {
-      const auto scalar_of = [&](std::size_t i) -> const math::Uint256& {
-        return scalars.at(part.number_of(i));
-      };
-      Stopwatch stopwatch(sums.seconds_of(phase));
-      ZKP_TRY(auto msm, part.msm.begin(point, scalar_of, seeds.reveal()[used_seeds++], sums.job));
-      stopwatch.stop();
-      ZKP_CHECK(sums.add(phase, std::move(msm), 1 / double(sum.size())));
-    }
-    return {};
-  };
+  const bool is_prepared = h_.empty();
+  const MaskedSum<math::G1Params> a(a_, Phase::a, proof.a, sums);
+  const MaskedSum<math::G2Params> b(b_, Phase::b, proof.b, sums);
+  const MaskedSum<math::G1Params> c(c_, is_prepared ? Phase::c_and_h : Phase::c, proof.c, sums);
+  const MaskedSum<math::G1Params> h(h_, Phase::h, proof.c, sums);
   const auto add_c = [&]() -> base::Status {
-    const bool is_prepared = h_.empty();
-    if (!is_prepared) ZKP_CHECK(add(Phase::c, proof.c, c_, wires));
+    if (!is_prepared) ZKP_CHECK(c.add_masked_terms(wires));
     ZKP_TRY(RowValues rows, sums.rows({.a = wires.wires, .b = wires.wires, .skips_zeros = false}));
-    ZKP_TRY(const auto h,
+    ZKP_TRY(const auto values,
             sums.quotient(std::move(rows), is_prepared ? prepared_->quotient : Quotient::coset));
-    const NumberedValues all{wires.first, wires.wires, h->quotient(), h->products()};
-    return is_prepared ? add(Phase::c_and_h, proof.c, c_, all) : add(Phase::h, proof.c, h_, all);
+    return (is_prepared ? c : h)
+        .add_masked_terms({wires.first, wires.wires, values->quotient(), values->products()});
   };
-  return sums.run([&] { return add(Phase::a, proof.a, a_, wires); },
-                  [&] { return add(Phase::b, proof.b, b_, wires); }, add_c);
+  ZKP_CHECK(sums.run([&] { return a.add_masked_terms(wires); },
+                     [&] { return b.add_masked_terms(wires); }, add_c));
+
+  // The rest comes last, so that web workers have the masked terms to work on meanwhile.
+  sums.start_early();
+  std::array<base::Status, 3> results;
+  math::parallel::invoke([&] { results[0] = b.add_rest(wires); },
+                         [&] {
+                           results[1] = c.add_rest(wires);
+                           if (results[1].ok()) results[1] = h.add_rest(wires);
+                         },
+                         [&] { results[2] = a.add_rest(wires); });
+  for (const base::Status& result : results) ZKP_CHECK(result);
+  return {};
 }
 
 std::size_t UniformPlan::memory_bytes() const {

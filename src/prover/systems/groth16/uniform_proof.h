@@ -39,6 +39,8 @@ class UniformPlan {
   };
   template <class Params>
   using Sum = std::vector<Part<Params>>;
+  template <class Params>
+  class MaskedSum;
 
   UniformPlan(const PreparedKey& prepared, WireRanges ranges)
       : prepared_(&prepared), ranges_(std::move(ranges)) {}

@@ -67,11 +67,12 @@ base::Status Committer::commit(Interleaved parts, G1Affine& out) {
   math::G1& sum = pending_.emplace_back(math::G1::infinity(), &out).first;
   if (uniform_ != nullptr) {
     ZKP_TRY(const auto* plan, uniform_->plan_for(srs_.powers.subspan(0, size), job_));
-    const base::Secret<math::MaskSeed> seed(math::MaskSeed::random(job_.random));
+    const auto seed = math::draw_mask_seed(job_.random);
     const auto scalar_of = [&](std::size_t i) -> const math::Uint256& {
       return scalars->values()[i];
     };
-    ZKP_TRY(auto masked, plan->begin(sum, scalar_of, seed.reveal(), job_));
+    ZKP_CHECK(plan->add_rest(sum, scalar_of, seed.reveal(), job_));
+    auto masked = plan->masked_terms(sum, scalar_of, seed.reveal());
     scalars.reset();
     masked.on_progress = report;
     return msms_.add(masked);

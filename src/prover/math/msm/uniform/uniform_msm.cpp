@@ -1,8 +1,10 @@
 #include "prover/math/msm/uniform/uniform_msm.h"
 
 #include <bit>
+#include <optional>
 
 #include "base/os/large_vector.h"
+#include "base/wiped_stack.h"
 #include "prover/math/msm/uniform/bit_sums.h"
 #include "prover/math/msm/uniform/masks.h"
 #include "prover/math/parallel/loops.h"
@@ -25,6 +27,13 @@ std::uint64_t spread_of(const ValueRange& range) {
 }
 
 }  // namespace
+
+base::Secret<MaskSeed> draw_mask_seed(base::Random& random) {
+  base::Secret<MaskSeed> seed;
+  base::call_and_wipe_stack(
+      [&] { seed.reveal_mutable() = {Fr::random(random), random.next_u64()}; });
+  return seed;
+}
 
 bool are_in_ranges(std::span<const Uint256> values, std::span<const ValueRange> ranges) {
   std::uint64_t outside = 0;
@@ -83,25 +92,36 @@ base::Result<UniformMsm<Params>> UniformMsm<Params>::plan(
 }
 
 template <class Params>
-base::Result<Msm<Params>> UniformMsm<Params>::begin(
-    JacobianPoint<Params>& sum, base::FunctionRef<const Uint256&(std::size_t)> scalar_of,
-    const MaskSeed& seed, const Job& job) const {
+Msm<Params> UniformMsm<Params>::masked_terms(JacobianPoint<Params>& sum, ScalarOf scalar_of,
+                                             const MaskSeed& seed) const {
   const auto scalars =
       std::make_shared<base::SecretVector<Uint256>>(base::large_vector<Uint256>(masked_.size()));
+  std::optional<Masks> masks;
+  base::call_and_wipe_stack([&] { masks.emplace(masked_.size(), seed.factor); });
+  parallel::for_chunks(masked_.size(), kTermsPerTask, [&](std::size_t begin, std::size_t end) {
+    base::call_and_wipe_stack([&] {
+      for (std::size_t i = begin; i < end; ++i) {
+        scalars->reveal_mutable()[i] = masks->applied(i, scalar_of(masked_[i]));
+      }
+    });
+  });
+  return {.sum = sum,
+          .points = masked_.empty() ? Points() : points_,
+          .scalars = scalars->reveal(),
+          .on_progress = [](double /*fraction*/) {},
+          .scalars_owner = scalars,
+          .columns = masked_};
+}
+
+template <class Params>
+base::Status UniformMsm<Params>::add_rest(JacobianPoint<Params>& sum, ScalarOf scalar_of,
+                                          const MaskSeed& seed, const Job& job) const {
   base::Secret<AffinePoint<Params>> sum_of_masks;
   const auto multiply_pattern = [&] {
     if (masked_.empty()) return;
     using Complete = CompletePoint<Params>;
     sum_of_masks.reveal_mutable() =
         Complete::sum_of({{Complete(sum_of_pattern_), seed.factor}}).to_affine();
-  };
-  const auto mask_scalars = [&] {
-    const Masks masks(masked_.size(), seed.factor);
-    parallel::for_chunks(masked_.size(), kTermsPerTask, [&](std::size_t begin, std::size_t end) {
-      for (std::size_t i = begin; i < end; ++i) {
-        scalars->reveal_mutable()[i] = masks.applied(i, scalar_of(masked_[i]));
-      }
-    });
   };
   base::Status added;
   const auto add_short_terms = [&] {
@@ -114,15 +134,10 @@ base::Result<Msm<Params>> UniformMsm<Params>::begin(
     });
     added = add_bit_by_bit(sum, first_row(), {short_, offsets.reveal(), counts_}, seed.start, job);
   };
-  parallel::invoke(add_short_terms, multiply_pattern, mask_scalars);
+  parallel::invoke(add_short_terms, [&] { base::call_and_wipe_stack(multiply_pattern); });
   ZKP_CHECK(added);
   sum = sum + (sum_of_minimums_ + -sum_of_masks.reveal());
-  return Msm<Params>{.sum = sum,
-                     .points = masked_.empty() ? Points() : points_,
-                     .scalars = scalars->reveal(),
-                     .on_progress = [](double /*fraction*/) {},
-                     .scalars_owner = scalars,
-                     .columns = masked_};
+  return {};
 }
 
 template class UniformMsm<G1Params>;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/function_ref.h"
+#include "base/secret.h"
 #include "prover/job.h"
 #include "prover/math/msm/runners/runner.h"
 
@@ -13,9 +14,8 @@ namespace zkp::prover::math::inline ZKP_CURVE {
 struct MaskSeed {
   Fr factor;
   std::uint64_t start = 0;
-
-  static MaskSeed random(base::Random& random) { return {Fr::random(random), random.next_u64()}; }
 };
+base::Secret<MaskSeed> draw_mask_seed(base::Random& random);
 
 // Returns whether each value is in its range, in a time that does not depend on the values.
 // REQUIRES: each range has a value, which is less than r.
@@ -27,6 +27,7 @@ template <class Params>
 class UniformMsm {
  public:
   using Points = decltype(Msm<Params>::points);
+  using ScalarOf = base::FunctionRef<const Uint256&(std::size_t)>;
 
   // Takes about a tenth of the time of the MSM. REQUIRES: the points outlive the result.
   static base::Result<UniformMsm> plan(const Points& points,
@@ -36,12 +37,16 @@ class UniformMsm {
     return plan(points, [](std::size_t) { return ValueRange{}; }, job);
   }
 
-  // Adds a part of the result to `sum`, and returns the MSM that adds the rest. For points outside
-  // of G1 or G2, only the result's component in the group is right.
+  // The MSM has two parts, which need the same seed and can be added in any order. For points
+  // outside of G1 or G2, only the result's component in the group is right.
   // REQUIRES: each scalar is less than r, and in its range. This object outlives the result.
-  base::Result<Msm<Params>> begin(JacobianPoint<Params>& sum,
-                                  base::FunctionRef<const Uint256&(std::size_t)> scalar_of,
-                                  const MaskSeed& seed, const Job& job) const;
+  //
+  // Returns the terms without a range, with their masks, for a runner to add to `sum`.
+  Msm<Params> masked_terms(JacobianPoint<Params>& sum, ScalarOf scalar_of,
+                           const MaskSeed& seed) const;
+  // Adds the terms with a range, and subtracts the masks. It reads no other scalars.
+  base::Status add_rest(JacobianPoint<Params>& sum, ScalarOf scalar_of, const MaskSeed& seed,
+                        const Job& job) const;
 
   [[nodiscard]] std::size_t memory_bytes() const {
     return (masked_.size() + short_.size()) * sizeof(std::uint32_t) +

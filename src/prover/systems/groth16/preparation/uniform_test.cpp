@@ -172,9 +172,10 @@ TEST_F(UniformProofs, SplitALargeMsmIntoTasks) {
           .value();
   math::G1 sum = math::G1::infinity();
   const auto scalar_of = [&](std::size_t i) -> const math::Uint256& { return scalars[i]; };
-  ASSERT_TRUE(math::ThreadMsmRunner(job_)
-                  .add(plan.begin(sum, scalar_of, math::MaskSeed::random(random_), job_).value())
-                  .ok());
+  const auto seed = math::draw_mask_seed(random_);
+  ASSERT_TRUE(
+      math::ThreadMsmRunner(job_).add(plan.masked_terms(sum, scalar_of, seed.reveal())).ok());
+  ASSERT_TRUE(plan.add_rest(sum, scalar_of, seed.reveal(), job_).ok());
   EXPECT_TRUE(sum == math::G1::from_affine(math::g1_generator()) * expected);
 }
 
