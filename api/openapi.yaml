@@ -1609,6 +1609,12 @@ components:
             request returns it. Not in a batch
         options: {$ref: "#/components/schemas/Options"}
         labels: {$ref: "#/components/schemas/Labels"}
+        timing: {$ref: "#/components/schemas/NeededTiming"}
+    NeededTiming:
+      description: >-
+        The task is refused (409, with the pointer /timing) unless its circuit is registered with this timing. A request
+        with a token can have it too. Gateways of release 4 answer 422
+      enum: [uniform]
     Labels:
       description: >-
         Up to 16 texts by which tasks can be found. They are stored unencrypted, and cannot be changed. A key has 1 to
@@ -1697,6 +1703,7 @@ components:
             circuit_type: {type: string, description: "A registered circuit, or a built-in one's id (merkle_tree/3,2)"}
             options: {$ref: "#/components/schemas/Options"}
             labels: {$ref: "#/components/schemas/Labels"}
+            timing: {$ref: "#/components/schemas/NeededTiming"}
         witness: {type: string, format: binary, description: A witness (.wtns) that satisfies the circuit}
         share:
           type: string
@@ -2095,7 +2102,8 @@ components:
         warnings:
           description: >-
             Only in the answer to a registration. The first 20 values of references that may be mistakes. If the request
-            has references or the timing fastest, a last one with the pointer /timing says what times reveal to whom
+            has references or the timing fastest, a last one with the pointer /timing says what times reveal to whom.
+            One with that pointer also says if this version is uniform, and the current one is not
           type: array
           items: {$ref: "#/components/schemas/Detail"}
         references_digest:

@@ -62,4 +62,6 @@ class Timings(WithReferences):
         self.zkp_ok(self.api, "proof", "submit", "product", "--inputs", inputs, ZKP_TIMING="uniform")
         self.zkp_ok(self.api, "circuit", "add", "product", *product, "--timing", "default")
         refused = self.zkp(self.api, "proof", "submit", "product", "--inputs", inputs, ZKP_TIMING="uniform")
-        self.assertIn("nothing was sent", refused.stderr)
+        self.assertIn("the task needs uniform timing, but product@1", refused.stderr)
+        inputs.write_text('{"tasks": [{"circuit_type": "product", "inputs": {"x": 6, "y": 7}}]}')
+        self.assertIn("refused 1 of 1 tasks", self.zkp(self.api, "proof", "batch", inputs, ZKP_TIMING="uniform").stderr)

@@ -20,6 +20,8 @@ class TimingWithRelease4(Operated):
         refused = self.zkp(self.api, "circuit", "add", "other", *circuit_files("first"), "--timing", "uniform")
         self.assertIn("there is no part timing", refused.stderr)
         self.assertEqual(self.api.send("GET", "/api/v1/circuits/other")[0], 404)
+        refused = self.zkp(self.api, "proof", "submit", "vote", ZKP_TIMING="uniform")
+        self.assertIn("gateways up to release 4 have no timing", refused.stderr)
         self.register(self.api, key="second")
         task = self.accepted(vote(name="vote@2"))
         self.restart("api-gateway", programs=program(""))

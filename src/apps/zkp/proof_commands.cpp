@@ -10,6 +10,7 @@
 #include "apps/zkp/task_result.h"
 #include "base/hex.h"
 #include "cli/client/task_request.h"
+#include "cli/program/timing_setting.h"
 #include "cli/views/views.h"
 
 namespace zkp::apps {
@@ -141,7 +142,8 @@ base::Status submit_batch(const BatchOptions& options, const cli::Environment& e
   ZKP_TRY(const cli::ApiClient api, cli::ApiClient::open(options.api));
   ZKP_TRY(const cli::Labels labels, cli::parse_labels(options.labels));
   ZKP_TRY(const UserFile file, UserFile::open(options.file, Kind::json));
-  auto body = cli::write_batch_request(file.text(), labels);
+  ZKP_TRY(const bool is_uniform, cli::environment_wants_uniform_timing());
+  auto body = cli::write_batch_request(file.text(), labels, is_uniform);
   if (!body.ok()) return about_file(options.file, body.error());
   const std::string again =
       fmt::format("The same command with --idempotency-key {} submits no task twice", key);

@@ -33,6 +33,7 @@ base::Result<std::string> request_body(const SubmitOptions& options, const cli::
                            .deadline_s = options.deadline_s,
                            .max_attempts = options.max_attempts};
   ZKP_TRY(request.labels, cli::parse_labels(options.labels));
+  ZKP_TRY(request.needs_uniform_timing, cli::environment_wants_uniform_timing());
   request.is_registered = [&]() -> base::Result<bool> {
     const auto circuit = api.call({.target = cli::circuit_path(options.circuit), .stop = stop});
     if (circuit.ok()) return circuit->contains("program_digest");
@@ -93,31 +94,27 @@ base::Status submit_privately(const SubmitOptions& options, const cli::Environme
   return {};
 }
 
-bool is_about_labels(const base::Error& error) {
-  return !error.details.empty() && error.details.front().pointer.starts_with("/labels");
+bool is_about(std::string_view member, const base::Error& error) {
+  return !error.details.empty() && error.details.front().pointer.starts_with(member);
 }
 
-// Returns the version of a circuit whose timing the network has just confirmed to be uniform.
-base::Result<std::string> uniform_version_of(const std::string& circuit, const cli::ApiClient& api,
-                                             const std::stop_token& stop) {
-  ZKP_TRY(const cli::Json found, api.call({.target = cli::circuit_path(circuit), .stop = stop}));
-  if (cli::text_at(found, "timing") == name_of(Timing::uniform))
-    return cli::text_at(found, "circuit");
-  return base::Error{base::ErrorCode::failed_precondition,
-                     fmt::format("ZKP_TIMING is uniform, but {} was not registered with --timing "
-                                 "uniform, so nothing was sent",
-                                 circuit)};
+base::Error with_advice(base::Error refusal, const SubmitOptions& options) {
+  if (refusal.code != base::ErrorCode::invalid_argument || is_about("/labels", refusal))
+    return refusal;
+  if (is_about("/timing", refusal)) {
+    refusal.message += ". ZKP_TIMING is uniform, and " + cli::needs_newer_gateway("timing").message;
+  } else if (options.inputs_file.empty() && options.witness_file.empty()) {
+    refusal.message += fmt::format(
+        ". `zkp circuit show {}` lists the inputs, for --inputs FILE.json", options.circuit);
+  }
+  return refusal;
 }
 
-base::Status submit(SubmitOptions options, const cli::Environment& environment) {
+base::Status submit(const SubmitOptions& options, const cli::Environment& environment) {
   ZKP_CHECK(
       check_proof_folder(options.result.folder, {options.inputs_file, options.operators_file}));
   if (!options.operators_file.empty()) return submit_privately(options, environment);
   ZKP_TRY(const cli::ApiClient api, cli::ApiClient::open(options.api));
-  ZKP_TRY(const bool is_uniform, cli::environment_wants_uniform_timing());
-  if (is_uniform) {
-    ZKP_TRY(options.circuit, uniform_version_of(options.circuit, api, environment.stop));
-  }
   ZKP_TRY(std::string body, request_body(options, api, environment.stop));
   cli::ApiClient::Request request{.idempotency_key = options.idempotency_key,
                                   .stop = environment.stop};
@@ -133,15 +130,8 @@ base::Status submit(SubmitOptions options, const cli::Environment& environment) 
   }
   auto answer = cli::submit_with_uploads(api, std::move(request), environment.random);
   line.reset();
-  if (!answer.ok() && answer.error().code == base::ErrorCode::invalid_argument &&
-      options.inputs_file.empty() && options.witness_file.empty() &&
-      !is_about_labels(answer.error())) {
-    base::Error error = std::move(answer).error();
-    error.message += fmt::format(". `zkp circuit show {}` lists the inputs, for --inputs FILE.json",
-                                 options.circuit);
-    return error;
-  }
-  ZKP_TRY(const cli::Json task, std::move(answer));
+  if (!answer.ok()) return with_advice(std::move(answer).error(), options);
+  const cli::Json& task = *answer;
   const bool waits = options.wait || options.result.calldata || !options.result.folder.empty();
   for (const cli::Json& warning : cli::list_at(task, "warnings")) {
     if (waits && cli::flag_at(task, "key_revoked")) break;  // take_result() warns of that.

@@ -104,6 +104,10 @@ base::Status take_result(const cli::ApiClient& api, const std::string& task_id,
   if (completed && options.calldata) {
     ZKP_TRY(const std::string calldata, calldata_of(task));
     fmt::print("{}\n", calldata);
+    if (cli::flag_at(task, "witness_time_varies")) {  // The description of a task says so too.
+      cli::warn(
+          {cli::text_at(task, "circuit"), "the time of its witness can depend on the inputs"});
+    }
   } else if (completed || options.format.json) {
     cli::print_answer(options.format, task, cli::describe_task);
   }

@@ -19,6 +19,7 @@ struct TaskRequest {
   std::optional<std::string> inputs_json = {};
   std::optional<int> priority = {}, deadline_s = {}, max_attempts = {};
   Labels labels = {};
+  bool needs_uniform_timing = false;  // The gateway then refuses a circuit with another timing.
   // Returns whether a user has registered the circuit. It is called only if the inputs have one of
   // those two members, which for a registered circuit are ordinary names of signals.
   std::function<base::Result<bool>()> is_registered = [] { return false; };
@@ -29,7 +30,8 @@ struct TaskRequest {
 base::Result<std::string> write_task_request(const TaskRequest& request);
 
 // Returns the body for POST /api/v1/proofs. Each task of the batch gets those labels whose keys it
-// lacks. The gateway refuses what is not a batch.
-base::Result<std::string> write_batch_request(std::string_view batch_json, const Labels& labels);
+// lacks, and the timing. The gateway refuses what is not a batch.
+base::Result<std::string> write_batch_request(std::string_view batch_json, const Labels& labels,
+                                              bool needs_uniform_timing = false);
 
 }  // namespace zkp::cli

@@ -68,6 +68,13 @@ TEST(TaskRequest, LabelsOfABatchKeepItsNumbersAndItsOwnLabels) {
   EXPECT_EQ(write_batch_request("[]", {{"a", "1"}}).value(), "[]");
 }
 
+TEST(TaskRequest, AsksForUniformTimingInEachTask) {
+  EXPECT_EQ(write_task_request({.circuit_type = "vote", .needs_uniform_timing = true}).value(),
+            R"({"circuit_type":"vote","timing":"uniform"})");
+  EXPECT_EQ(write_batch_request(R"({"tasks": [{}, 2]})", {}, true).value(),
+            R"({"tasks":[{"timing":"uniform"},2]})");
+}
+
 TEST(TaskRequest, ReportsErrorsInTheInputs) {
   const auto broken = write_task_request({.circuit_type = "vote", .inputs_json = "{\n\"a\" 1}"});
   ASSERT_FALSE(broken.ok());

@@ -307,6 +307,34 @@ TEST_F(TimingTest, ChangesOnlyOnRequestAndWarnsWhoeverAsksForFastest) {
   EXPECT_EQ(outcome(files()), "uniform");  // This is a new version.
 }
 
+TEST_F(TimingTest, WarnsIfTheNameStillMeansAVersionThatIsNotUniform) {
+  EXPECT_EQ(outcome(files()), "default");
+  EXPECT_EQ(outcome(timed("uniform")), "uniform, warned");
+}
+
+TEST_F(TimingTest, ATaskThatNeedsUniformTimingIsRefusedByOtherCircuits) {
+  const auto answers = [&](const char* timing) {
+    const json task{{"circuit_type", "product"}, {"timing", timing}};
+    json with_inputs = task;
+    with_inputs["inputs"] = json::parse(kFirst);
+    const json batch =
+        client().post("/api/v1/proofs", json{{"tasks", {with_inputs}}}.dump()).json();
+    return std::array<unsigned, 3>{
+        client().post("/api/v1/proof", with_inputs.dump()).status,
+        post_parts({{"task", task.dump()}, {"witness", test_file("product.wtns")}}).status,
+        batch["results"][0].value(json::json_pointer("/problem/status"), 202U)};
+  };
+  put(kTarget, timed("fastest"));
+  EXPECT_THAT(answers("uniform"), testing::Each(409U));
+  EXPECT_THAT(answers("fastest"), testing::Each(422U));
+  put(kTarget, timed("uniform"));
+  EXPECT_THAT(answers("uniform"), testing::Each(202U));
+  const auto built_in = post_parts({{"task", R"({"circuit_type": "test/2", "timing": "uniform"})"},
+                                    {"witness", test_file("product.wtns")}});
+  EXPECT_EQ(built_in.status, 409U);
+  EXPECT_EQ(built_in.json()["errors"][0]["pointer"], "/timing");
+}
+
 TEST_F(TimingTest, AUniformTaskSaysThatItWaitsForAWorkerWithThatTiming) {
   using testing::HasSubstr;
   ClusterState::Worker worker{.id = "worker-1", .state = WorkerState::active, .memory_bytes = 1};

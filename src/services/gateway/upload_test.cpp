@@ -114,6 +114,20 @@ class PartsTest : public GatewayTest {
   const Part task_{"task", R"({"circuit_type": "product"})"};
 };
 
+TEST_F(PartsTest, LargeWitnessesCanNeedUniformTiming) {
+  json task{{"circuit_type", "product"}, {"timing", "uniform"}};
+  EXPECT_EQ(post_parts({{"task", task.dump()}, {"witness", witness_}}).status, 409U);
+  task["upload_id"] = upload("witness", witness_);
+  key_ = new_token("visitor");
+  EXPECT_EQ(
+      send("POST", "/api/v1/proof", R"({"circuit_type": "product", "timing": "uniform"})").status,
+      409U);
+  key_ = admin_;
+  EXPECT_EQ(send("POST", "/api/v1/proof", task.dump()).status, 409U);
+  put_circuit({{"wasm", program_of_wires(5)}, {"zkey", zkey_}, {"timing", "uniform"}});
+  EXPECT_EQ(send("POST", "/api/v1/proof", task.dump()).status, 202U);
+}
+
 TEST_F(PartsTest, WitnessesOfEachKindTakeLabels) {
   const auto task_with = [](const char* order) {
     return json{{"circuit_type", "product"}, {"labels", {{"order", order}}}};

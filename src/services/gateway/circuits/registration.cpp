@@ -203,6 +203,18 @@ base::Status Registry::check_timing(const CircuitUpload& upload) const {
   return {};
 }
 
+// Other files make another version, even if they only lack the .r1cs, and a name stays as it is.
+base::Result<std::string> Registry::timing_warning_about(const Circuit& version) const {
+  if (version.timing != statement::Timing::uniform) return std::string();
+  const auto current = deps_.store.circuits().current_circuit(version.id.name());
+  if (!current.ok() && current.error().code != ErrorCode::not_found) return current.error();
+  if (!current.ok() || current->timing == version.timing) return std::string();
+  return fmt::format(R"({0} is uniform, but {1} still means {2}, whose timing is "{3}". )"
+                     "Name the version in your tasks, or run `zkp circuit use {0}`",
+                     version.id.id_in_project(), version.id.name().name,
+                     current->id.id_in_project(), name_of(current->timing));
+}
+
 // The check takes minutes for a large key, so a request may be the retry of a client that has timed out.
 base::Result<std::optional<Circuit>> Registry::find_checked(const CircuitUpload& upload) const {
   if (upload.sym || upload.example) return {std::nullopt};
@@ -299,6 +311,7 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
   } else if (!stored.flaw.empty() && std::ranges::count(warnings, stored.flaw) == 0) {
     warnings.insert(warnings.begin(), stored.flaw);
   }
+  ZKP_TRY(registration.timing_warning, timing_warning_about(stored));
   registration.is_new_version = registration.circuit.created_at == circuit.created_at;
   // A known version may now get the names of its inputs. It may also just have been deleted.
   if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {
@@ -335,6 +348,7 @@ base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
   }
   ZKP_TRY(registration.key_warnings, deps_.checker.key_warnings(circuit.verification_key_json,
                                                                 circuit.setup_kind, circuit.flaw));
+  ZKP_TRY(registration.timing_warning, timing_warning_about(circuit));
   return registration;
 }
 

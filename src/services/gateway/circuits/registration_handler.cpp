@@ -401,6 +401,9 @@ http::Response RegistrationHandler::reply_to(const CircuitUpload& upload,
     json["warnings"].push_back(
         {{"pointer", "/timing"}, {"detail", statement::fastest_notice_for_network()}});
   }
+  if (!registration.timing_warning.empty()) {
+    json["warnings"].push_back({{"pointer", "/timing"}, {"detail", registration.timing_warning}});
+  }
   json["input_schema"] = input_schema(registration.circuit.inputs);
   if (registration.trial && registration.trial->ok()) {
     json["trial_task"] = registration.trial->value().id.to_string();

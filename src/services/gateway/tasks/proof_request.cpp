@@ -38,6 +38,24 @@ network::task::Options read_options(BodyReader& reader, const json& body) {
   return options;
 }
 
+// A task can require the timing of its circuit, but cannot choose it.
+bool read_timing(BodyReader& reader, const json& body) {
+  const auto found = body.find("timing");
+  if (found == body.end()) return false;
+  if (*found != "uniform") reader.refuse("/timing", R"(want "uniform", or no timing)");
+  return true;
+}
+
+base::Status check_timing(bool needs_uniform, const Circuit& circuit) {
+  if (!needs_uniform || circuit.timing == statement::Timing::uniform) return {};
+  const std::string cause =
+      circuit.id.registered() == nullptr
+          ? "built-in circuits do not have it"
+          : fmt::format(R"({} has the timing "{}". Register its files again with "uniform")",
+                        circuit.id.id_in_project(), name_of(circuit.timing));
+  return in_member("/timing", {ErrorCode::conflict, "the task needs uniform timing, but " + cause});
+}
+
 // A key's digest is allowed here. find_for_tasks() checks its circuit after the lookup.
 base::Status check_may_name(const Caller& caller, const std::string& name) {
   if (name.starts_with("sha256:") || caller.may_use(name.substr(0, name.find_first_of("/@"))))
@@ -54,6 +72,7 @@ base::Result<RequestValues> read_head(const json& body, const Caller& caller,
     head.circuit_type = reader.name(body, "circuit_type");
     head.options = read_options(reader, body);
     head.options.labels = reader.labels(body);
+    head.needs_uniform_timing = read_timing(reader, body);
   }
   ZKP_CHECK(std::move(reader).status());
   ZKP_CHECK(check_may_name(caller, head.circuit_type));
@@ -70,7 +89,7 @@ base::Result<RequestValues> read_head(const json& body, const Caller& caller,
 base::Result<RequestValues> read_head_of_inputs(const json& body, const Caller& caller) {
   return read_head(
       body, caller,
-      {"circuit_type", "public_inputs", "private_inputs", "inputs", "options", "labels"});
+      {"circuit_type", "public_inputs", "private_inputs", "inputs", "options", "labels", "timing"});
 }
 
 bool is_family(const proofs::Checker& checker, std::string_view name) {
@@ -151,12 +170,15 @@ base::Result<ProofRequest> read_proof_request(const json& body, const KnownCircu
   const auto read = [&]() -> base::Result<ProofRequest> {
     if (is_family(circuits.checker, head.circuit_type)) {
       ZKP_TRY(auto found, circuits.checker.read_request(head.circuit_type, body));
-      ZKP_TRY(auto request, make_request({.id = std::move(found.circuit)}, InputKind::signals,
-                                         std::move(found.inputs), circuits.checker));
+      const Circuit circuit{.id = std::move(found.circuit)};
+      ZKP_CHECK(check_timing(head.needs_uniform_timing, circuit));
+      ZKP_TRY(auto request,
+              make_request(circuit, InputKind::signals, std::move(found.inputs), circuits.checker));
       request.values.inputs = found.digest;
       return request;
     }
     ZKP_TRY(const Circuit circuit, find_registered(head.circuit_type, circuits));
+    ZKP_CHECK(check_timing(head.needs_uniform_timing, circuit));
     return read_signals(body, circuit, circuits.checker);
   };
   ZKP_TRY(ProofRequest request, read());
@@ -234,13 +256,14 @@ base::Result<Circuit> find_for_witness(const std::string& name, InputKind kind,
 
 base::Result<RequestValues> parse_witness_values(std::string_view text, const Caller& caller) {
   ZKP_TRY(const json body, base::parse_json(text));
-  return read_head(body, caller, {"circuit_type", "options", "labels"});
+  return read_head(body, caller, {"circuit_type", "options", "labels", "timing"});
 }
 
 base::Result<WitnessTask> parse_witness_task(std::string_view text, InputKind kind,
                                              const KnownCircuits& circuits) {
   ZKP_TRY(const RequestValues head, parse_witness_values(text, circuits.caller));
   ZKP_TRY(Circuit circuit, find_for_witness(head.circuit_type, kind, circuits));
+  ZKP_CHECK(check_timing(head.needs_uniform_timing, circuit));
   return WitnessTask{std::move(circuit), kind, head.options};
 }
 
@@ -270,12 +293,12 @@ Error upload_of_other_circuit(const statement::CircuitId& actual, const std::str
 
 base::Result<UploadTask> read_upload_task(const json& body, const Caller& caller) {
   ZKP_TRY(RequestValues head,
-          read_head(body, caller, {"circuit_type", "upload_id", "options", "labels"}));
+          read_head(body, caller, {"circuit_type", "upload_id", "options", "labels", "timing"}));
   const json& text = body.at("upload_id");
   const auto id = network::task::TaskId::parse(text.is_string() ? text.get<std::string>() : "");
   if (!id.ok())
     return in_member("/upload_id", {ErrorCode::invalid_argument, "want the id of an upload"});
-  return UploadTask{*id, std::move(head.circuit_type), head.options};
+  return UploadTask{*id, std::move(head.circuit_type), head.options, head.needs_uniform_timing};
 }
 
 base::Result<ProofRequest> request_with_upload(const UploadTask& task,
@@ -290,6 +313,7 @@ base::Result<ProofRequest> request_with_upload(const UploadTask& task,
   ZKP_TRY(Circuit circuit, find_for_witness(task.circuit_type, *kind, circuits));
   if (circuit.id != *upload.circuit)
     return upload_of_other_circuit(*upload.circuit, circuit.id.id_in_project());
+  ZKP_CHECK(check_timing(task.needs_uniform_timing, circuit));
   return request_with_upload(WitnessTask{std::move(circuit), *kind, task.options},
                              std::move(upload));
 }

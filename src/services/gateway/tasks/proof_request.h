@@ -24,6 +24,8 @@ struct RequestValues {
   std::string circuit_type;
   network::task::Options options;
   proofs::InputsDigest inputs = {};  // For a witness or a share, this is a hash of its bytes.
+  // Whether to refuse a circuit whose timing is not uniform. It is not part of the fingerprint.
+  bool needs_uniform_timing = false;
 
   // The store keeps the result, so the bytes that are hashed must never change.
   [[nodiscard]] std::string fingerprint(const Fingerprints& fingerprints) const;
@@ -70,6 +72,7 @@ base::Result<ProofRequest> make_request(const network::store::Circuit& circuit,
 //                      so that visitors learn nothing about other circuits.
 //   not_found          The circuit is unknown. The message suggests a similar name.
 //   invalid_argument   The body is invalid. There is a JSON pointer for each error.
+//   conflict           The body asks for uniform timing, which the circuit does not have.
 base::Result<ProofRequest> parse_proof_request(std::string_view body,
                                                const KnownCircuits& circuits);
 
@@ -118,6 +121,7 @@ struct UploadTask {
   network::task::TaskId upload;
   std::string circuit_type;
   network::task::Options options;
+  bool needs_uniform_timing = false;
 };
 base::Result<UploadTask> read_upload_task(const nlohmann::json& body, const Caller& caller);
 base::Error upload_of_other_circuit(const statement::CircuitId& actual, const std::string& wanted);
