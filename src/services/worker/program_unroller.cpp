@@ -29,6 +29,8 @@ struct ProgramUnroller::Program {
   bool is_saved = false;  // It is also set if saving has failed.
   bool has_job = false, is_given_up = false;
   bool was_made_uniform = false;
+  // The slots that wait for one unrolling share its memory.
+  std::weak_ptr<const MemoryBudget::Reservation> for_uniform_steps = {};
   std::uint64_t divisor = kFirstDivisor;  // The next try gets this part of the memory.
   // After a job has had to give its memory to proofs, the next one waits for ever more proofs.
   std::uint64_t proofs_left = 0, proofs_between_tries = 1;
@@ -88,10 +90,13 @@ base::Status ProgramUnroller::make_uniform(const std::string& digest, const User
   const auto found = programs_.find(digest);
   if (found == programs_.end() || found->second->was_made_uniform) return {};
   const std::shared_ptr<Program> program = found->second;
+  auto reservation = program->for_uniform_steps.lock();
+  if (!reservation) {
+    // There is only one try, so idle files give way as for the last one in the background.
+    program->for_uniform_steps = reservation = std::make_shared<const MemoryBudget::Reservation>(
+        deps_.memory, deps_.memory.max_bytes() / kLastDivisor);
+  }
   lock.unlock();
-  // There is only one try, so idle files give way as for the last one in the background.
-  const MemoryBudget::Reservation reservation(deps_.memory,
-                                              deps_.memory.max_bytes() / kLastDivisor);
   deps_.trim_memory();
   base::Status made = deps_.prover.make_uniform(*program->file, stop);
   if (!made.ok() && made.error().code == base::ErrorCode::cancelled) return made;

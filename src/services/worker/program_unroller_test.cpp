@@ -64,6 +64,11 @@ class SizeProver final : public proofs::Prover {
     of(program).mode = ProgramMode::untested;
     return {};
   }
+  base::Status make_uniform(const proofs::LoadedFile&, const std::stop_token&) const override {
+    ++tries;
+    while (keeps_running) std::this_thread::yield();
+    return {};
+  }
   [[nodiscard]] base::Bytes export_unrolled(const proofs::LoadedFile&) const override {
     return {'s'};
   }
@@ -164,6 +169,21 @@ TEST_F(ProgramUnrollerTest, TakesMoreMemoryOnlyIfItMust) {
   ASSERT_TRUE(prove_until([&] { return program().mode == ProgramMode::untested; }));
   EXPECT_EQ(prover.tries, 3);
   EXPECT_EQ(prover.allowed_bytes, kMemoryBytes / 2);
+}
+
+TEST_F(ProgramUnrollerTest, SlotsThatWaitForOneUniformProgramReserveItsMemoryOnce) {
+  fill_memory();
+  program();
+  KeyPreparer::Sources uniform = sources();
+  uniform.timing = statement::Timing::uniform;
+  prover.keeps_running = true;
+  const auto load = [&] {
+    EXPECT_TRUE(cache->get(FileKind::program, uniform.program_digest, {}, uniform).ok());
+  };
+  const std::jthread first(load), second(load);
+  EXPECT_TRUE(base::eventually([&] { return prover.tries == 2; }));
+  EXPECT_GE(prover.alive, 8);
+  prover.keeps_running = false;
 }
 
 TEST_F(ProgramUnrollerTest, GivesItsMemoryToAProofAndBeginsAgainLater) {

@@ -333,14 +333,12 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
     KeyPreparer::Sources& sources = attempt.sources;
     sources = sources_of(assign, *timing);
-    bool program_time_varies = false;
+    proofs::LoadedFileRef program;
     const auto get_file = [&](proofs::FileKind kind, const std::stop_token& stop) {
       const std::string& digest =
           kind == proofs::FileKind::key ? assign.zkey_digest() : assign.program_digest();
       auto file = work.await(digest, [&] { return circuits_->get(kind, digest, stop, sources); });
-      if (file.ok() && kind == proofs::FileKind::program && *timing == statement::Timing::uniform) {
-        program_time_varies = !prover_.make_uniform(**file, stop).ok();
-      }
+      if (file.ok() && kind == proofs::FileKind::program) program = *file;
       return file;
     };
     Receipt receipt{.task = attempt.ref.task.to_string(),
@@ -399,8 +397,10 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     stages.is_key_prepared = cache_use.has_cache;
     stages.has_references = cache_use.has_references;
     stages.timing = job.timing;
+    // The program is asked only now, because this proof may have refuted its unrolled form.
     stages.witness_time_varies = job.timing == statement::Timing::uniform &&
-                                 (program_time_varies || sources.built_in.has_value());
+                                 (sources.built_in.has_value() ||
+                                  (program && !prover_.make_uniform(*program, job.stop).ok()));
     return Success{*proof, stages};
   }
 
