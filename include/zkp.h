@@ -109,7 +109,8 @@ ZKP_API void zkp_job_set_log(zkp_job* job, zkp_log_callback callback, void* cont
  * reduced modulo r. The line names the input, but not its value. It also gets the warnings that
  * the section "timing" describes. By default, all are dropped. */
 ZKP_API void zkp_job_set_warning(zkp_job* job, zkp_log_callback callback, void* context);
-/* Limits the time for calculating one witness. The default, 0, means ten minutes. */
+/* Limits the time for calculating one witness. The default, 0, means ten minutes. The translation
+ * for the first uniform witness does not count, because it has a limit of instructions instead. */
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
 /* Limits the memory of witness programs that this job loads. The default, 0, means 4 GiB, which is
  * also the maximum. */

@@ -1,12 +1,16 @@
 // The option --timing of the commands for files. Work is compared by counts of instructions, and never by times.
 import { strict as assert } from "node:assert";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import * as snarkjs from "snarkjs";
-import { countInstructions, spreadInPercent } from "../harness/instructions.mjs";
+import { countInstructions, countOfProcess, spreadInPercent } from "../harness/instructions.mjs";
 import { check, circuitPath, compileCircuit, file, readJson, runChecks, zkp, zkpJson, zkpOk, zkpProgram } from "./tools.mjs";
 
 const uniform = ["--timing", "uniform"];
 const outputs = () => [file("proof.json"), file("public.json")];
+
+// The masks are random, which moves the counts of such small circuits by about 0.2 %.
+const expectSameWork = (percent) => assert.ok(percent < 1.5, `the counts differ by ${percent} %`);
 
 function writeBallots(count) {
   const list = (value) => Array.from({ length: count }, (_, i) => value(i));
@@ -39,9 +43,15 @@ async function checkGroth16(source) {
   const prepare = (...options) => zkpOk("zkey", "prepare", zkey, "--r1cs", r1cs, "--wasm", wasm, ...options);
   const cache = ["--cache", `${zkey}.prepared`];
   const spread = (...options) => spreadInPercent(countInstructions(zkpProgram, zkey, wasm, inputs, options));
-  // The masks are random, which moves the counts of so small a circuit by about 0.2 %.
-  const expectSameWork = (percent) => assert.ok(percent < 1.5, `the counts differ by ${percent} %`);
 
+  await check("prove, and rapidsnark's prover, do the same work only with uniform timing", () => {
+    const witnesses = inputs.map((input) => input.replace(/json$/, "wtns"));
+    inputs.forEach((input, i) => zkpOk("wtns", "calculate", wasm, input, witnesses[i]));
+    const spreadOf = (command, settings) => spreadInPercent(witnesses.map((wtns) => countOfProcess([...command, zkey, wtns, ...outputs()], settings)));
+    assert.ok(spreadOf([zkpProgram, "groth16", "prove"]) > 5);
+    expectSameWork(spreadOf([zkpProgram, "groth16", "prove", ...uniform]));
+    expectSameWork(spreadOf([join(dirname(zkpProgram), "prover")], { ZKP_TIMING: "uniform" }));
+  });
   await check("the fastest timing says what it reveals, and its counts of instructions tell empty ballots from full ones", () => {
     assert.match(prepare(), /the time of a single proof can reveal private inputs/);
     assert.ok(spread() > 50);
@@ -56,7 +66,9 @@ async function checkGroth16(source) {
     prepare(...uniform);
     const first = readFileSync(cache[1]);
     expectSameWork(spread(...cache));
+    process.env.ZKP_TIMING = "fastest";
     prepare();
+    delete process.env.ZKP_TIMING;
     assert.deepEqual(readFileSync(cache[1]), first);
   });
   await check("snarkjs accepts uniform proofs, and wrong inputs get the usual error", async () => {
@@ -82,6 +94,13 @@ async function checkGroth16(source) {
     assert.match(stderr, /ZKP_TIMING: want the timing/);
     assert.ok(!existsSync(cache[1]) && !existsSync(outputs()[0]));
   });
+}
+
+function checkBls12381(source) {
+  const [r1cs, wasm, zkey] = compile("other_curve", source, "--prime", "bls12381");
+  zkpOk("groth16", "setup", r1cs, zkey);
+  const count = (input) => countOfProcess([zkpProgram, "groth16", "fullprove", input, wasm, zkey, ...outputs(), ...uniform]);
+  expectSameWork(spreadInPercent(writeBallots(32).map(count)));
 }
 
 // Most columns of this circuit's table are 0 if its inputs are.
@@ -132,7 +151,9 @@ async function checkCacheOfOtherProgram() {
 }
 
 await runChecks("timing", async () => {
-  await checkGroth16(readFileSync(circuitPath("ballots"), "utf8"));
+  const ballots = readFileSync(circuitPath("ballots"), "utf8");
+  await checkGroth16(ballots);
+  await check("fullprove does the same work over BLS12-381", () => checkBls12381(ballots));
   await checkPlonkAndFflonk();
   await check("a cache whose ranges a valid witness breaks is dropped, with a warning", checkCacheOfOtherProgram);
   for (const condition of ["n < x", "n == x", "n != x"]) {

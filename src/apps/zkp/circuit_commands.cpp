@@ -216,10 +216,11 @@ base::Status warn_of_timing(const CircuitOptions& options, const Uploads& upload
     cli::say_warning("zkp: ", statement::fastest_notice_for_network());
   }
   if (cli::text_at(answer, "timing") != name_of(Timing::uniform)) return {};
-  ZKP_TRY_FILE(const auto program, options.wasm,
-               prover::engine::read_program(
-                   uploads.at("wasm").bytes(),
-                   {.max_unrolling_bytes = base::usable_resources().memory_bytes / 2}));
+  for (const cli::Json& warning : cli::list_at(answer, "warnings")) {
+    if (cli::text_at(warning, "pointer") == "/timing")
+      cli::warn({options.name, cli::text_at(warning, "detail")});
+  }
+  ZKP_TRY_FILE(const auto program, options.wasm, read_program(uploads.at("wasm")));
   return make_uniform_or_warn(*program, options.wasm, environment.stop);
 }
 

@@ -29,7 +29,7 @@ struct PrepareArguments {
 };
 
 // Reads the key's witness program, or returns null if `path` is empty.
-base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_program(
+base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_key_program(
     const std::string& path, const prover::systems::LoadedKey& key, std::uint64_t memory_bytes) {
   if (path.empty()) return {nullptr};
   ZKP_TRY(const auto wasm, UserFile::open(path, Kind::wasm));
@@ -93,14 +93,20 @@ bool is_uniform_cache(const std::string& path) {
   return cache.ok() && cache->timing() == Timing::uniform;
 }
 
+// Only the option can weaken a uniform cache, since the variable may be meant for another program.
+base::Result<Timing> choose_timing(const PrepareArguments& arguments, const std::string& path) {
+  if (*arguments.timing_option) return arguments.timing;
+  ZKP_TRY(const Timing timing, cli::timing_of_environment(Timing::fastest));
+  if (timing == Timing::uniform || !is_uniform_cache(path)) return timing;
+  cli::say_as_zkp(stderr,
+                  {path + " has the timing uniform, and keeps it unless you pass --timing"});
+  return Timing::uniform;
+}
+
 base::Status prepare_key(PrepareArguments arguments, const cli::Environment& environment) {
   namespace engine = prover::engine;
   ZKP_TRY(const std::string path, output_path(arguments));
-  if (!*arguments.timing_option && is_uniform_cache(path)) {
-    arguments.timing = Timing::uniform;
-    cli::say_as_zkp(stderr,
-                    {path + " has the timing uniform, and keeps it unless you pass --timing"});
-  }
+  ZKP_TRY(arguments.timing, choose_timing(arguments, path));
   ZKP_CHECK(statement::check_references_allowed(arguments.timing, arguments.references.size()));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   std::vector<std::string> inputs = {arguments.zkey, arguments.r1cs, arguments.wasm};
@@ -110,7 +116,7 @@ base::Status prepare_key(PrepareArguments arguments, const cli::Environment& env
   ZKP_TRY_FILE(const auto key, arguments.zkey,
                engine::load_key(zkey.bytes(), arguments.threads, statement::kGroth16));
   warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
-  ZKP_TRY(const auto program, read_program(arguments.wasm, *key, arguments.memory_bytes()));
+  ZKP_TRY(const auto program, read_key_program(arguments.wasm, *key, arguments.memory_bytes()));
   engine::Preparation preparation{.program = program.get(),
                                   .memory_bytes = arguments.memory_bytes(),
                                   .timing = arguments.timing};
@@ -152,9 +158,11 @@ base::Status prepare_key(PrepareArguments arguments, const cli::Environment& env
     cli::say_as_zkp(out.messages(), {statement::kFastestTimingNotice});
   constexpr std::size_t kEmptyCacheBytes = 1024;
   if (cache->file.bytes.size() < kEmptyCacheBytes && arguments.timing != Timing::uniform) {
-    cli::say_warning("zkp: ",
-                     fmt::format("nothing that fits into {} MiB makes this key's proofs faster",
-                                 arguments.memory_bytes() >> 20));
+    cli::say_warning(
+        "zkp: ",
+        fmt::format("nothing that fits into {} MiB makes this key's proofs faster{}",
+                    arguments.memory_bytes() >> 20,
+                    arguments.timing == Timing::fastest ? "" : " with the default timing"));
   }
   if (program &&
       (program->mode() != engine::WitnessProgram::Mode::unrolled || !program->inputs_are_wires())) {
@@ -185,11 +193,14 @@ void add_prepare_command(CLI::App& zkey, cli::Chosen& chosen) {
                         "Made-up or public inputs (JSON) or a witness, which the cache reveals: "
                         "proofs pay only for what differs. Can be repeated")
             ->allow_extra_args(false);
-        arguments.timing_option = cli::add_timing_option(
-            command, arguments.timing,
-            "fastest: the time of a proof reveals much of its witness. default: no more than "
-            "without a cache. uniform: the same work for every witness. If not set, it is fastest, "
-            "unless a uniform cache is replaced");
+        arguments.timing_option =
+            cli::add_timing_option(
+                command, arguments.timing,
+                "fastest: the time of a proof reveals much of its witness. default: no more than "
+                "without a cache. uniform: the same work for every witness. If not set, a uniform "
+                "cache stays "
+                "uniform, and any other follows ZKP_TIMING or is fastest")
+                ->envname("");
         command.add_option("-o,--output", arguments.out, "Write the cache to this file instead");
         command
             .add_option(

@@ -102,7 +102,7 @@ base::Result<cli::Json> measure_time_leaks(const LeakFiles& files, int runs,
   ZKP_TRY(const auto zkey, UserFile::open(files.zkey, Kind::zkey));
   ZKP_TRY(const auto wasm, UserFile::open(files.wasm, Kind::wasm));
   ZKP_TRY_FILE(const auto key, files.zkey, engine::load_key(zkey.bytes(), job.threads));
-  ZKP_TRY_FILE(const auto program, files.wasm, engine::read_program(wasm.bytes()));
+  ZKP_TRY_FILE(const auto program, files.wasm, read_program(wasm));
   ZKP_CHECK(about_file(files.wasm, engine::check_one_circuit(*key, *program)));
   const std::string cache_path =
       files.cache.empty() ? engine::cache_path_of(files.zkey) : files.cache;

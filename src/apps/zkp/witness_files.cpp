@@ -6,6 +6,7 @@
 
 #include "apps/zkp/curve_tools.h"
 #include "apps/zkp/witness_sources.h"
+#include "base/os/resources.h"
 
 namespace zkp::apps {
 namespace {
@@ -42,10 +43,16 @@ base::Status refuse_missing_inputs(const prover::engine::WitnessProgram& program
 base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> open_program(
     const std::string& path) {
   ZKP_TRY(const auto wasm, UserFile::open(path, Kind::wasm));
-  return about_file(path, prover::engine::read_program(wasm.bytes()));
+  return about_file(path, read_program(wasm));
 }
 
 }  // namespace
+
+base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_program(
+    const UserFile& wasm) {
+  return prover::engine::read_program(
+      wasm.bytes(), {.max_unrolling_bytes = base::usable_resources().memory_bytes / 2});
+}
 
 base::Error WitnessFiles::add_culprit(base::Error error) const {
   const bool is_about_input = error.reason == base::Reason::wrong_input;

@@ -23,6 +23,10 @@ base::Result<prover::circom::Witness> read_witness_file(const prover::engine::Cu
 base::Result<prover::circom::Inputs> read_input_file(const prover::engine::Curve& curve,
                                                      const UserFile& file, const std::string& path);
 
+// Reads a witness program, which may take half of the machine's memory while it is unrolled.
+base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_program(
+    const UserFile& wasm);
+
 struct ProgramAndInputs {
   std::unique_ptr<const prover::engine::WitnessProgram> program;
   prover::circom::Inputs inputs;

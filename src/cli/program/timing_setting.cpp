@@ -27,13 +27,17 @@ void add_timing_setting(CLI::App& app, statement::Timing& timing) {
       "What built-in circuits and others with the timing default get: default, fastest or uniform");
 }
 
-base::Result<bool> environment_wants_uniform_timing() {
+base::Result<statement::Timing> timing_of_environment(statement::Timing if_unset) {
   const char* const name = std::getenv(kTimingVariable);
-  if (name == nullptr || *name == '\0') return false;
-  const auto timing = statement::timing_named(name);
-  if (!timing.ok())
-    return base::Error{timing.error().code, "ZKP_TIMING: " + timing.error().message};
-  return *timing == statement::Timing::uniform;
+  if (name == nullptr || *name == '\0') return if_unset;
+  auto timing = statement::timing_named(name);
+  if (timing.ok()) return timing;
+  return base::Error{timing.error().code, "ZKP_TIMING: " + timing.error().message};
+}
+
+base::Result<bool> environment_wants_uniform_timing() {
+  ZKP_TRY(const auto timing, timing_of_environment(statement::Timing::standard));
+  return timing == statement::Timing::uniform;
 }
 
 }  // namespace zkp::cli
