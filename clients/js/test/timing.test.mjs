@@ -25,6 +25,7 @@ const text = JSON.stringify;
 const folder = scratchFolder();
 const main = join(dist, "cjs/node.js");
 const withLoop = testdata("../../src/bindings/c/testdata/skip.wasm");
+process.env.XDG_STATE_HOME = folder;
 const UNIFORM = { timing: "uniform" };
 const LOG = "y is 7\n";
 const WARNING = /^zkp-network: .*skip\.wasm: the time of the witness program can reveal its inputs.*\n$/;
@@ -161,35 +162,114 @@ test('a preparation in idle time has the timing "default" and the program', with
   assert.deepEqual([addon.checkCache(idle.key), addon.timingOf(idle.key), Boolean(idle.program)], [true, "default", true]);
 });
 
-test("a server gets no inputs of a uniform call until it has confirmed the timing", async (context) => {
-  const zkp = interop(main);
-  let answer;
-  const server = await startServer(({ url }) =>
-    url.includes("/circuits/") ? answer : { body: { ...completed, witness_time_varies: true } },
-  );
+test("a uniform registration needs the server's confirmation", async (context) => {
+  let body;
+  const server = await startServer(() => ({ body }));
   context.after(server.stop);
-  context.after(() => zkp.configure({}));
-  zkp.configure({ url: server.url });
-  const [client, inputs] = [new zkp.Client({ url: server.url }), { x: 5, y: 7 }];
+  const client = new (interop(main).Client)({ url: server.url });
   const register = (options = UNIFORM) => client.register("vote", product.wasm, zkey, options);
   await assert.rejects(register({ timing: "unifrom" }), { reason: "wrong_arguments" });
-  for (answer of [
-    { body: { circuit: "vote@1" } },
-    { body: { circuit: "vote@1", timing: "fastest" } },
-    problem(403, "permission_denied", ""),
-  ]) {
-    await assert.rejects(register(), { code: answer.status ? "permission_denied" : "no_prover" });
-    await assert.rejects(zkp.groth16.fullProve(inputs, product.wasm, zkey, null, null, UNIFORM), { code: "no_prover" });
-    await assert.rejects(zkp.groth16.prove(zkey, testdata("product.wtns"), null, UNIFORM), { code: "no_prover" });
-    await assert.rejects(client.proveMany([{ circuit: "vote", inputs }], UNIFORM), { code: "no_prover" });
-  }
-  assert.ok(server.requests.every(({ method }) => method !== "POST"));
-
-  answer = { body: { circuit: "vote@1", timing: "uniform" } };
+  for (body of [{ circuit: "vote@1" }, { circuit: "vote@1", timing: "fastest" }]) await assert.rejects(register(), { code: "no_prover" });
+  body = { circuit: "vote@1", timing: "uniform" };
   assert.equal(await client.timingOf(await register()), "uniform");
   assert.match(server.requests.at(-2).body, /name="timing"\r\n\r\nuniform\r\n/);
-  const warn = context.mock.method(console, "warn", () => {});
-  await client.prove("vote", inputs, { ...UNIFORM, idempotencyKey: "once" });
-  assert.match(warn.mock.calls[0].arguments[0], /can reveal its inputs/);
-  assert.equal(JSON.parse(server.requests.at(-1).body).circuit_type, "vote@1");
+});
+
+const inputs = { x: 5, y: 7 };
+const largeWitness = Buffer.alloc(9 * 2 ** 20, "wtns");
+const valueOf = ([{ value, reason }]) => value ?? Promise.reject(reason);
+const SUBMISSIONS = {
+  prove: (client, options) => client.prove("vote", inputs, options),
+  proveWitness: (client, options) => client.proveWitness("vote", testdata("product.wtns"), options),
+  "proveWitness with an upload": (client, options) => client.proveWitness("vote", largeWitness, options),
+  proveMany: (client, options) => client.proveMany([{ circuit: "vote", inputs }], options).then(valueOf),
+  submit: (client, options) => client.submit("vote", inputs, options),
+  submitWitness: (client, options) => client.submitWitness("vote", testdata("product.wtns"), options),
+  "groth16.fullProve": (_, options) => interop(main).groth16.fullProve(inputs, product.wasm, zkey, null, null, options),
+  "groth16.prove": (_, options) => interop(main).groth16.prove(zkey, testdata("product.wtns"), null, options),
+};
+
+/** Starts a gateway for a visitor, who may not look at circuits. It ends each task as `task`, unless it has a `refusal`. */
+async function startGateway(context) {
+  const gateway = { task: completed };
+  const server = await startServer(({ url }) => {
+    const { task, refusal } = gateway;
+    if (url.includes("/circuits/")) return problem(403, "permission_denied", "");
+    if (url.includes("/uploads")) return { body: { upload_id: "u1", part_bytes: 1, missing_parts: [] } };
+    if (url.includes("/wait")) return { body: { tasks: [{ ...task, witness_time_varies: undefined }], not_found: [] } };
+    if (url.includes("/proof/")) return url.endsWith(task.task_id) ? { body: task } : problem(404, "not_found", "");
+    if (!url.endsWith("/proofs")) return refusal ?? { body: task };
+    const errors = refusal?.body.errors.map(({ pointer, detail }) => ({ pointer: `/tasks/0${pointer}`, detail }));
+    return { body: { results: [refusal ? { problem: { ...refusal.body, errors } } : { task }] } };
+  });
+  context.after(server.stop);
+  const zkp = interop(main);
+  zkp.configure({ url: server.url });
+  context.after(() => zkp.configure({}));
+  const lastTask = () => server.requests.findLast(({ url }) => /\/proofs?$/.test(url)).body;
+  return Object.assign(gateway, { client: new zkp.Client({ url: server.url }), requests: server.requests, lastTask });
+}
+
+function setVariable(context, timing) {
+  process.env.ZKP_TIMING = timing;
+  context.after(() => delete process.env.ZKP_TIMING);
+}
+
+for (const [name, submit] of Object.entries(SUBMISSIONS)) {
+  test(`${name}: a visitor's uniform task has the timing, and names no version`, async (context) => {
+    const { client, requests, lastTask } = await startGateway(context);
+    for (const [variable, timing, isSent] of [
+      ["", "uniform", true],
+      ["uniform", undefined, true],
+      ["uniform", "default", false],
+      ["fastest", undefined, false],
+    ]) {
+      setVariable(context, variable);
+      await submit(client, { timing });
+      assert.equal(/"timing":"(\w+)"/.exec(lastTask())?.[1], isSent ? "uniform" : undefined);
+      assert.match(lastTask(), /"circuit_type":"(vote|sha256:\w+)"/);
+    }
+    assert.ok(requests.every(({ url }) => !url.includes("/circuits/")));
+    await assert.rejects(submit(client, { timing: "unifrom" }), { reason: "wrong_arguments" });
+  });
+
+  test(`${name}: a refusal of the timing is known by its status and pointer`, async (context) => {
+    const gateway = await startGateway(context);
+    for (const [status, code, pointer, expected] of [
+      [409, "conflict", "/timing", { code: "no_prover", message: /not available: the cause$/ }],
+      [422, "invalid_argument", "/timing", { code: "no_prover", message: /release 4.*upgrade/ }],
+      [409, "conflict", "/circuit_type", { code: "conflict" }],
+      [422, "invalid_argument", "/inputs/timing", { code: "invalid_argument" }],
+    ]) {
+      gateway.refusal = problem(status, code, "", [{ pointer, detail: "the cause" }]);
+      await assert.rejects(submit(gateway.client, UNIFORM), { ...expected, status });
+      if (name.endsWith("upload")) assert.equal(gateway.requests.at(-1).method, "DELETE");
+    }
+  });
+}
+
+test("a share has no timing", async (context) => {
+  const { client, lastTask } = await startGateway(context);
+  setVariable(context, "uniform");
+  for (const share of [new Uint8Array(4), largeWitness]) {
+    await client.proveShare("sha256:00", share, { idempotencyKey: "once" });
+    assert.doesNotMatch(lastTask(), /timing/);
+  }
+});
+
+test("onWarning hears once for each circuit that the time of its witness varies", async (context) => {
+  const gateway = await startGateway(context);
+  for (const [index, call] of [SUBMISSIONS.prove, SUBMISSIONS.proveWitness, SUBMISSIONS.proveMany].entries()) {
+    const [circuit, onWarning] = [`varies@${index}`, context.mock.fn()];
+    for (const [varies, count] of [
+      [false, 0],
+      [true, 1],
+      [true, 1],
+    ]) {
+      gateway.task = { ...completed, circuit, witness_time_varies: varies };
+      await call(gateway.client, { ...UNIFORM, onWarning });
+      assert.equal(onWarning.mock.callCount(), count);
+    }
+    assert.match(onWarning.mock.calls[0].arguments[0], new RegExp(`^${circuit}: .*can reveal its inputs`));
+  }
 });

@@ -5,7 +5,6 @@ import type { NetworkProof } from "../base/connection.js";
 import { ZkpError } from "../base/errors.js";
 import { platform } from "../base/platform.js";
 import { forEach } from "../base/queue.js";
-import { chosenTiming } from "../base/timing.js";
 import type { CircuitInputs } from "../base/types.js";
 import { JSON_HEADERS, problemToError, withJson, type Gateway, type Problem } from "./gateway.js";
 import { inputsForTask } from "./inputs.js";
@@ -21,7 +20,7 @@ import {
   type Task,
   type TaskOptions,
 } from "./tasks.js";
-import { circuitForTask } from "./timing.js";
+import { explainTimingRefusal, timingOfTask, warnOfVaryingTime } from "./timing.js";
 
 const MAX_TASKS = 1000;
 const TARGET_REQUEST_BYTES = 2 ** 20;
@@ -50,14 +49,15 @@ interface Item {
 }
 
 const rejected = (reason: unknown): Outcome => ({ status: "rejected", reason });
-const taskOutcome = (task: Task): Outcome => (task.result ? { status: "fulfilled", value: proofOf(task) } : rejected(taskError(task)));
+const taskOutcome = (task: Task, { onWarning }: BatchOptions): Outcome =>
+  task.result ? { status: "fulfilled", value: proofOf(task, onWarning) } : rejected(taskError(task));
 
-function makeItem(request: ProofRequest, index: number, options: BatchOptions): Item {
+function makeItem(request: ProofRequest, index: number, timing: "uniform" | undefined, options: BatchOptions): Item {
   try {
     const { circuit, priority = options.priority, deadlineSeconds = options.deadlineSeconds } = request;
     const inputs = inputsForTask(circuit, request.inputs, options.onWarning);
     const labels = { ...options.labels, ...request.labels };
-    const task = { circuit_type: circuit, inputs, ...optionsAndLabels({ priority, deadlineSeconds, labels }) };
+    const task = { circuit_type: circuit, inputs, ...optionsAndLabels({ priority, deadlineSeconds, labels }), timing };
     return { index, json: JSON.stringify(task) };
   } catch (error) {
     return { index, json: "", outcome: rejected(error) };
@@ -111,6 +111,17 @@ class Batch {
     }
   }
 
+  /** The answers to a batch do not say whether the time of a witness varies, so this asks about one task of each circuit. */
+  async warnOfVaryingTimes(): Promise<void> {
+    const { signal, onWarning } = this.options;
+    const proofs = this.items.flatMap(({ outcome }) => (outcome?.status === "fulfilled" ? [outcome.value] : []));
+    for (const [circuit, taskId] of new Map(proofs.map((proof) => [proof.circuit, proof.taskId]))) {
+      // The caller gets the proofs even if this request fails.
+      const task = await this.gateway.call<Task>(taskPath(taskId), { signal }).catch(() => signal?.throwIfAborted());
+      if (task?.witness_time_varies) warnOfVaryingTime(circuit, onWarning);
+    }
+  }
+
   async cancel(): Promise<void> {
     await this.submission.catch(() => {});
     await forEach(this.accepted(), { atOnce: REQUESTS_AT_ONCE }, ({ taskId }) => this.gateway.discard(taskPath(taskId!)));
@@ -123,14 +134,15 @@ class Batch {
       const items = new Map(open.slice(0, MAX_TASKS).map((item) => [item.taskId!, item]));
       const request = { method: "POST", signal, ...withJson({ task_ids: [...items.keys()] }) };
       const { tasks, not_found } = await this.gateway.call<{ tasks: Task[]; not_found: string[] }>(path, request);
-      for (const task of tasks) this.end(items.get(task.task_id), taskOutcome(task));
+      for (const task of tasks) this.end(items.get(task.task_id), taskOutcome(task, this.options));
       for (const taskId of not_found) this.end(items.get(taskId), rejected(new ZkpError("not_found", "the task was deleted", { taskId })));
     }
   }
 
   private waitOneByOne(): Promise<void> {
     return forEach(this.accepted(), { atOnce: REQUESTS_AT_ONCE, signal: this.options.signal }, async (item, signal) => {
-      this.end(item, taskOutcome(await waitForEnd(this.gateway, { task_id: item.taskId, status: "pending" } as Task, { signal })));
+      const task = await waitForEnd(this.gateway, { task_id: item.taskId, status: "pending" } as Task, { signal });
+      this.end(item, taskOutcome(task, this.options));
     });
   }
 
@@ -174,7 +186,7 @@ class Batch {
       if (task) passOnWarnings(task, this.options.onWarning);
       if (task) group[i].taskId = task.task_id;
       else if (problem!.status === 429) overload = problemToError(problem!);
-      else this.end(group[i], rejected(problemToError(forOneTask(problem!))));
+      else this.end(group[i], rejected(explainTimingRefusal(problemToError(forOneTask(problem!)))));
     }
     return overload;
   }
@@ -187,16 +199,9 @@ function forOneTask(problem: Problem): Problem {
   return { ...problem, detail: shorter(problem.detail), errors };
 }
 
-/** Throws unless all circuits are uniform. */
-async function withUniformVersions(gateway: Gateway, requests: ProofRequest[], options: BatchOptions): Promise<ProofRequest[]> {
-  const versions = new Map<string, string>();
-  for (const name of new Set(requests.map(({ circuit }) => circuit))) versions.set(name, await circuitForTask(gateway, name, options));
-  return requests.map((request) => ({ ...request, circuit: versions.get(request.circuit)! }));
-}
-
 export async function proveMany(gateway: Gateway, requests: ProofRequest[], options: BatchOptions): Promise<Outcome[]> {
-  const checked = chosenTiming(options.timing) === "uniform" ? await withUniformVersions(gateway, [...requests], options) : requests;
-  const items = Array.from(checked, (request, index) => makeItem(request, index, options));
+  const timing = timingOfTask(options);
+  const items = Array.from(requests, (request, index) => makeItem(request, index, timing, options));
   const { idempotencyKey, signal } = options;
   const identity = [gateway.url, "many", ...items.map(({ json }) => `${json}\n`)];
   const pending = idempotencyKey === undefined ? await PendingTask.find(identity) : undefined;
@@ -205,6 +210,7 @@ export async function proveMany(gateway: Gateway, requests: ProofRequest[], opti
   const batch = new Batch(gateway, items, key, options);
   try {
     await batch.run();
+    if (timing) await batch.warnOfVaryingTimes();
     await pending?.forget();
     return items.map(({ outcome }) => outcome!);
   } catch (error) {

@@ -12,7 +12,7 @@ import { Gateway, withJson } from "./gateway.js";
 import { inputsForTask } from "./inputs.js";
 import { openResults, type FinishedTask, type ResultsOptions } from "./results.js";
 import { optionsAndLabels, proofOf, runTask, type ProveOptions, type Task, type Until } from "./tasks.js";
-import { circuitForTask, circuitPath, expectUniform, type TimedCircuit } from "./timing.js";
+import { circuitPath, expectUniform, timingOfTask, type TimedCircuit } from "./timing.js";
 import { MAX_INLINE_BYTES, withUploads, type FileToUpload } from "./uploads.js";
 import { readUsage, type Usage, type UsageOptions } from "./usage.js";
 
@@ -64,12 +64,12 @@ export class Client {
    * A call that was interrupted can be repeated: it then waits for the same task. Rejects with a ZkpError.
    */
   async prove(circuit: string, inputs: CircuitInputs, options: ProveOptions = {}): Promise<NetworkProof> {
-    return proofOf(await this.proveInputs(circuit, inputs, options, "completed"));
+    return proofOf(await this.proveInputs(circuit, inputs, options, "completed"), options.onWarning);
   }
 
   /** The same with a witness (.wtns). A large one is read and sent in parts, and a repeated call sends what is missing. */
   async proveWitness(circuit: string, witness: InputFile | Blob, options: ProveOptions = {}): Promise<NetworkProof> {
-    return proofOf(await this.proveFile(circuit, "witness", await reading("wtns", contentOf(witness)), options));
+    return proofOf(await this.proveFile(circuit, "witness", await reading("wtns", contentOf(witness)), options), options.onWarning);
   }
 
   /** Works like prove(), but returns the task's id as soon as the network has stored it. results() has its outcome. */
@@ -94,11 +94,7 @@ export class Client {
    * Has this network prove an encrypted share of a witness, and returns its encrypted answer in base64: see
    * provePrivately(). `circuit` is the SHA-256 of a key. Nothing is remembered for a call after a crash.
    */
-  async proveShare(
-    circuit: string,
-    share: Uint8Array,
-    options: ProveOptions & { idempotencyKey: string },
-  ): Promise<string | undefined> {
+  async proveShare(circuit: string, share: Uint8Array, options: ProveOptions & { idempotencyKey: string }): Promise<string | undefined> {
     return (await this.proveFile(circuit, "share", await contentOf(share), options)).result!.answer;
   }
 
@@ -114,12 +110,7 @@ export class Client {
    * Registers the files of a circuit, unless they are registered. Returns the version, such as `vote@1`. The API key
    * needs the role `register`. Large files are read and sent in parts, and a repeated call sends what is missing.
    */
-  async register(
-    name: string,
-    wasm: InputFile | Blob,
-    zkey: InputFile | Blob,
-    settings?: RegisterOptions | AbortSignal,
-  ): Promise<string> {
+  async register(name: string, wasm: InputFile | Blob, zkey: InputFile | Blob, settings?: RegisterOptions | AbortSignal): Promise<string> {
     const options: RegisterOptions = settings && "aborted" in settings ? { signal: settings } : (settings ?? {});
     const { signal, r1cs, sym } = options;
     const timing = chosenTiming(options.timing) === "uniform" ? "uniform" : options.timing;
@@ -182,21 +173,20 @@ export class Client {
 
   private async proveInputs(circuit: string, inputs: CircuitInputs, options: ProveOptions, until: Until): Promise<Task> {
     const decimals = inputsForTask(circuit, inputs, options.onWarning);
-    const task = { inputs: decimals, ...optionsAndLabels(options) };
-    const request = withJson({ circuit_type: await circuitForTask(this.gateway, circuit, options), ...task });
+    const request = withJson({ circuit_type: circuit, inputs: decimals, ...optionsAndLabels(options), timing: timingOfTask(options) });
     return runTask(this.gateway, [request.body], options, until, (submit) => submit(request));
   }
 
   private async proveFile(
-    name: string,
+    circuit: string,
     kind: "witness" | "share",
     content: Content,
     options: ProveOptions,
     until: Until = "completed",
   ): Promise<Task> {
     // A share is random, so its time reveals nothing.
-    const circuit = kind === "share" ? name : await circuitForTask(this.gateway, name, options);
-    const task = { circuit_type: circuit, ...optionsAndLabels(options) };
+    const timing = kind === "share" ? undefined : timingOfTask(options);
+    const task = { circuit_type: circuit, ...optionsAndLabels(options), timing };
     const sha256 = await platform().sha256(content, options.signal);
     return runTask(this.gateway, [JSON.stringify(task), sha256], options, until, async (submit) => {
       const submitUpload = ([id]: string[]) => submit(withJson({ ...task, upload_id: id }), id);

@@ -6,6 +6,7 @@ import { warnOnce } from "../base/log.js";
 import type { ProofResult, Timing, UploadOptions } from "../base/types.js";
 import type { Gateway } from "./gateway.js";
 import { PendingTask } from "./pending.js";
+import { explainTimingRefusal, warnOfVaryingTime } from "./timing.js";
 
 export type Labels = Record<string, string>;
 
@@ -28,9 +29,9 @@ export interface ProveOptions extends TaskOptions, UploadOptions {
    * crash or reload gets the proof of the call before.
    */
   idempotencyKey?: string;
-  /** With "uniform", nothing is sent unless the circuit has that timing. A visitor's token cannot check this. */
+  /** With "uniform", the network refuses the task unless its circuit has that timing. The error has the code `no_prover`. */
   timing?: Timing;
-  /** Gets warnings about an unsafe key, and about suspicious inputs such as reduced ones. The default is `console.warn`. */
+  /** Gets warnings about an unsafe key, suspicious inputs such as reduced ones, and a time that varies. The default is `console.warn`. */
   onWarning?: (message: string) => void;
 }
 
@@ -67,8 +68,8 @@ export function optionsAndLabels({ priority, deadlineSeconds, labels }: TaskOpti
   };
 }
 
-export function proofOf({ result, circuit, task_id, witness_time_varies }: Task): NetworkProof {
-  if (witness_time_varies) warnOnce(`${circuit}: the time of the witness program can reveal its inputs even with the timing "uniform"`);
+export function proofOf({ result, circuit, task_id, witness_time_varies }: Task, onWarning?: ProveOptions["onWarning"]): NetworkProof {
+  if (witness_time_varies) warnOfVaryingTime(circuit, onWarning);
   const { proof, public_signals: publicSignals, receipt } = result!;
   return { proof, publicSignals, circuit, taskId: task_id, ...(receipt && { receipt }) };
 }
@@ -131,7 +132,7 @@ export async function runTask(
     } else if (!pending?.taskId && error instanceof ZkpError && error.status! < 500) {
       await pending?.forget(); // The server has refused the request.
     }
-    throw error;
+    throw explainTimingRefusal(error);
   } finally {
     pending?.release();
   }

@@ -1,8 +1,8 @@
-// On a network, the timing belongs to the circuit. A client can only check it.
+// On a network, the timing belongs to the circuit. A client can only insist on "uniform".
 import { ZkpError } from "../base/errors.js";
+import { warnOnce } from "../base/log.js";
 import { chosenTiming, notUniform } from "../base/timing.js";
 import type { Timing, TimingOptions } from "../base/types.js";
-import type { Gateway } from "./gateway.js";
 
 export interface TimedCircuit {
   /** The version, such as `vote@1`. */
@@ -22,20 +22,25 @@ export function expectUniform(name: string, { timing }: TimedCircuit): void {
   );
 }
 
-/**
- * Returns the name under which to submit a task. For a uniform call, that is the version whose timing the server has just
- * confirmed, because a name may come to mean another version.
- */
-export async function circuitForTask(
-  gateway: Gateway,
-  name: string,
-  { timing, signal }: TimingOptions & { signal?: AbortSignal },
-): Promise<string> {
-  if (chosenTiming(timing) !== "uniform") return name;
-  const found = await gateway.call<TimedCircuit>(circuitPath(name), { signal }).catch((error: unknown) => {
-    if (!(error instanceof ZkpError && error.code === "permission_denied")) throw error;
-    throw notUniform(`this API key or token may not ask for the timing of ${name}. Check it on your server, and choose no timing here`);
-  });
-  expectUniform(name, found);
-  return found.circuit;
+/** Returns the member `timing` of a task. With it, the gateway refuses the task unless its circuit is uniform. */
+export const timingOfTask = ({ timing }: TimingOptions): "uniform" | undefined =>
+  chosenTiming(timing) === "uniform" ? "uniform" : undefined;
+
+/** Turns the refusal of a task's timing into the error of a call that cannot be uniform. Other errors stay as they are. */
+export function explainTimingRefusal(error: unknown): unknown {
+  if (!(error instanceof ZkpError) || (error.status !== 409 && error.status !== 422)) return error;
+  const refusal = error.errors.find(({ pointer }) => pointer === "/timing");
+  if (!refusal) return error;
+  const why = error.status === 409 ? refusal.detail : "gateways up to release 4 do not know it: upgrade the network";
+  const { code, message } = notUniform(why);
+  return new ZkpError(code, message, { ...error, cause: error });
+}
+
+const circuitsWarnedOf = new Set<string>();
+
+/** Warns once for each version of a circuit. */
+export function warnOfVaryingTime(circuit: string, onWarning: (message: string) => void = warnOnce): void {
+  if (circuitsWarnedOf.has(circuit)) return;
+  circuitsWarnedOf.add(circuit);
+  onWarning(`${circuit}: the time of the witness program can reveal its inputs even with the timing "uniform"`);
 }
