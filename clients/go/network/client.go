@@ -91,12 +91,12 @@ func (c *Client) Register(ctx context.Context, name string, wasm, zkey io.ReadSe
 func (c *Client) RegisterWithTiming(ctx context.Context, name string, wasm, zkey io.ReadSeeker, timing zkp.Timing,
 	progress zkp.Progress,
 ) (string, error) {
-	switch chosen := cmp.Or(timing, zkp.Timing(os.Getenv("ZKP_TIMING"))); chosen {
-	case zkp.TimingUniform:
-		timing = chosen
-	case "", zkp.TimingDefault, zkp.TimingFastest:
-	default:
-		return "", wrongArgument(`the timing or ZKP_TIMING is %q, expected "default", "fastest" or "uniform"`, chosen)
+	isUniform, err := asksForUniform(timing)
+	if err != nil {
+		return "", err
+	}
+	if isUniform {
+		timing = zkp.TimingUniform
 	}
 	path, err := circuitPath(name)
 	if err != nil {
@@ -130,7 +130,7 @@ func (c *Client) RegisterWithTiming(ctx context.Context, name string, wasm, zkey
 	for _, warning := range answer.Warnings {
 		slog.WarnContext(ctx, warning.Detail)
 	}
-	if err == nil && timing == zkp.TimingUniform && answer.Timing != timing {
+	if err == nil && isUniform && answer.Timing != timing {
 		return "", &zkp.Error{Code: zkp.CodeUnsupported, Message: `the network does not confirm the timing "uniform" for ` + answer.Circuit}
 	}
 	return answer.Circuit, err

@@ -132,7 +132,7 @@ func (c *Client) send(ctx context.Context, r request, answer any) (retryAfter ti
 		return 0, nil
 	}
 	seconds, _ := strconv.ParseUint(response.Header.Get("Retry-After"), 10, 16)
-	return time.Duration(seconds) * time.Second, c.errorOf(response.StatusCode, body)
+	return time.Duration(seconds) * time.Second, c.errorOf(r, response.StatusCode, body)
 }
 
 func (c *Client) exchange(ctx context.Context, r request) (*http.Response, []byte, error) {
@@ -155,7 +155,7 @@ func (c *Client) exchange(ctx context.Context, r request) (*http.Response, []byt
 	return response, body, errors.Join(err, response.Body.Close())
 }
 
-func (c *Client) errorOf(status int, body []byte) *zkp.Error {
+func (c *Client) errorOf(r request, status int, body []byte) *zkp.Error {
 	var problem struct {
 		Type, Detail, Subject string
 		Reason                zkp.Reason
@@ -167,6 +167,9 @@ func (c *Client) errorOf(status int, body []byte) *zkp.Error {
 	if err != nil || !isOurs {
 		message := fmt.Sprintf("%s: the answer with status %d is not from a gateway", c.url, status)
 		return &zkp.Error{Code: zkp.CodeUnreachable, Message: message, Status: status}
+	}
+	if refusal := timingRefusal(status, problem.Errors); refusal != nil && r.path == "/proof" {
+		return refusal
 	}
 	message := problem.Detail
 	for _, wrong := range problem.Errors {

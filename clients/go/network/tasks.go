@@ -45,28 +45,35 @@ func WithLabels(labels map[string]string) Option {
 	return func(s *submission) { maps.Copy(s.Labels, labels) }
 }
 
+// WithTiming overrides ZKP_TIMING. With zkp.TimingUniform, the network refuses the task unless its
+// circuit has that timing, and the error has zkp.CodeUnsupported. Other timings ask for nothing.
+func WithTiming(timing zkp.Timing) Option { return func(s *submission) { s.ownTiming = timing } }
+
 // WithProgress reports the progress of the upload and of the task.
 func WithProgress(progress zkp.Progress) Option { return func(s *submission) { s.progress = progress } }
 
 type submission struct {
-	Circuit  string            `json:"circuit_type"`
-	Inputs   json.RawMessage   `json:"inputs,omitempty"`
-	UploadID string            `json:"upload_id,omitempty"`
-	Options  map[string]int    `json:"options,omitempty"`
-	Labels   map[string]string `json:"labels,omitempty"`
-	key      string
-	progress zkp.Progress
+	Circuit   string            `json:"circuit_type"`
+	Inputs    json.RawMessage   `json:"inputs,omitempty"`
+	UploadID  string            `json:"upload_id,omitempty"`
+	Options   map[string]int    `json:"options,omitempty"`
+	Labels    map[string]string `json:"labels,omitempty"`
+	Timing    zkp.Timing        `json:"timing,omitempty"` // It is uniform or empty.
+	ownTiming zkp.Timing
+	key       string
+	progress  zkp.Progress
 }
 
 type task struct {
-	ID              string `json:"task_id"`
-	Status, Circuit string
-	Progress        float64
-	Result          Result
-	Error           *zkp.Error
-	Warnings        []detail
-	Labels          map[string]string
-	KeyRevoked      bool `json:"key_revoked"`
+	ID                string `json:"task_id"`
+	Status, Circuit   string
+	Progress          float64
+	Result            Result
+	Error             *zkp.Error
+	Warnings          []detail
+	Labels            map[string]string
+	KeyRevoked        bool `json:"key_revoked"`
+	WitnessTimeVaries bool `json:"witness_time_varies"`
 }
 
 func (t *task) result() *Result {
@@ -88,7 +95,7 @@ func (c *Client) FullProve(ctx context.Context, circuit string, inputs any, opti
 	if err != nil {
 		return nil, err
 	}
-	return c.wait(ctx, t, s.progress)
+	return c.wait(ctx, t, s)
 }
 
 // Prove works like FullProve with an uncompressed .wtns, which it sends in parts.
@@ -98,7 +105,7 @@ func (c *Client) Prove(ctx context.Context, circuit string, witness io.ReadSeeke
 	if err != nil {
 		return nil, err
 	}
-	return c.wait(ctx, t, s.progress)
+	return c.wait(ctx, t, s)
 }
 
 // Submit works like FullProve, but returns the task's id as soon as the network has stored it. The
@@ -115,7 +122,7 @@ func (c *Client) SubmitWitness(ctx context.Context, circuit string, witness io.R
 }
 
 func (c *Client) submitInputs(ctx context.Context, s *submission, inputs any) (t task, _ error) {
-	if err := s.check(); err != nil {
+	if err := s.prepare(); err != nil {
 		return t, err
 	}
 	text, err := encode.Inputs(inputs)
@@ -130,7 +137,7 @@ func (c *Client) submitInputs(ctx context.Context, s *submission, inputs any) (t
 }
 
 func (c *Client) submitWitness(ctx context.Context, s *submission, witness io.ReadSeeker) (t task, _ error) {
-	if err := s.check(); err != nil {
+	if err := s.prepare(); err != nil {
 		return t, err
 	}
 	u := &upload{kind: "witness", circuit: s.Circuit, content: witness}
@@ -154,7 +161,8 @@ func newSubmission(circuit string, options []Option) *submission {
 	return s
 }
 
-func (s *submission) check() error {
+// prepare checks the options, and chooses the timing to send.
+func (s *submission) prepare() error {
 	if !visibleText.MatchString(s.key) {
 		return wrongArgument("an idempotency key has 1 to 255 visible ASCII characters")
 	}
@@ -163,7 +171,11 @@ func (s *submission) check() error {
 			return wrongArgument("the label %q is not valid UTF-8", key)
 		}
 	}
-	return nil
+	isUniform, err := asksForUniform(s.ownTiming)
+	if isUniform {
+		s.Timing = zkp.TimingUniform
+	}
+	return err
 }
 
 func (c *Client) submit(ctx context.Context, s *submission, accepted *task) error {
@@ -175,8 +187,8 @@ func (c *Client) submit(ctx context.Context, s *submission, accepted *task) erro
 	return err
 }
 
-func (c *Client) wait(ctx context.Context, t task, progress zkp.Progress) (*Result, error) {
-	path, query := "/proof/"+t.ID, "?wait=500ms"
+func (c *Client) wait(ctx context.Context, t task, s *submission) (*Result, error) {
+	path, query, progress := "/proof/"+t.ID, "?wait=500ms", s.progress
 	if progress == nil {
 		progress, query = func(zkp.Stage, float64) {}, "?wait=30s"
 	}
@@ -199,6 +211,9 @@ func (c *Client) wait(ctx context.Context, t task, progress zkp.Progress) (*Resu
 	isAbandoned = false
 	if t.Status != "completed" {
 		return nil, t.failure()
+	}
+	if s.Timing == zkp.TimingUniform {
+		t.warnIfTimeVaries(ctx)
 	}
 	progress(zkp.StageProof, 1)
 	return t.result(), nil

@@ -238,6 +238,7 @@ async fn read_results(client: &Client, request: &Request) -> Result<Value> {
 async fn call_network(client: Client, request: &Request, cancel: &Notify) -> Result<Value> {
     let client =
         request.labels.iter().fold(client, |client, (key, value)| client.with_label(key, value));
+    let client = timing()?.into_iter().fold(client, |client, timing| client.with_timing(timing));
     let progress = |stage, fraction| {
         if on_progress(stage, fraction) {
             cancel.notify_one();

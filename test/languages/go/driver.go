@@ -209,7 +209,7 @@ func onNetwork() (call, error) {
 		config.Retries = cmp.Or(*request.Retries, -1)
 	}
 	client, err := network.NewClient(config)
-	options := []network.Option{network.WithProgress(onProgress), network.WithLabels(request.Labels)}
+	options := []network.Option{network.WithProgress(onProgress), network.WithLabels(request.Labels), network.WithTiming(request.Timing)}
 	if request.IdempotencyKey != nil {
 		options = append(options, network.WithIdempotencyKey(*request.IdempotencyKey))
 	}

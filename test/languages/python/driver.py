@@ -91,7 +91,8 @@ def read_results(client, submit):
 
 def on_network():
     client = zkp_network.Client(request["url"], request.get("api_key"), retries=request.get("retries", 6))
-    name, options = request["circuit"], {key: request.get(key) for key in ("idempotency_key", "priority", "deadline_s", "labels")}
+    name = request["circuit"]
+    options = {key: request.get(key) for key in ("idempotency_key", "priority", "deadline_s", "labels", "timing")}
     calls = {
         "submit": lambda: client.submit(name, inputs, **options, **watched),
         "submit_witness": lambda: client.submit(name, witness=request["witness"], **options, **watched),

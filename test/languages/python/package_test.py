@@ -332,3 +332,11 @@ def test_kept_and_pickled_circuits_do_not_lose_the_uniform_timing():
         zkp_network.full_prove(*arguments, timing="uniform")
     circuit = zkp_network.Circuit(None, PRODUCT[1], timing="uniform")
     assert pickle.loads(pickle.dumps(circuit)).timing == "uniform"
+
+
+@pytest.mark.parametrize(("call", "secret"), [("full_prove", {}), ("prove", b""), ("submit", {})])
+def test_the_coroutines_of_a_client_pass_on_the_timing(call, secret):
+    client, timings = zkp_network.Client("http://localhost:8080", ""), []
+    setattr(client, call, lambda *_, timing=None, **__: timings.append(timing))
+    asyncio.run(getattr(client, f"{call}_async")("vote", secret, timing="uniform"))
+    assert timings == ["uniform"]

@@ -52,9 +52,22 @@ def _is_for_another(response: requests.Response, key: str, task_id: str | None =
     return task_id is not None and _json_of(response).get("task_id", task_id) != task_id
 
 
-def _error_of(response: requests.Response) -> ZkpError:
+def _timing_refusal(status: int, problem: dict[str, Any]) -> ZkpError | None:
+    """Returns the error for a task that was refused because of its member `timing`."""
+    for wrong in problem.get("errors", []):
+        if wrong["pointer"] == "/timing" and status in (409, 422):
+            why = wrong["detail"] if status == 409 else "gateways up to release 4 do not know it: upgrade the network"
+            return make_error("unsupported", f'the timing "uniform" is not available: {why}')
+    return None
+
+
+def _error_of(response: requests.Response, is_submission: bool) -> ZkpError:
     problem = _json_of(response)
-    if str(problem.get("type")).startswith(_PROBLEM_PREFIX):
+    if not str(problem.get("type")).startswith(_PROBLEM_PREFIX):
+        error = make_error("unreachable", f"{response.url}: the answer with status {response.status_code} is not from a gateway")
+    elif is_submission and (refusal := _timing_refusal(response.status_code, problem)):
+        error = refusal
+    else:
         message = problem["detail"]
         for wrong in problem.get("errors", []):
             line = f"{wrong['pointer']}: {wrong['detail']}"
@@ -67,8 +80,6 @@ def _error_of(response: requests.Response) -> ZkpError:
         error = make_error(problem["type"].removeprefix(_PROBLEM_PREFIX), message, problem.get("reason"), problem.get("subject"))
         if isinstance(error, LostCursorError):
             error.next_cursor = problem["next_cursor"]
-    else:
-        error = make_error("unreachable", f"{response.url}: the answer with status {response.status_code} is not from a gateway")
     error.status = response.status_code
     return error
 
@@ -111,7 +122,7 @@ class Gateway:
                 elif response.status_code < 300 and member in (answer := _json_of(response)):
                     break
                 else:
-                    error, is_passing = _error_of(response), response.status_code in _PASSING_STATUSES
+                    error, is_passing = _error_of(response, (method, path) == ("POST", "/proof")), response.status_code in _PASSING_STATUSES
                     with contextlib.suppress(ValueError):
                         pause = max(pause, min(int(response.headers.get("Retry-After", "")), _MAX_PAUSE_SECONDS))
             if outlasts_outages and (is_passing or error.status == 404):

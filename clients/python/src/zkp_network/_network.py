@@ -19,7 +19,7 @@ from ._gateway import Gateway
 from ._results import OnCursor, Reader
 from ._stop import Stop
 from ._tasks import FinishedTask, NetworkResult, failure_of, result_of
-from ._timing import Timing, chosen_timing
+from ._timing import Timing, chosen_timing, warn_if_time_varies
 from ._uploads import Uploads
 from ._values import File, Inputs, Progress, encode_inputs, wrong_input
 
@@ -48,9 +48,11 @@ def _headers(idempotency_key: str | None) -> dict[str, str]:
     return {"Content-Type": "application/json", "Idempotency-Key": key}
 
 
-def _request(circuit: str, priority: int | None, deadline_s: int | None, labels: Mapping[str, str] | None) -> dict[str, Any]:
+def _request(
+    circuit: str, priority: int | None, deadline_s: int | None, labels: Mapping[str, str] | None, timing: Timing | None
+) -> dict[str, Any]:
     options = {name: value for name, value in (("priority", priority), ("deadline_s", deadline_s)) if value is not None}
-    optional = {"options": options, "labels": dict(labels or {})}
+    optional = {"options": options, "labels": dict(labels or {}), "timing": "uniform" if chosen_timing(timing) == "uniform" else None}
     return {"circuit_type": circuit, **{name: value for name, value in optional.items() if value}}
 
 
@@ -68,7 +70,8 @@ class Client:
     Calls with the same `idempotency_key` and arguments get the same task, also after a crash. Ctrl-C, or setting `cancel`, cancels
     the task. `priority` is from 0 to 9, and a task fails after `deadline_s` seconds. After `timeout` seconds, a call cancels its task
     and raises TimedOutError. The client's `timeout` is the default of its calls. Threads and forked processes may share a client.
-    `labels` are up to 16 texts to find a task by, which the network stores unencrypted.
+    `labels` are up to 16 texts to find a task by, which the network stores unencrypted. With `timing="uniform"`, or else with
+    ZKP_TIMING=uniform, the network refuses a task unless its circuit has that timing. The error has the code "unsupported".
     """
 
     def __init__(
@@ -132,14 +135,15 @@ class Client:
         priority: int | None = None,
         deadline_s: int | None = None,
         labels: Mapping[str, str] | None = None,
+        timing: Timing | None = None,
         on_progress: Progress | None = None,
         cancel: threading.Event | None = None,
         timeout: float | None = None,
     ) -> NetworkResult:
         """Proves a circuit, such as "vote" or "vote@2", from its inputs."""
-        stop = Stop(cancel, self._seconds(timeout))
-        task = self._submit_inputs(_request(circuit, priority, deadline_s, labels), inputs, idempotency_key, stop)
-        return self._wait(task, on_progress, stop)
+        stop, request = Stop(cancel, self._seconds(timeout)), _request(circuit, priority, deadline_s, labels, timing)
+        task = self._submit_inputs(request, inputs, idempotency_key, stop)
+        return self._wait(task, "timing" in request, on_progress, stop)
 
     def prove(
         self,
@@ -150,14 +154,15 @@ class Client:
         priority: int | None = None,
         deadline_s: int | None = None,
         labels: Mapping[str, str] | None = None,
+        timing: Timing | None = None,
         on_progress: Progress | None = None,
         cancel: threading.Event | None = None,
         timeout: float | None = None,
     ) -> NetworkResult:
         """Proves a circuit from an uncompressed .wtns, which is sent in parts."""
-        stop = Stop(cancel, self._seconds(timeout))
-        task = self._submit_witness(_request(circuit, priority, deadline_s, labels), witness, idempotency_key, on_progress, stop)
-        return self._wait(task, on_progress, stop)
+        stop, request = Stop(cancel, self._seconds(timeout)), _request(circuit, priority, deadline_s, labels, timing)
+        task = self._submit_witness(request, witness, idempotency_key, on_progress, stop)
+        return self._wait(task, "timing" in request, on_progress, stop)
 
     def submit(
         self,
@@ -169,12 +174,13 @@ class Client:
         priority: int | None = None,
         deadline_s: int | None = None,
         labels: Mapping[str, str] | None = None,
+        timing: Timing | None = None,
         on_progress: Progress | None = None,
         cancel: threading.Event | None = None,
         timeout: float | None = None,
     ) -> str:
         """Submits inputs or a witness, and returns the task's id as soon as the network has stored it. results() has its outcome."""
-        stop, request = Stop(cancel, self._seconds(timeout)), _request(circuit, priority, deadline_s, labels)
+        stop, request = Stop(cancel, self._seconds(timeout)), _request(circuit, priority, deadline_s, labels, timing)
         if inputs is not None and witness is None:
             task = self._submit_inputs(request, inputs, idempotency_key, stop)
         elif inputs is None and witness is not None:
@@ -234,12 +240,15 @@ class Client:
         priority: int | None = None,
         deadline_s: int | None = None,
         labels: Mapping[str, str] | None = None,
+        timing: Timing | None = None,
         on_progress: Progress | None = None,
         timeout: float | None = None,
     ) -> NetworkResult:
         """Works like full_prove(), as a coroutine. Cancelling it cancels the task."""
         labels = dict(labels or {})
-        call = functools.partial(self.full_prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s, labels=labels)
+        call = functools.partial(
+            self.full_prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s, labels=labels, timing=timing
+        )
         return await in_thread(CALLERS, call, circuit, inputs, on_progress=on_progress, timeout=self._seconds(timeout))
 
     async def prove_async(
@@ -251,12 +260,15 @@ class Client:
         priority: int | None = None,
         deadline_s: int | None = None,
         labels: Mapping[str, str] | None = None,
+        timing: Timing | None = None,
         on_progress: Progress | None = None,
         timeout: float | None = None,
     ) -> NetworkResult:
         """Works like prove(), as a coroutine. Cancelling it cancels the task."""
         labels = dict(labels or {})
-        call = functools.partial(self.prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s, labels=labels)
+        call = functools.partial(
+            self.prove, idempotency_key=idempotency_key, priority=priority, deadline_s=deadline_s, labels=labels, timing=timing
+        )
         return await in_thread(CALLERS, call, circuit, witness, on_progress=on_progress, timeout=self._seconds(timeout))
 
     async def submit_async(
@@ -269,11 +281,12 @@ class Client:
         priority: int | None = None,
         deadline_s: int | None = None,
         labels: Mapping[str, str] | None = None,
+        timing: Timing | None = None,
         on_progress: Progress | None = None,
         timeout: float | None = None,
     ) -> str:
         """Works like submit(), as a coroutine."""
-        options: dict[str, Any] = {"idempotency_key": idempotency_key, "priority": priority, "deadline_s": deadline_s}
+        options: dict[str, Any] = {"idempotency_key": idempotency_key, "priority": priority, "deadline_s": deadline_s, "timing": timing}
         options["labels"] = dict(labels or {})
 
         def call(inputs: Inputs | None, witness: File | None, **watching: Any) -> str:
@@ -321,7 +334,7 @@ class Client:
 
         return Uploads(self._gateway, request["circuit_type"], on_progress, stop).send({"witness": witness}, submit)
 
-    def _wait(self, task: dict[str, Any], on_progress: Progress | None, stop: Stop) -> NetworkResult:
+    def _wait(self, task: dict[str, Any], is_uniform: bool, on_progress: Progress | None, stop: Stop) -> NetworkResult:
         path, wait = f"/proof/{task['task_id']}", "500ms" if on_progress else "30s"
         try:
             _warn_about(task, stacklevel=3)
@@ -338,6 +351,8 @@ class Client:
             raise
         if task["status"] != "completed":
             raise failure_of(task)
+        if is_uniform:
+            warn_if_time_varies(task, stacklevel=3)
         if on_progress:
             on_progress("proof", 1.0)
         return result_of(task)

@@ -1,14 +1,17 @@
-"""Finds the timing that a call asks for."""
+"""Finds the timing that a call asks for, and warns if a network cannot keep it."""
 
 from __future__ import annotations
 
 import os
-from typing import Literal, cast, get_args
+import warnings
+from typing import Any, Literal, cast, get_args
 
-from ._errors import make_error
+from ._errors import ZkpWarning, make_error
 
 Timing = Literal["default", "fastest", "uniform"]
 """What the time of a proof may reveal about private inputs. With "uniform", the work is the same for all inputs."""
+
+_warned_circuits: dict[str, object] = {}
 
 
 def chosen_timing(own: Timing | None) -> Timing:
@@ -17,3 +20,11 @@ def chosen_timing(own: Timing | None) -> Timing:
     if timing not in get_args(Timing):
         raise make_error("invalid_argument", f'{name} is {timing!r}, expected "default", "fastest" or "uniform"', "wrong_arguments")
     return cast("Timing", timing)
+
+
+def warn_if_time_varies(task: dict[str, Any], stacklevel: int) -> None:
+    """Warns once for each version of a circuit. setdefault() is atomic, so threads need no lock."""
+    mark = object()
+    if task.get("witness_time_varies") and _warned_circuits.setdefault(task["circuit"], mark) is mark:
+        message = f'{task["circuit"]}: the time of the witness program can reveal its inputs even with the timing "uniform"'
+        warnings.warn(message, ZkpWarning, stacklevel=stacklevel + 1)

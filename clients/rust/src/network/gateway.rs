@@ -247,6 +247,7 @@ impl Gateway {
             }
             Some(Error {
                 next_cursor: problem.next_cursor.map(Box::new),
+                is_about_timing: problem.errors.iter().any(|each| each.pointer == "/timing"),
                 reason: problem.reason,
                 subject: problem.subject,
                 ..Error::new(code, message)

@@ -3,6 +3,7 @@
 mod gateway;
 mod results;
 mod tasks;
+mod timing;
 mod uploads;
 
 use std::collections::BTreeMap;
@@ -31,12 +32,13 @@ pub type Progress<'a> = &'a (dyn Fn(Stage, f64) + Sync);
 pub struct Client {
     gateway: Arc<Gateway>,
     labels: BTreeMap<String, String>,
+    timing: Option<Timing>,
 }
 
 impl Client {
     /// Checks the configuration, but sends nothing.
     pub fn new(config: Config) -> Result<Self> {
-        Ok(Self { gateway: Arc::new(Gateway::new(config)?), labels: BTreeMap::new() })
+        Ok(Self { gateway: Arc::new(Gateway::new(config)?), labels: BTreeMap::new(), timing: None })
     }
 
     /// Returns a clone that also gives this label to each task that it submits. A task can have 16
@@ -46,6 +48,14 @@ impl Client {
         let mut client = self.clone();
         client.labels.insert(key.into(), value.into());
         client
+    }
+
+    /// Returns a clone for which this timing replaces `ZKP_TIMING`. With [`Timing::Uniform`], the
+    /// network refuses a task unless its circuit has that timing, and the error has the code
+    /// `unsupported`. Other timings ask for nothing.
+    #[must_use]
+    pub fn with_timing(&self, timing: Timing) -> Self {
+        Self { timing: Some(timing), ..self.clone() }
     }
 
     /// Registers a circuit, and returns its version, such as `vote@1`. The same files get the same
@@ -61,8 +71,8 @@ impl Client {
     }
 
     /// Works like [`Self::register`], and sets the timing of all proofs of the version. It fails if the
-    /// network does not confirm [`Timing::Uniform`]. Without a timing, `ZKP_TIMING=uniform` applies, and
-    /// otherwise the network chooses.
+    /// network does not confirm [`Timing::Uniform`]. Without a timing, a uniform one of [`Self::with_timing`]
+    /// or `ZKP_TIMING` applies, and otherwise the network chooses.
     pub async fn register_with_timing(
         &self,
         name: &str,
@@ -84,12 +94,7 @@ impl Client {
             warnings: Vec<Warning>,
             timing: Option<String>,
         }
-        let timing = match std::env::var_os("ZKP_TIMING") {
-            Some(name) if timing.is_none() && !name.is_empty() => {
-                Some(name.to_string_lossy().parse()?).filter(|named| *named == Timing::Uniform)
-            }
-            _ => timing,
-        };
+        let timing = timing::uniform_if_asked(timing.or(self.timing))?.or(timing);
         let url = self.circuit_url(name)?;
         let registered: Registered = uploads::until_used(uploads::ROUNDS_FOR_CIRCUITS, || async {
             let mut parts =

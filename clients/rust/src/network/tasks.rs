@@ -9,9 +9,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use super::gateway::{Cleanup, Detail, Identity, wrong_argument};
+use super::timing::{explain_refusal, uniform_if_asked, warn_of_varying_time};
 use super::uploads::{self, File, Upload};
 use super::{Client, Progress};
-use crate::{Code, Error, Inputs, Proved, Reason, Result, Stage};
+use crate::{Code, Error, Inputs, Proved, Reason, Result, Stage, Timing};
 
 /// The settings of one task.
 #[derive(Clone, Copy, Default)]
@@ -50,6 +51,8 @@ struct Submission<'a> {
     options: serde_json::Map<String, serde_json::Value>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     labels: &'a BTreeMap<String, String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    timing: Option<Timing>,
 }
 
 #[derive(Serialize)]
@@ -68,6 +71,8 @@ pub(super) struct Task {
     pub labels: BTreeMap<String, String>,
     #[serde(default)]
     pub key_revoked: bool,
+    #[serde(default)]
+    witness_time_varies: bool,
     progress: f64,
     result: Option<Outcome>,
     error: Option<Error>,
@@ -165,9 +170,9 @@ impl Client {
         inputs: &Inputs,
         options: Options<'_>,
     ) -> Result<(Task, Cleanup)> {
-        let key = idempotency_key(options)?;
+        let (key, timing) = (idempotency_key(options)?, uniform_if_asked(self.timing)?);
         let json = json_of(&inputs.0)?;
-        self.send(circuit, Secret::Inputs(&json), &key, options).await
+        self.send(circuit, Secret::Inputs(&json), &key, timing, options).await
     }
 
     async fn send_witness(
@@ -176,14 +181,16 @@ impl Client {
         witness: File<'_>,
         options: Options<'_>,
     ) -> Result<(Task, Cleanup)> {
-        let key = idempotency_key(options)?;
+        let (key, timing) = (idempotency_key(options)?, uniform_if_asked(self.timing)?);
         uploads::until_used(uploads::ROUNDS_FOR_WITNESSES, || async {
             let mut upload =
                 Upload::begin(&self.gateway, "witness", Some(circuit), witness).await?;
             // A witness is secret, so after a failure it does not wait to expire.
             let cleanup = Cleanup::new(&self.gateway, &format!("/uploads/{}", upload.id()));
             let submitted = match upload.send(options.progress).await {
-                Ok(()) => self.send(circuit, Secret::UploadId(upload.id()), &key, options).await,
+                Ok(()) => {
+                    self.send(circuit, Secret::UploadId(upload.id()), &key, timing, options).await
+                }
                 Err(error) => Err(error),
             };
             match &submitted {
@@ -200,6 +207,7 @@ impl Client {
         circuit: &str,
         secret: Secret<'_>,
         key: &str,
+        timing: Option<Timing>,
         options: Options<'_>,
     ) -> Result<(Task, Cleanup)> {
         let deadline_s = options.deadline.map(|time| time.as_secs_f64().ceil() as u64);
@@ -213,6 +221,7 @@ impl Client {
             secret,
             options,
             labels: &self.labels,
+            timing,
         })
         .map_err(|error| Error::new(Code::Internal, error.to_string()))?;
 
@@ -226,8 +235,10 @@ impl Client {
             let request = |http: &reqwest::Client| {
                 http.post(&url).header(CONTENT_TYPE, "application/json").body(body.clone())
             };
-            let task: Task =
-                gateway.call_while(&identity, || waiting.strong_count() > 0, request).await?;
+            let task: Task = gateway
+                .call_while(&identity, || waiting.strong_count() > 0, request)
+                .await
+                .map_err(explain_refusal)?;
             let cleanup = Cleanup::new(&gateway, &format!("/proof/{}", task.task_id));
             Ok((task, cleanup))
         });
@@ -258,6 +269,9 @@ impl Client {
             task = self.gateway.call_while(&identity, || true, |http| http.get(&url)).await?;
         }
         let completed = task.completed().ok_or_else(|| task.failure())?;
+        if task.witness_time_varies && matches!(uniform_if_asked(self.timing), Ok(Some(_))) {
+            warn_of_varying_time(&task.circuit);
+        }
         progress(Stage::Proof, 1.0);
         Ok(completed)
     }

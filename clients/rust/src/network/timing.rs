@@ -1,0 +1,40 @@
+//! On a network, the timing belongs to the circuit. A client can only insist on a uniform one.
+
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
+
+use crate::{Code, Error, Result, Timing};
+
+/// Returns [`Timing::Uniform`] if the caller's own timing, or else `ZKP_TIMING`, is that.
+pub fn uniform_if_asked(own: Option<Timing>) -> Result<Option<Timing>> {
+    let chosen = match std::env::var_os("ZKP_TIMING") {
+        Some(name) if own.is_none() && !name.is_empty() => Some(name.to_string_lossy().parse()?),
+        _ => own,
+    };
+    Ok(chosen.filter(|timing| *timing == Timing::Uniform))
+}
+
+/// Explains the refusal of a task's timing. Other errors stay as they are.
+pub fn explain_refusal(error: Error) -> Error {
+    let why = match error.status {
+        Some(409) if error.is_about_timing => error.message.trim_start_matches("/timing: "),
+        Some(422) if error.is_about_timing => {
+            "gateways up to release 4 do not know it: upgrade the network"
+        }
+        _ => return error,
+    };
+    let message = format!(r#"the timing "uniform" is not available: {why}"#);
+    Error { status: error.status, ..Error::new(Code::Other("unsupported".into()), message) }
+}
+
+/// Warns once for each version of a circuit.
+pub fn warn_of_varying_time(circuit: &str) {
+    static WARNED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+    let is_first = WARNED.lock().unwrap_or_else(PoisonError::into_inner).insert(circuit.into());
+    if is_first {
+        log::warn!(
+            "{circuit}: the time of the witness program can reveal its inputs even with the timing \
+             \"uniform\""
+        );
+    }
+}
