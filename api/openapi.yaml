@@ -1612,8 +1612,8 @@ components:
         timing: {$ref: "#/components/schemas/NeededTiming"}
     NeededTiming:
       description: >-
-        The task is refused (409, with the pointer /timing) unless its circuit is registered with this timing. A request
-        with a token can have it too. Gateways of release 4 answer 422
+        A new task is refused (409, with the pointer /timing) unless its circuit has this timing now. An accepted task
+        follows later changes of that timing. A request with a token can have it too. Gateways of release 4 answer 422
       enum: [uniform]
     Labels:
       description: >-

@@ -47,7 +47,8 @@ async function checkGroth16(source) {
   await check("prove, and rapidsnark's prover, do the same work only with uniform timing", () => {
     const witnesses = inputs.map((input) => input.replace(/json$/, "wtns"));
     inputs.forEach((input, i) => zkpOk("wtns", "calculate", wasm, input, witnesses[i]));
-    const spreadOf = (command, settings) => spreadInPercent(witnesses.map((wtns) => countOfProcess([...command, zkey, wtns, ...outputs()], settings)));
+    const spreadOf = (command, settings) =>
+      spreadInPercent(witnesses.map((wtns) => countOfProcess([...command, zkey, wtns, ...outputs()], settings)));
     assert.ok(spreadOf([zkpProgram, "groth16", "prove"]) > 5);
     expectSameWork(spreadOf([zkpProgram, "groth16", "prove", ...uniform]));
     expectSameWork(spreadOf([join(dirname(zkpProgram), "prover")], { ZKP_TIMING: "uniform" }));
@@ -80,6 +81,8 @@ async function checkGroth16(source) {
       assert.equal(await expectProof("groth16", zkey, "fullprove", input, wasm, zkey, ...outputs(), ...uniform), "");
       rmSync(cache[1], { force: true });
     }
+    assert.equal(zkpJson("groth16", "prove", zkey, file("ours.wtns"), ...outputs(), ...uniform).timing, "uniform");
+    rmSync(outputs()[0]);
     assert.equal(zkpJson("bench", "groth16", zkey, file("ours.wtns"), "--runs", "1", ...uniform).timing, "uniform");
     assert.match(zkp("groth16", "fullprove", file("wrong.json"), wasm, zkey, ...outputs(), ...uniform).stderr, /Assert Failed/);
   });
@@ -99,8 +102,12 @@ async function checkGroth16(source) {
 function checkBls12381(source) {
   const [r1cs, wasm, zkey] = compile("other_curve", source, "--prime", "bls12381");
   zkpOk("groth16", "setup", r1cs, zkey);
-  const count = (input) => countOfProcess([zkpProgram, "groth16", "fullprove", input, wasm, zkey, ...outputs(), ...uniform]);
-  expectSameWork(spreadInPercent(writeBallots(32).map(count)));
+  const spread = (...options) =>
+    spreadInPercent(
+      writeBallots(32).map((input) => countOfProcess([zkpProgram, "groth16", "fullprove", input, wasm, zkey, ...outputs(), ...options])),
+    );
+  assert.ok(spread() > 5);
+  expectSameWork(spread(...uniform));
 }
 
 // Most columns of this circuit's table are 0 if its inputs are.

@@ -100,7 +100,7 @@ def test_a_host_that_checks_itself(prefix, name):
     run(compiled(prefix, SOURCES / f"{name}.c"))
 
 
-def test_no_mask_or_blinding_factor_stays_in_a_cache_a_log_or_memory(prefix):
+def test_no_factor_of_masks_or_blinding_stays_in_a_cache_a_log_or_memory(prefix):
     """A core dump has the memory that this searches."""
     command, pipe = compiled(prefix, SOURCES / "masks.c"), subprocess.PIPE
     with open("log", "w") as log, subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=log, text=True) as host:

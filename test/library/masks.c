@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <sys/prctl.h>
 #include <sys/random.h>
 #include <sys/syscall.h>
 
@@ -43,6 +44,7 @@ int main(void) {
   do {
     getrandom(kept, sizeof kept, 0);
   } while (kept[kScalarBytes - 1] >= 0x30);  // It must be less than the order of the group.
+  prctl(PR_SET_PTRACER, getppid());  // The test's other children may then read this memory.
   puts("ready");
   fflush(stdout);
   return getchar() == EOF ? 0 : 1;

@@ -64,4 +64,4 @@ class Timings(WithReferences):
         refused = self.zkp(self.api, "proof", "submit", "product", "--inputs", inputs, ZKP_TIMING="uniform")
         self.assertIn("the task needs uniform timing, but product@1", refused.stderr)
         inputs.write_text('{"tasks": [{"circuit_type": "product", "inputs": {"x": 6, "y": 7}}]}')
-        self.assertIn("refused 1 of 1 tasks", self.zkp(self.api, "proof", "batch", inputs, ZKP_TIMING="uniform").stderr)
+        self.assertIn("refused 1 of 1 tasks", self.zkp(self.api, "proof", "batch", inputs, "--timing", "uniform").stderr)

@@ -1,5 +1,7 @@
 """A uniform circuit beside the real programs of release 4, which know no timing."""
 
+import json
+
 from harness import COORDINATORS, TOP, program
 from harness.operated import Operated, circuit_files, vote
 
@@ -22,6 +24,9 @@ class TimingWithRelease4(Operated):
         self.assertEqual(self.api.send("GET", "/api/v1/circuits/other")[0], 404)
         refused = self.zkp(self.api, "proof", "submit", "vote", ZKP_TIMING="uniform")
         self.assertIn("gateways up to release 4 have no timing", refused.stderr)
+        batch = self.folder / "batch.json"
+        batch.write_text(json.dumps({"tasks": [vote()]}))
+        self.assertIn("have no timing", self.zkp(self.api, "proof", "batch", batch, ZKP_TIMING="uniform").stderr)
         self.register(self.api, key="second")
         task = self.accepted(vote(name="vote@2"))
         self.restart("api-gateway", programs=program(""))

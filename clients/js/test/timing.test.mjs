@@ -167,6 +167,7 @@ test("a uniform registration needs the server's confirmation", async (context) =
   const server = await startServer(() => ({ body }));
   context.after(server.stop);
   const client = new (interop(main).Client)({ url: server.url });
+  assert.throws(() => new (interop(main).Client)({ url: server.url, ...UNIFORM }), { reason: "wrong_arguments" });
   const register = (options = UNIFORM) => client.register("vote", product.wasm, zkey, options);
   await assert.rejects(register({ timing: "unifrom" }), { reason: "wrong_arguments" });
   for (body of [{ circuit: "vote@1" }, { circuit: "vote@1", timing: "fastest" }]) await assert.rejects(register(), { code: "no_prover" });

@@ -198,8 +198,7 @@ void add_prepare_command(CLI::App& zkey, cli::Chosen& chosen) {
                 command, arguments.timing,
                 "fastest: the time of a proof reveals much of its witness. default: no more than "
                 "without a cache. uniform: the same work for every witness. If not set, a uniform "
-                "cache stays "
-                "uniform, and any other follows ZKP_TIMING or is fastest")
+                "cache stays uniform, and any other follows ZKP_TIMING or is fastest")
                 ->envname("");
         command.add_option("-o,--output", arguments.out, "Write the cache to this file instead");
         command

@@ -73,6 +73,7 @@ struct BatchOptions {
   std::string file, idempotency_key;
   std::vector<std::string> labels;
   bool wait = false;
+  statement::Timing timing = statement::Timing::standard;
   cli::AnswerFormat format;
 };
 
@@ -86,6 +87,8 @@ void declare_batch(CLI::App& command, BatchOptions& options) {
       "--idempotency-key", options.idempotency_key,
       "With the same key and file, only the tasks that were refused are submitted again");
   cli::declare_labels(command, options.labels, "A label for each task that has none with this key");
+  cli::add_timing_option(command, options.timing,
+                         "uniform: refuse the tasks of circuits with another timing");
   command.add_flag("--wait", options.wait,
                    "Wait until all tasks have ended, and fail unless all are completed");
   cli::add_answer_format(command, options.format);
@@ -132,6 +135,15 @@ base::Status check_all_completed(const cli::Json& batch) {
   return {};
 }
 
+// A gateway that knows timings refuses `uniform` with the status 409.
+bool is_timing_unknown(const cli::Json& problem) {
+  const auto is_timing = [](const cli::Json& place) {
+    return cli::text_at(place, "pointer").ends_with("/timing");
+  };
+  return cli::number_at(problem, "status") == 422 &&
+         std::ranges::any_of(cli::list_at(problem, "errors"), is_timing);
+}
+
 base::Status submit_batch(const BatchOptions& options, const cli::Environment& environment) {
   const std::string key = options.idempotency_key.empty() ? base::random_id(environment.random)
                                                           : options.idempotency_key;
@@ -142,7 +154,7 @@ base::Status submit_batch(const BatchOptions& options, const cli::Environment& e
   ZKP_TRY(const cli::ApiClient api, cli::ApiClient::open(options.api));
   ZKP_TRY(const cli::Labels labels, cli::parse_labels(options.labels));
   ZKP_TRY(const UserFile file, UserFile::open(options.file, Kind::json));
-  ZKP_TRY(const bool is_uniform, cli::environment_wants_uniform_timing());
+  const bool is_uniform = options.timing == statement::Timing::uniform;
   auto body = cli::write_batch_request(file.text(), labels, is_uniform);
   if (!body.ok()) return about_file(options.file, body.error());
   const std::string again =
@@ -166,8 +178,10 @@ base::Status submit_batch(const BatchOptions& options, const cli::Environment& e
   const double refused = cli::number_at(*answer, "refused").value_or(0);
   if (refused == 0) return options.wait ? check_all_completed(*answer) : base::Status();
   for (const cli::Json& result : cli::list_at(*answer, "results")) {
-    if (!cli::lacks_labels(cli::member_at(result, "problem"))) continue;
-    base::Error error = cli::needs_newer_gateway("labels");
+    const cli::Json& problem = cli::member_at(result, "problem");
+    const bool lacks_timing = is_uniform && is_timing_unknown(problem);
+    if (!lacks_timing && !cli::lacks_labels(problem)) continue;
+    base::Error error = cli::needs_newer_gateway(lacks_timing ? "timing" : "labels");
     error.message += ". " + again;
     return error;
   }

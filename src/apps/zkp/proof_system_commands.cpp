@@ -64,6 +64,7 @@ base::Status save_proof(
   if (proof.ok()) {
     ZKP_CHECK(
         out.save({base::as_bytes(proof->proof_json), base::as_bytes(proof->public_signals_json)}));
+    if (job.timing == Timing::uniform) cli::report("timing", std::string(name_of(job.timing)));
     if (arguments.system == "fflonk") {
       cli::say_as_snarkjs(out.messages(), {"FFLONK PROVER STARTED", "FFLONK PROVER FINISHED"});
     }

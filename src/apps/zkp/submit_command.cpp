@@ -22,6 +22,7 @@ struct SubmitOptions {
   std::vector<std::string> public_inputs, labels;
   std::optional<int> priority, deadline_s, max_attempts;
   bool wait = false;
+  Timing timing = Timing::standard;
   ResultOptions result;
 };
 
@@ -33,7 +34,7 @@ base::Result<std::string> request_body(const SubmitOptions& options, const cli::
                            .deadline_s = options.deadline_s,
                            .max_attempts = options.max_attempts};
   ZKP_TRY(request.labels, cli::parse_labels(options.labels));
-  ZKP_TRY(request.needs_uniform_timing, cli::environment_wants_uniform_timing());
+  request.needs_uniform_timing = options.timing == Timing::uniform;
   request.is_registered = [&]() -> base::Result<bool> {
     const auto circuit = api.call({.target = cli::circuit_path(options.circuit), .stop = stop});
     if (circuit.ok()) return circuit->contains("program_digest");
@@ -61,10 +62,9 @@ base::Status submit_privately(const SubmitOptions& options, const cli::Environme
   warn_if_unsafe(key_path, {.verification_key_json = key.text()});
   const WitnessFiles files{.wasm = operators.circuit.wasm, .input = options.inputs_file};
   ZKP_TRY(auto read, read_witness_files(files));
-  ZKP_TRY(const bool is_uniform, cli::environment_wants_uniform_timing());
-  if (is_uniform) ZKP_CHECK(make_uniform_or_warn(*read.program, files.wasm, environment.stop));
-  ZKP_TRY(const auto witness, calculate_witness(read, files, environment,
-                                                is_uniform ? Timing::uniform : Timing::standard));
+  if (options.timing == Timing::uniform)
+    ZKP_CHECK(make_uniform_or_warn(*read.program, files.wasm, environment.stop));
+  ZKP_TRY(const auto witness, calculate_witness(read, files, environment, options.timing));
   read = {};
   ZKP_TRY(const cli::PrivateProof proved,
           cli::prove_privately(operators, witness,
@@ -102,7 +102,7 @@ base::Error with_advice(base::Error refusal, const SubmitOptions& options) {
   if (refusal.code != base::ErrorCode::invalid_argument || is_about("/labels", refusal))
     return refusal;
   if (is_about("/timing", refusal)) {
-    refusal.message += ". ZKP_TIMING is uniform, and " + cli::needs_newer_gateway("timing").message;
+    refusal.message += "; " + cli::needs_newer_gateway("timing").message;
   } else if (options.inputs_file.empty() && options.witness_file.empty()) {
     refusal.message += fmt::format(
         ". `zkp circuit show {}` lists the inputs, for --inputs FILE.json", options.circuit);
@@ -177,6 +177,9 @@ void declare_submit(CLI::App& command, SubmitOptions& options) {
                      "Attempts until the task fails, 1 to 10 (default 3)");
   command.add_option("--idempotency-key", options.idempotency_key,
                      "A repeated request with the same key and inputs returns the same task");
+  cli::add_timing_option(command, options.timing,
+                         "uniform: refuse a circuit with another timing, or with --private, "
+                         "calculate the witness uniformly");
   command.add_flag("--wait", options.wait, "Wait for the result, and print it");
   declare_result(command, options.result);
   cli::declare_api(command, options.api);

@@ -1,10 +1,10 @@
 import { orAborted } from "../base/abort.js";
 import type { Connection, NetworkProof } from "../base/connection.js";
-import { reading, type Subject } from "../base/errors.js";
+import { reading, ZkpError, type Subject } from "../base/errors.js";
 import { warnOnce } from "../base/log.js";
 import { platform, type Content } from "../base/platform.js";
 import { chosenTiming } from "../base/timing.js";
-import type { CircuitInputs, InputFile, Timing, UploadOptions } from "../base/types.js";
+import type { CircuitInputs, InputFile, Timing, TimingOptions, UploadOptions } from "../base/types.js";
 import { contentOf, toBlob } from "../formats/artifact.js";
 import { toDecimals } from "../formats/inputs.js";
 import { proveMany, type BatchOptions, type Outcome, type ProofRequest } from "./batch.js";
@@ -54,6 +54,9 @@ export class Client {
   private readonly gateway: Gateway;
 
   constructor(connection: Connection) {
+    if ((connection as TimingOptions | undefined)?.timing !== undefined) {
+      throw new ZkpError("invalid_argument", "a Client takes no timing: pass it to each call, or to configure()", { reason: "wrong_arguments" });
+    }
     this.gateway = new Gateway(connection);
     this.url = this.gateway.url;
   }

@@ -63,14 +63,14 @@ double& ProofSums::seconds_of(Phase phase) {
 }
 
 base::Result<RowValues> ProofSums::rows(const RowFactors& factors) {
-  start_early();
+  runner_.start_early();
   const Stopwatch stopwatch(timings.rows);
   return evaluate_rows(key, factors, job.kernels, job.stop);
 }
 
 base::Result<std::shared_ptr<const QuotientValues>> ProofSums::quotient(RowValues rows,
                                                                         Quotient kind) {
-  start_early();
+  runner_.start_early();
   Stopwatch stopwatch(timings.ntt);
   ZKP_TRY(auto values, quotient_values(std::move(rows), kind, job.kernels, job.stop));
   stopwatch.stop();

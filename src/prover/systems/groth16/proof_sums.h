@@ -35,8 +35,8 @@ class ProofSums {
   base::Status add(Phase phase, math::Msm<Params> msm, double share = 1);
   base::Result<RowValues> rows(const RowFactors& factors);
   base::Result<std::shared_ptr<const QuotientValues>> quotient(RowValues rows, Quotient kind);
-  // Lets the runner begin its MSMs, because the caller has other long work to do.
-  void start_early() { runner_.start_early(); }
+  // Lets the runner begin, after the last add() of a caller that has other long work to do.
+  void start_msms() { runner_.start(); }
   double& seconds_of(Phase phase);
 
   const ProvingKeyView& key;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "base/wiped_stack.h"
 #include "prover/math/field/secrets.h"
 #include "prover/math/msm/runners/thread_runner.h"
 #include "prover/math/msm/uniform/uniform_msm.h"
@@ -73,10 +74,12 @@ base::Result<Proof> finish_proof(ProofSums& sums, const circom::Witness& witness
       math::is_in_subgroup(proof.b.to_affine())) {
     return rerandomize(proof, key.verifying.delta2, job.random);
   }
-  const base::Secret<Blinding> blinding(
-      fixed != nullptr
-          ? *fixed
-          : Blinding{math::random_secret(job.random), math::random_secret(job.random)});
+  base::Secret<Blinding> blinding;
+  base::call_and_wipe_stack([&] {
+    blinding.reveal_mutable() = fixed != nullptr ? *fixed
+                                                 : Blinding{math::random_secret(job.random),
+                                                            math::random_secret(job.random)};
+  });
   const Stopwatch stopwatch(sums.timings.msm_b1);
   ZKP_TRY(const math::G1 b1, sum_of_b_in_g1(sums, witness.reveal()));
   return blind(proof, b1 + key.beta1, key, blinding.reveal());

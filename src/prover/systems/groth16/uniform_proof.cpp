@@ -65,9 +65,8 @@ class UniformPlan::MaskedSum {
  public:
   MaskedSum(const Sum<Params>& parts, Phase phase, math::JacobianPoint<Params>& point,
             ProofSums& sums)
-      : parts_(parts), phase_(phase), point_(point), sums_(sums) {
-    seeds_.reserve(parts.size());
-    while (seeds_.size() < parts.size()) seeds_.push_back(math::draw_mask_seed(sums.job.random));
+      : parts_(parts), phase_(phase), point_(point), sums_(sums), seeds_(parts.size()) {
+    for (auto& seed : seeds_) seed = math::draw_mask_seed(sums.job.random);
   }
 
   base::Status add_masked_terms(const NumberedValues& values) const {
@@ -126,7 +125,7 @@ base::Status UniformPlan::begin_proof(ProofSums& sums, const circom::Witness& wi
                      [&] { return b.add_masked_terms(wires); }, add_c));
 
   // The rest comes last, so that web workers have the masked terms to work on meanwhile.
-  sums.start_early();
+  sums.start_msms();
   std::array<base::Status, 3> results;
   math::parallel::invoke([&] { results[0] = b.add_rest(wires); },
                          [&] {

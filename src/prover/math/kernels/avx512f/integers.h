@@ -138,10 +138,13 @@ ZKP_LANES void store_first(std::size_t count, __m512i words, std::uint64_t* to) 
   _mm_storeu_si128(reinterpret_cast<__m128i*>(to + 4), _mm512_extracti64x2_epi64(words, 2));
 }
 
+template <std::size_t Count>
+constexpr bool kIsMovable = Count % 8 == 0 || Count % 8 == 4 || Count % 8 == 6;
+
 // These functions transpose Count words at each row(i) to one vector per word, and back.
 template <std::size_t Count, class Row>
 ZKP_LANES void load_rows(const Row& row, Vector (&word)[Count]) {
-  static_assert(Count % 2 == 0 && Count % 8 != 2);
+  static_assert(kIsMovable<Count>);
   ZKP_UNROLL
   for (std::size_t first = 0; first < Count; first += 8) {
     __m512i part[kLanes];
@@ -152,6 +155,7 @@ ZKP_LANES void load_rows(const Row& row, Vector (&word)[Count]) {
 }
 template <std::size_t Count, class Row>
 ZKP_LANES void store_rows(const Vector (&word)[Count], const Row& row) {
+  static_assert(kIsMovable<Count>);
   ZKP_UNROLL
   for (std::size_t first = 0; first < Count; first += 8) {
     __m512i part[8];

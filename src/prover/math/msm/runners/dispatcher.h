@@ -31,7 +31,7 @@ class MsmDispatcher final : public MsmRunner {
   void use_tables_of(const std::shared_ptr<const void>& owner) override;
 
   // Distributes the MSMs that were added, and sends the first requests.
-  void start();
+  void start() override;
   // Returns `internal` if this executor has no open request, or the answer does not fit it.
   base::Status take_answer(std::size_t executor, base::ByteView answer);
   // Returns whether all MSMs that were added are done.

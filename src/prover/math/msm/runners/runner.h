@@ -53,6 +53,8 @@ class MsmRunner {
 
   // Lets the MSMs that were added so far begin, since the caller has other long work to do first.
   virtual void start_early() {}
+  // Does the same for a caller that will add no more MSMs in this step.
+  virtual void start() {}
   // Names the owner of the precomputed PointTables in the next MSMs. As long as that owner lives,
   // the runner may keep copies of its tables from one proof to the next.
   virtual void use_tables_of(const std::shared_ptr<const void>& /*owner*/) {}

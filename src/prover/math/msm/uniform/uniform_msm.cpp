@@ -26,6 +26,36 @@ std::uint64_t spread_of(const ValueRange& range) {
   return static_cast<std::uint64_t>(range.max - range.min);
 }
 
+std::shared_ptr<base::SecretVector<Uint256>> masked_scalars(std::span<const std::uint32_t> indices,
+                                                            ScalarOf scalar_of, const Fr& factor) {
+  auto scalars =
+      std::make_shared<base::SecretVector<Uint256>>(base::large_vector<Uint256>(indices.size()));
+  std::optional<Masks> masks;
+  base::call_and_wipe_stack([&] { masks.emplace(indices.size(), factor); });
+  parallel::for_chunks(indices.size(), kTermsPerTask, [&](std::size_t begin, std::size_t end) {
+    base::call_and_wipe_stack([&] {
+      for (std::size_t i = begin; i < end; ++i) {
+        scalars->reveal_mutable()[i] = masks->applied(i, scalar_of(indices[i]));
+      }
+    });
+  });
+  return scalars;
+}
+
+// Returns by how much each scalar exceeds the lower end of its range.
+base::SecretVector<std::uint16_t> offsets_in_ranges(std::span<const std::uint32_t> indices,
+                                                    std::span<const std::int16_t> minimums,
+                                                    ScalarOf scalar_of) {
+  base::SecretVector<std::uint16_t> offsets(indices.size());
+  parallel::for_chunks(indices.size(), kTermsPerTask, [&](std::size_t begin, std::size_t end) {
+    for (std::size_t i = begin; i < end; ++i) {
+      offsets.reveal_mutable()[i] =
+          static_cast<std::uint16_t>(above(minimums[i], scalar_of(indices[i]))[0]);
+    }
+  });
+  return offsets;
+}
+
 }  // namespace
 
 base::Secret<MaskSeed> draw_mask_seed(base::Random& random) {
@@ -94,17 +124,7 @@ base::Result<UniformMsm<Params>> UniformMsm<Params>::plan(
 template <class Params>
 Msm<Params> UniformMsm<Params>::masked_terms(JacobianPoint<Params>& sum, ScalarOf scalar_of,
                                              const MaskSeed& seed) const {
-  const auto scalars =
-      std::make_shared<base::SecretVector<Uint256>>(base::large_vector<Uint256>(masked_.size()));
-  std::optional<Masks> masks;
-  base::call_and_wipe_stack([&] { masks.emplace(masked_.size(), seed.factor); });
-  parallel::for_chunks(masked_.size(), kTermsPerTask, [&](std::size_t begin, std::size_t end) {
-    base::call_and_wipe_stack([&] {
-      for (std::size_t i = begin; i < end; ++i) {
-        scalars->reveal_mutable()[i] = masks->applied(i, scalar_of(masked_[i]));
-      }
-    });
-  });
+  const auto scalars = masked_scalars(masked_, scalar_of, seed.factor);
   return {.sum = sum,
           .points = masked_.empty() ? Points() : points_,
           .scalars = scalars->reveal(),
@@ -125,13 +145,7 @@ base::Status UniformMsm<Params>::add_rest(JacobianPoint<Params>& sum, ScalarOf s
   };
   base::Status added;
   const auto add_short_terms = [&] {
-    base::SecretVector<std::uint16_t> offsets(short_.size());
-    parallel::for_chunks(short_.size(), kTermsPerTask, [&](std::size_t begin, std::size_t end) {
-      for (std::size_t i = begin; i < end; ++i) {
-        offsets.reveal_mutable()[i] =
-            static_cast<std::uint16_t>(above(minimums_[i], scalar_of(short_[i]))[0]);
-      }
-    });
+    const auto offsets = offsets_in_ranges(short_, minimums_, scalar_of);
     added = add_bit_by_bit(sum, first_row(), {short_, offsets.reveal(), counts_}, seed.start, job);
   };
   parallel::invoke(add_short_terms, [&] { base::call_and_wipe_stack(multiply_pattern); });

@@ -10,6 +10,9 @@
 // This hides the scalars from a clock, but not from a process that watches the CPU's caches.
 namespace zkp::prover::math::inline ZKP_CURVE {
 
+// Returns the scalar of the point or column with this index.
+using ScalarOf = base::FunctionRef<const Uint256&(std::size_t)>;
+
 // The random numbers for one MSM.
 struct MaskSeed {
   Fr factor;
@@ -27,7 +30,6 @@ template <class Params>
 class UniformMsm {
  public:
   using Points = decltype(Msm<Params>::points);
-  using ScalarOf = base::FunctionRef<const Uint256&(std::size_t)>;
 
   // Takes about a tenth of the time of the MSM. REQUIRES: the points outlive the result.
   static base::Result<UniformMsm> plan(const Points& points,
