@@ -108,9 +108,10 @@ class CircuitStore {
 
   virtual base::Result<Circuit> find_circuit(const CircuitId& id) = 0;
   // Finds a built-in circuit or a circuit of the project, and prefers one that has not failed,
-  // and among those a uniform one.
+  // and among those a uniform one. Unless `names` is empty, the circuit has one of these names.
   virtual base::Result<Circuit> find_circuit_by_key(const ProjectId& project,
-                                                    const std::string& key_digest) = 0;
+                                                    const std::string& key_digest,
+                                                    const std::vector<std::string>& names = {}) = 0;
   // Finds the current version of a registered circuit.
   //
   // The first version without an insecure key becomes current. If it fails (see Circuit::failure),

@@ -476,6 +476,22 @@ TEST_F(AccessTest, VisitorsLearnNothingAboutOtherCircuits) {
   }
 }
 
+TEST_F(AccessTest, TheDigestOfAKeyMeansACircuitThatTheVisitorMayUse) {
+  register_vote("shop");
+  const auto vote = store_->circuits().current_circuit({{"shop"}, "vote"}).value();
+  ASSERT_TRUE(store_->circuits().register_circuit({{"shop"}, "poll"}, vote, {}).ok());
+  const std::string key = issue("shop", Role::submit);
+  const auto status_with = [&](const char* allowed) {
+    const json limits = {{"circuits", {allowed}}, {"origin", kShop}};
+    const std::string token = send(key, "POST", "/api/v1/tokens", limits.dump()).json()["token"];
+    const json task = {{"circuit_type", vote.key_digest}, {"inputs", {{"a", 1}}}};
+    return send(token, "POST", "/api/v1/proof", task.dump(), {{"Origin", kShop}}).status;
+  };
+  EXPECT_EQ(status_with("poll"), 202U);
+  EXPECT_EQ(status_with("vote"), 202U);
+  EXPECT_EQ(status_with("other"), 404U);
+}
+
 TEST_F(AccessTest, VisitorsSendOnlySmallTasksWithoutOptions) {
   const std::string key = issue("shop", Role::submit), token = issue_token(key);
   const auto status = [&](const std::string& sender, const json& body) {

@@ -174,6 +174,17 @@ TEST_P(StoreConformance, AKeyBelongsToACircuitThatHasNotFailed) {
   EXPECT_EQ(found(), "vote@1");
 }
 
+TEST_P(StoreConformance, AKeyIsFoundAmongTheAllowedNames) {
+  ok(add_version(kVote, with_key("sha256:a")));
+  ok(add_version({kVote.project, "poll"}, with_key("sha256:a")));
+  const auto find = [&](const std::vector<std::string>& names) {
+    return store_->circuits().find_circuit_by_key(kVote.project, "sha256:a", names);
+  };
+  EXPECT_EQ(ok(find({})).id.id_in_project(), "poll@1");
+  EXPECT_EQ(ok(find({"other", "vote"})).id.id_in_project(), "vote@1");
+  EXPECT_EQ(code_of(find({"other"})), ErrorCode::not_found);
+}
+
 TEST_P(StoreConformance, RegisteredCircuitsAreReady) {
   const Circuit asked = with_key("sha256:a");
   const Circuit made = ok(add_version(kVote, asked));

@@ -141,9 +141,9 @@ class FaultyStore::Circuits final : public CircuitStore {
   base::Result<Circuit> find_circuit(const CircuitId& id) override {
     return FORWARD(find_circuit(id));
   }
-  base::Result<Circuit> find_circuit_by_key(const ProjectId& project,
-                                            const std::string& key_digest) override {
-    return FORWARD(find_circuit_by_key(project, key_digest));
+  base::Result<Circuit> find_circuit_by_key(const ProjectId& project, const std::string& key_digest,
+                                            const std::vector<std::string>& names) override {
+    return FORWARD(find_circuit_by_key(project, key_digest, names));
   }
   base::Result<Circuit> current_circuit(const CircuitName& name) override {
     return FORWARD(current_circuit(name));

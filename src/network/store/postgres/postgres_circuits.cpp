@@ -13,6 +13,7 @@ constexpr Query kFindCircuitByKey{"find_circuit_by_key",
                                   "SELECT " ZKP_CIRCUIT_COLUMNS
                                   " FROM circuits c WHERE key_digest = $1 AND ready "
                                   "AND project IN ('', $2) "
+                                  "AND (cardinality($3::text[]) = 0 OR circuit_type = ANY ($3)) "
                                   "ORDER BY failure <> '', timing <> 'uniform', id LIMIT 1"};
 constexpr Query kCurrentCircuit{"current_circuit",
                                 "SELECT " ZKP_CIRCUIT_COLUMNS
@@ -139,9 +140,9 @@ class PostgresCircuits final : public CircuitStore {
   base::Result<Circuit> find_circuit(const CircuitId& id) override {
     return find_one(kFindCircuit, Params().text(id.to_string()), no_circuit(id.to_string()));
   }
-  base::Result<Circuit> find_circuit_by_key(const ProjectId& project,
-                                            const std::string& key_digest) override {
-    return find_one(kFindCircuitByKey, Params().text(key_digest).text(project.value),
+  base::Result<Circuit> find_circuit_by_key(const ProjectId& project, const std::string& key_digest,
+                                            const std::vector<std::string>& names) override {
+    return find_one(kFindCircuitByKey, Params().text(key_digest).text(project.value).texts(names),
                     no_circuit_with_key(key_digest));
   }
   base::Result<Circuit> current_circuit(const CircuitName& name) override {

@@ -226,15 +226,18 @@ class SqliteCircuits final : public CircuitStore {
   base::Result<Circuit> find_circuit(const CircuitId& id) override {
     return database_.read([&](Connection& c) { return find_live_circuit(c, id); });
   }
-  base::Result<Circuit> find_circuit_by_key(const ProjectId& project,
-                                            const std::string& key_digest) override {
+  base::Result<Circuit> find_circuit_by_key(const ProjectId& project, const std::string& key_digest,
+                                            const std::vector<std::string>& names) override {
     constexpr const char* kSql = "SELECT " ZKP_CIRCUIT_COLUMNS
                                  " FROM live_circuits c WHERE key_digest = ? AND ready = 1 "
                                  "AND project IN ('', ?) "
-                                 "ORDER BY failure <> '', timing <> 'uniform', id LIMIT 1";
+                                 "ORDER BY failure <> '', timing <> 'uniform', id";
     ZKP_TRY(auto found, database_.all<Circuit>(read_circuit, kSql, key_digest, project));
-    if (found.empty()) return no_circuit_with_key(key_digest);
-    return std::move(found.front());
+    for (Circuit& circuit : found) {
+      if (names.empty() || std::ranges::count(names, circuit.id.name().name) != 0)
+        return std::move(circuit);
+    }
+    return no_circuit_with_key(key_digest);
   }
   base::Result<Circuit> current_circuit(const CircuitName& name) override {
     constexpr const char* kSql =

@@ -49,8 +49,8 @@ Result<Shape> CircuitDirectory::find_shape(std::string_view name) const {
   return error;
 }
 
-Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
-                                                  std::string_view name) const {
+Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project, std::string_view name,
+                                                  const std::vector<std::string>& allowed) const {
   const auto no_such_circuit = [&]() -> Error {
     if (find_family(name) != nullptr) {
       return {ErrorCode::not_found, fmt::format("'{}' is not a registered circuit", name)};
@@ -61,7 +61,7 @@ Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project,
     return error;
   };
   if (name.starts_with("sha256:")) {
-    auto circuit = store_.find_circuit_by_key(project, std::string(name));
+    auto circuit = store_.find_circuit_by_key(project, std::string(name), allowed);
     if (!circuit.ok() || circuit->id.registered() != nullptr) return circuit;
     return Error{ErrorCode::not_found,
                  fmt::format("{} is the key of a built-in circuit: use the name {}", name,

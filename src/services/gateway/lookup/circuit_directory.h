@@ -25,9 +25,11 @@ class CircuitDirectory {
   // if the name lacks the sizes that its family needs.
   [[nodiscard]] base::Result<statement::Shape> find_shape(std::string_view name) const;
   // Finds a registered circuit. Fails with not_found if the circuit or its version does not exist,
-  // and with conflict if the name has no current version because all its keys are insecure.
+  // and with conflict if the name has no current version because all its keys are insecure. Several
+  // circuits can have one key, so `allowed` can list the names that its digest may stand for.
   [[nodiscard]] base::Result<network::store::Circuit> find_registered(
-      const statement::ProjectId& project, std::string_view name) const;
+      const statement::ProjectId& project, std::string_view name,
+      const std::vector<std::string>& allowed = {}) const;
   // Finds a built-in or registered circuit. Also fails with not_found if it has no key yet.
   [[nodiscard]] base::Result<network::store::Circuit> find_ready(
       const statement::ProjectId& project, std::string_view name) const;

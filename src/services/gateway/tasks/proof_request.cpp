@@ -132,7 +132,7 @@ base::Result<ProofRequest> read_signals(const json& body, const Circuit& circuit
 
 base::Result<Circuit> find_for_tasks(const CircuitDirectory& directory, const Caller& caller,
                                      const std::string& name) {
-  ZKP_TRY(Circuit circuit, directory.find_registered(caller.project, name));
+  ZKP_TRY(Circuit circuit, directory.find_registered(caller.project, name, caller.circuits));
   if (!caller.may_use(circuit.id.name().name)) {
     return Error{ErrorCode::not_found, fmt::format("there is no key {}", name)};
   }
