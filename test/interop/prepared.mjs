@@ -39,7 +39,9 @@ export async function checkPreparedKeys() {
     await check(`snarkjs accepts the proofs of a key that is prepared ${name}`, async () => {
       const { stdout, stderr } = zkp("zkey", "prepare", zkey, ...options);
       assert.match(stdout, /a key\.zkey\.prepared: \d+\.\d MiB/, stderr);
-      assert.doesNotMatch(stderr, /zkp:/);
+      const isTooLarge = options.includes("--memory-mb") && 3 * statSync(r1cs).size > 2 ** 20;
+      if (isTooLarge) assert.match(stderr, /was not used: raise --memory-mb/);
+      else assert.doesNotMatch(stderr, /zkp:/);
       await expectProofs();
       if (options.includes("--memory-mb")) return assert.ok(statSync(cache).size <= 2 ** 19);
       const phases = zkpJson("bench", "groth16", zkey, wtns, "--cache", cache, "--runs", "1").phases_seconds;

@@ -91,6 +91,9 @@ base::Result<double> give_new_cache(zkp_key& key, const engine::Preparation& pre
     ZKP_TRY(auto cache, engine::prepare(*key.held.key, preparation, context));
     ZKP_CHECK(key.held.cache->use(std::move(cache.file), kCacheInMemory, context));
     if (preparation.timing == prover::Timing::fastest) warn(job, statement::kFastestTimingNotice);
+    if (cache.omits_constraints)
+      warn(job,
+           "the constraint system was not used, because it needs three times its size in memory");
     return cache.saved_by_references;
   });
 }

@@ -69,12 +69,16 @@ Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& pr
   arrays.add(std::move(program));
   if (timing != Timing::fastest) arrays.add(std::vector{timing});
   const auto ranges = preparation.program != nullptr ? preparation.program->ranges() : nullptr;
+  // Reading the matrices and deriving data from them can take three times the size of the file.
+  const bool omits_constraints =
+      preparation.constraints && 3 * std::uint64_t{preparation.constraints->size()} > memory_bytes;
+  const auto constraints = omits_constraints ? std::nullopt : preparation.constraints;
   // A program without ranges takes a time that depends on its inputs. Faster sums would make that
   // stand out more, so the default timing gets no points.
   if (timing == Timing::standard && preparation.program != nullptr && !ranges) memory_bytes = 0;
-  ZKP_TRY(const double saved, key.prepare({preparation.constraints, preparation.references,
-                                           memory_bytes, timing, ranges.get()},
-                                          job, arrays));
+  ZKP_TRY(const double saved,
+          key.prepare({constraints, preparation.references, memory_bytes, timing, ranges.get()},
+                      job, arrays));
   if (job.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
 
   ZKP_TRY(auto pages, base::Pages::reserve(sizeof head + arrays.size_bytes(), "a prepared key"));
@@ -83,7 +87,7 @@ Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& pr
   base::store_le(file.data(), head);
   head.checksum = circom::digest_of(file.subspan(kChecksumEnd));
   base::store_le(file.data(), head);
-  return NewCache{shared(std::move(pages)), saved};
+  return NewCache{shared(std::move(pages)), saved, omits_constraints};
 }
 
 }  // namespace

@@ -37,6 +37,7 @@ struct NewCache {
   base::SharedBytes file;
   // The predicted share of a proof's time that the references save, if its witness is like them.
   double saved_by_references = 0;
+  bool omits_constraints = false;  // The constraint system was too large for the memory limit.
 };
 
 // Makes a cache, in the time of 10 to 300 proofs. If nothing helps or fits into the memory, the

@@ -303,6 +303,15 @@ TEST_F(PreparedKeys, WithoutMemoryTheCacheChangesNothing) {
   expect_right_proof(program());
 }
 
+TEST_F(PreparedKeys, APreparationSaysIfTheConstraintsDoNotFit) {
+  const auto omits = [&](std::uint64_t memory_bytes) {
+    return prepare(*key_, {.constraints = r1cs_, .memory_bytes = memory_bytes}, job_)
+        ->omits_constraints;
+  };
+  EXPECT_TRUE(omits(3 * r1cs_.size() - 1));
+  EXPECT_FALSE(omits(3 * r1cs_.size()));
+}
+
 TEST_F(PreparedKeys, APreparationReportsProgressAndStops) {
   std::vector<double> fractions;
   job_.progress = [&](double fraction, const char*) { fractions.push_back(fraction); };
