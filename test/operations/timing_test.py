@@ -1,5 +1,7 @@
 """The timing of a circuit reaches its proofs and its cache."""
 
+import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -57,7 +59,10 @@ class Timings(WithReferences):
         with self.worker():
             for task, varies in (vote(), True), ({"circuit_type": "product", "inputs": {"x": "6", "y": "7"}}, False):
                 self.assertEqual(self.completes(self.api.submit(task))["witness_time_varies"], varies)
-        inputs = self.folder / "inputs.json"
+            inputs = self.folder / "inputs.json"
+            inputs.write_text(json.dumps({"tasks": [vote(), {"circuit_type": "product", "inputs": {"x": 6, "y": 7}}]}))
+            told = self.zkp(self.api, "proof", "batch", inputs, "--timing", "uniform", "--wait")
+            self.assertEqual(re.findall(r"(\w+)@1\W+the time of its witness", told.stderr), ["vote"], told.stderr)
         inputs.write_text('{"x": 6, "y": 7}')
         self.zkp_ok(self.api, "proof", "submit", "product", "--inputs", inputs, ZKP_TIMING="uniform")
         self.zkp_ok(self.api, "circuit", "add", "product", *product, "--timing", "default")

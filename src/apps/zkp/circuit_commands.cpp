@@ -147,8 +147,8 @@ base::Result<cli::Json> send_files(const cli::ApiClient& api, const CircuitOptio
   }
   // A gateway of release 4 refuses this part, and registers nothing. A variable that was meant for
   // another program must not weaken a circuit's timing, so only its value "uniform" counts.
-  ZKP_TRY(const bool wants_uniform, cli::environment_wants_uniform_timing());
-  if (*options.timing_option || wants_uniform) {
+  ZKP_TRY(const Timing of_environment, cli::timing_of_environment(Timing::standard));
+  if (*options.timing_option || of_environment == Timing::uniform) {
     request.parts.push_back({"timing", "text/plain",
                              name_of(*options.timing_option ? options.timing : Timing::uniform)});
   }

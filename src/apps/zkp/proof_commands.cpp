@@ -87,8 +87,9 @@ void declare_batch(CLI::App& command, BatchOptions& options) {
       "--idempotency-key", options.idempotency_key,
       "With the same key and file, only the tasks that were refused are submitted again");
   cli::declare_labels(command, options.labels, "A label for each task that has none with this key");
-  cli::add_timing_option(command, options.timing,
-                         "uniform: refuse the tasks of circuits with another timing");
+  cli::add_timing_option(
+      command, options.timing,
+      "uniform: refuse the tasks of circuits with another timing. Other values demand nothing");
   command.add_flag("--wait", options.wait,
                    "Wait until all tasks have ended, and fail unless all are completed");
   cli::add_answer_format(command, options.format);
@@ -135,6 +136,22 @@ base::Status check_all_completed(const cli::Json& batch) {
   return {};
 }
 
+// The answers to a batch do not say whether the time of a witness varies, so this asks about one
+// task of each circuit.
+void warn_of_varying_times(const cli::ApiClient& api, const cli::Json& batch,
+                           const std::stop_token& stop) {
+  std::map<std::string, std::string> task_of_circuit;
+  for (const cli::Json& result : cli::list_at(batch, "results")) {
+    const cli::Json& task = cli::member_at(result, "task");
+    if (cli::text_at(task, "status") == "completed")
+      task_of_circuit[cli::text_at(task, "circuit")] = cli::text_at(task, "task_id");
+  }
+  for (const auto& [circuit, id] : task_of_circuit) {
+    const auto task = api.call({.target = "/api/v1/proof/" + cli::encode_path(id), .stop = stop});
+    if (task.ok()) warn_if_time_varies(*task);
+  }
+}
+
 // A gateway that knows timings refuses `uniform` with the status 409.
 bool is_timing_unknown(const cli::Json& problem) {
   const auto is_timing = [](const cli::Json& place) {
@@ -173,6 +190,7 @@ base::Status submit_batch(const BatchOptions& options, const cli::Environment& e
   }
   base::Status waited;
   if (options.wait) waited = wait_for_batch(api, *answer, environment.stop);
+  if (options.wait && is_uniform) warn_of_varying_times(api, *answer, environment.stop);
   cli::print_answer(options.format, *answer, cli::describe_batch);
   if (!waited.ok()) return base::Error{waited.error().code, waited.error().message + ". " + again};
   const double refused = cli::number_at(*answer, "refused").value_or(0);

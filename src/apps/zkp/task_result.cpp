@@ -90,6 +90,11 @@ base::Status save_task(const cli::Json& task, const base::Result<cli::Json>& key
   return save_proof(result, key.ok() ? key->dump(1) + "\n" : "", receipts, folder);
 }
 
+void warn_if_time_varies(const cli::Json& task) {
+  if (!cli::flag_at(task, "witness_time_varies")) return;
+  cli::warn({cli::text_at(task, "circuit"), "the time of its witness can depend on the inputs"});
+}
+
 base::Status take_result(const cli::ApiClient& api, const std::string& task_id,
                          const ResultOptions& options, const cli::Environment& environment) {
   ZKP_TRY(const cli::Json task,
@@ -104,10 +109,7 @@ base::Status take_result(const cli::ApiClient& api, const std::string& task_id,
   if (completed && options.calldata) {
     ZKP_TRY(const std::string calldata, calldata_of(task));
     fmt::print("{}\n", calldata);
-    if (cli::flag_at(task, "witness_time_varies")) {  // The description of a task says so too.
-      cli::warn(
-          {cli::text_at(task, "circuit"), "the time of its witness can depend on the inputs"});
-    }
+    warn_if_time_varies(task);  // The description of a task says so too.
   } else if (completed || options.format.json) {
     cli::print_answer(options.format, task, cli::describe_task);
   }

@@ -29,6 +29,9 @@ base::Error why_failed(const cli::Json& task);
 // Warns if the network says that the key of a task's proof has since been revoked.
 void warn_if_revoked(const cli::Json& task);
 
+// Warns if a uniform task says that the time of its witness was not uniform.
+void warn_if_time_varies(const cli::Json& task);
+
 // Warns of the query parameters that the gateway has ignored for this page.
 void warn_about_query(const cli::Json& page);
 

@@ -39,7 +39,9 @@ zkp_error* zkp_calculate_witness(const zkp_program* program, const char* inputs_
     const auto step =
         [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::prover::circom::Witness> {
       ZKP_TRY(const auto timed, with_timing_of(nullptr, program, job, context));
-      return engine::calculate_witness(*program->program, inputs, timed);
+      auto witness = engine::calculate_witness(*program->program, inputs, timed);
+      ZKP_CHECK(with_timing_of(nullptr, program, job, context));  // See make_uniform().
+      return witness;
     };
     ZKP_TRY(const auto witness, run_job(job, step));
     *wtns = buffer_of(program->program->curve().write_witness(witness).reveal()).release();

@@ -35,9 +35,4 @@ base::Result<statement::Timing> timing_of_environment(statement::Timing if_unset
   return base::Error{timing.error().code, "ZKP_TIMING: " + timing.error().message};
 }
 
-base::Result<bool> environment_wants_uniform_timing() {
-  ZKP_TRY(const auto timing, timing_of_environment(statement::Timing::standard));
-  return timing == statement::Timing::uniform;
-}
-
 }  // namespace zkp::cli

@@ -13,8 +13,7 @@ CLI::Option* add_timing_option(CLI::App& command, statement::Timing& timing,
 // Adds it for a program that has a worker.
 void add_timing_setting(CLI::App& app, statement::Timing& timing);
 
-// These functions read ZKP_TIMING, and fail with invalid_argument if it names no timing.
+// Reads ZKP_TIMING, and fails with invalid_argument if it names no timing.
 base::Result<statement::Timing> timing_of_environment(statement::Timing if_unset);
-base::Result<bool> environment_wants_uniform_timing();
 
 }  // namespace zkp::cli

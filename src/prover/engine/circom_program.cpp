@@ -141,9 +141,11 @@ base::Status CircomProgram::unroll_for_uniform_time(bool accepts_foreign,
   }
   const auto [steps, trust] = code().unrolled();
   if (trust == Trust::refuted) return {};
-  if (steps && steps->guesses_paths.has_value() && (accepts_foreign || trust != Trust::foreign))
-    return {};
+  const bool has_steps = steps && steps->guesses_paths.has_value();
+  if (has_steps && trust != Trust::foreign) return {};
+  // A witness without a proof cannot use foreign steps, so they do not make up for a failure.
   ZKP_CHECK(state_->unrolling_result);
+  if (has_steps && accepts_foreign) return {};
   const Options& options = state_->options;
   base::Status unrolled =
       unroll_anew(std::min(options.max_unrolling_bytes, options.limits.memory_bytes), stop);

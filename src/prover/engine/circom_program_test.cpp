@@ -52,5 +52,17 @@ TEST_F(EngineProgram, StillLogsWhenItIsUnrolled) {
   EXPECT_NE(program.code().unrolled().steps, nullptr);
 }
 
+TEST_F(EngineProgram, WarnsOnceAUniformWitnessCouldNotUseTheStepsOfACache) {
+  const base::Bytes wasm = circom::test_file("product.wasm");
+  const CircomProgram program = CircomProgram::read(wasm, {.max_unrolling_bytes = 1}).value();
+  ASSERT_TRUE(program.import_steps(
+      CircomProgram::read(wasm, {})->export_steps(1 << 30, Timing::uniform, {})));
+  const auto inputs = circom::witness::read_inputs_json(R"({"x": 2, "y": 3})").value();
+  EXPECT_TRUE(program.calculate(inputs, {.is_verified = true, .is_uniform = true}).ok());
+  EXPECT_TRUE(program.make_uniform({}).ok());
+  EXPECT_TRUE(program.calculate(inputs, {.is_uniform = true}).ok());
+  EXPECT_FALSE(program.make_uniform({}).ok());
+}
+
 }  // namespace
 }  // namespace zkp::prover::engine

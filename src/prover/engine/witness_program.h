@@ -59,7 +59,8 @@ class WitnessProgram {
   // Unrolls the program on this thread, as uniform timing needs it, unless that was tried before.
   // Fails with failed_precondition and a warning for the user if its time can still depend on the
   // inputs. The program then works all the same, unless the machine was out of memory. The only
-  // other error is cancelled.
+  // other error is cancelled. Steps from a cache suffice until calculate_witness() needs others, so
+  // ask again after that.
   virtual base::Status make_uniform(const std::stop_token& stop) const = 0;
   // Returns the ranges that the wires have for all inputs, or null. They are known only if this
   // process has unrolled the program.

@@ -333,12 +333,13 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     const KeyPreparer::Computation computation(circuits_->preparer(), assign.memory_bytes());
     KeyPreparer::Sources& sources = attempt.sources;
     sources = sources_of(assign, *timing);
-    proofs::LoadedFileRef program;
+    proofs::LoadedFileRef uniform_program;
     const auto get_file = [&](proofs::FileKind kind, const std::stop_token& stop) {
       const std::string& digest =
           kind == proofs::FileKind::key ? assign.zkey_digest() : assign.program_digest();
       auto file = work.await(digest, [&] { return circuits_->get(kind, digest, stop, sources); });
-      if (file.ok() && kind == proofs::FileKind::program) program = *file;
+      if (file.ok() && kind == proofs::FileKind::program && *timing == statement::Timing::uniform)
+        uniform_program = *file;
       return file;
     };
     Receipt receipt{.task = attempt.ref.task.to_string(),
@@ -398,9 +399,10 @@ class GrpcWorker final : public Worker, network::rpc::LinkHandler {
     stages.has_references = cache_use.has_references;
     stages.timing = job.timing;
     // The program is asked only now, because this proof may have refuted its unrolled form.
-    stages.witness_time_varies = job.timing == statement::Timing::uniform &&
-                                 (sources.built_in.has_value() ||
-                                  (program && !prover_.make_uniform(*program, job.stop).ok()));
+    stages.witness_time_varies =
+        job.timing == statement::Timing::uniform &&
+        (sources.built_in.has_value() ||
+         (uniform_program && !prover_.make_uniform(*uniform_program, job.stop).ok()));
     return Success{*proof, stages};
   }
 

@@ -77,12 +77,14 @@ export class InProcess implements NativeProver, Library {
 
   calculateWitness(inputs: string, wasm: NativeFile, log: Log, timing?: Timing): Promise<Uint8Array> {
     return this.run(this.witnesses, { program: wasm }, async ({ program }) => {
-      if (timing === "uniform") await this.checkProgram(wasm, program);
-      return logging(log, (safeLog) =>
+      const witness = await logging(log, (safeLog) =>
         withErrorContext(fileLabel("program", wasm), async () =>
           moveOut(this.addon, await this.addon.calculateWitness(program, inputs, safeLog, timing)),
         ),
       );
+      // An earlier check may have accepted the unrolled program from a key's cache, which serves only proofs.
+      if (timing === "uniform") await this.checkProgram(wasm, program, { again: true });
+      return witness;
     });
   }
 
@@ -185,8 +187,8 @@ export class InProcess implements NativeProver, Library {
   }
 
   /** Warns if the program's time can depend on its inputs even in uniform calls. */
-  private async checkProgram(file: NativeFile, program: Handle<"program">): Promise<void> {
-    if (this.checkedPrograms.has(program)) return;
+  private async checkProgram(file: NativeFile, program: Handle<"program">, { again = false } = {}): Promise<void> {
+    if (!again && this.checkedPrograms.has(program)) return;
     const name = fileLabel("program", file);
     const warning = await withErrorContext(name, async () => moveOut(this.addon, await this.addon.timingWarning(program)));
     this.checkedPrograms.add(program);
