@@ -132,7 +132,10 @@ ZKP_LANES __m512i load_first(std::size_t count, const std::uint64_t* from) {
   return _mm512_inserti64x2(half, _mm_loadu_si128(reinterpret_cast<const __m128i*>(from + 4)), 2);
 }
 ZKP_LANES void store_first(std::size_t count, __m512i words, std::uint64_t* to) {
-  if (count >= 8) return _mm512_storeu_si512(to, words);
+  if (count >= 8) {
+    _mm512_storeu_si512(to, words);
+    return;
+  }
   _mm256_storeu_si256(reinterpret_cast<__m256i*>(to), _mm512_castsi512_si256(words));
   if (count == 4) return;
   _mm_storeu_si128(reinterpret_cast<__m128i*>(to + 4), _mm512_extracti64x2_epi64(words, 2));
