@@ -68,7 +68,7 @@ const external = ["./snarkjs.cjs", "./ffjavascript.cjs"];
 const common = { bundle: true, external, target: "es2022", legalComments: "inline", logLevel: "warning" };
 
 // Zopfli's gzip is 5 % smaller than zlib's. More iterations gain almost nothing.
-const pack = async (bytes) => Buffer.from(await zopfli.gzipAsync(bytes, { numiterations: 1 })).toString("base64");
+const pack = async (bytes) => Buffer.from(await zopfli.gzipAsync(bytes, { numiterations: 3 })).toString("base64");
 
 // Bundlers copy no files and build no workers unless they are told to. So the modules are texts in files of JavaScript,
 // which are imported when they are first needed, and the script of the workers is a text too.

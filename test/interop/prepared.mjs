@@ -39,9 +39,7 @@ export async function checkPreparedKeys() {
     await check(`snarkjs accepts the proofs of a key that is prepared ${name}`, async () => {
       const { stdout, stderr } = zkp("zkey", "prepare", zkey, ...options);
       assert.match(stdout, /a key\.zkey\.prepared: \d+\.\d MiB/, stderr);
-      const isTooLarge = options.includes("--memory-mb") && 3 * statSync(r1cs).size > 2 ** 20;
-      if (isTooLarge) assert.match(stderr, /was not used: raise --memory-mb/);
-      else assert.doesNotMatch(stderr, /zkp:/);
+      assert.doesNotMatch(stderr, /zkp:/);
       await expectProofs();
       if (options.includes("--memory-mb")) return assert.ok(statSync(cache).size <= 2 ** 19);
       const phases = zkpJson("bench", "groth16", zkey, wtns, "--cache", cache, "--runs", "1").phases_seconds;
@@ -54,6 +52,16 @@ export async function checkPreparedKeys() {
     else skip(`a prepared key with ${kernels}: this CPU cannot run it`);
   }
   const right = readFileSync(cache);
+
+  await check("a .r1cs that exceeds the memory is compared with the key, and the warning names a limit that is enough", () => {
+    compileCircuit(circuitPath("eddsa"), "--O1");
+    zkpOk("groth16", "setup", file("eddsa.r1cs"), file("large.zkey"));
+    const prepare = (key, mib) => zkp("zkey", "prepare", key, "--r1cs", file("eddsa.r1cs"), "--memory-mb", mib, "--timing", "uniform");
+    const [, needed] = prepare(file("large.zkey"), "1").stderr.match(/eddsa\.r1cs was not used: raise --memory-mb to at least (\d+)\n/);
+    const { status, stderr } = prepare(file("large.zkey"), needed);
+    assert.deepEqual({ status, stderr }, { status: 0, stderr: "" });
+    assert.match(prepare(zkey, "1").stderr, /eddsa\.r1cs: the constraint system is of another circuit/);
+  });
 
   await check("a wrong witness is refused with a cache, too", () => {
     const changed = readFileSync(wtns);

@@ -61,6 +61,15 @@ for (const [place, needs, env] of PLACES) {
     }
   });
 
+  if (!env.ZKP_PROGRAM) {
+    test(`${place}: a preparation warns if it has too little memory for the .r1cs`, needs, () => {
+      const prepare = (memoryBytes) =>
+        run(`await zkp.prepareKey(key, ${text({ ...UNIFORM, r1cs: product.r1cs, memoryBytes })});`, env).stderr;
+      assert.equal(prepare(2 ** 20), "");
+      assert.match(prepare(100), /^zkp-network: .*\.zkey: the \.r1cs was not used, because the preparation would need 1 MiB\n$/);
+    });
+  }
+
   test(`${place}: snarkjs accepts uniform proofs of each system and curve`, needs, async () => {
     for (const [curve, system] of [
       ["", ""],

@@ -156,10 +156,9 @@ base::Status prepare_key(PrepareArguments arguments, const cli::Environment& env
   cli::report("timing", std::string(name_of(arguments.timing)));
   if (arguments.timing == Timing::fastest)
     cli::say_as_zkp(out.messages(), {statement::kFastestTimingNotice});
-  if (cache->omits_constraints) {
-    cli::say_warning(
-        "zkp: ",
-        arguments.r1cs + " was not used: raise --memory-mb to at least three times its size");
+  if (cache->needed_mib != 0) {
+    cli::say_warning("zkp: ", fmt::format("{} was not used: raise --memory-mb to at least {}",
+                                          arguments.r1cs, cache->needed_mib));
   }
   constexpr std::size_t kEmptyCacheBytes = 1024;
   if (cache->file.bytes.size() < kEmptyCacheBytes && arguments.timing != Timing::uniform) {

@@ -148,7 +148,13 @@ void warn_of_varying_times(const cli::ApiClient& api, const cli::Json& batch,
   }
   for (const auto& [circuit, id] : task_of_circuit) {
     const auto task = api.call({.target = "/api/v1/proof/" + cli::encode_path(id), .stop = stop});
-    if (task.ok()) warn_if_time_varies(*task);
+    if (task.ok()) {
+      warn_if_time_varies(*task);
+    } else {
+      cli::warn(
+          {circuit, "could not ask whether the time of its witness can depend on the inputs: " +
+                        task.error().message});
+    }
   }
 }
 

@@ -20,7 +20,7 @@ using Load = Loaded<Handle> (*)(HeldFile, const zkp_job*);
 
 std::unique_ptr<zkp_key> key_handle_of(HeldKey held, const prover::Job& options) {
   if (options.timing == prover::Timing::uniform) held.cache->make_uniform();
-  return std::make_unique<zkp_key>(zkp_key{std::move(held)});
+  return std::make_unique<zkp_key>(std::move(held));
 }
 
 Loaded<zkp_key> load_key(HeldFile file, const zkp_job* job) {

@@ -77,6 +77,8 @@ zkp_error* zkp_js_timing_warning(const zkp_program* program, const zkp_job* job,
   });
 }
 
+unsigned zkp_js_needed_mib(const zkp_key* key) { return key->needed_mib; }
+
 zkp_error* zkp_js_verification_key(const void* excerpt, size_t size, zkp_buffer** key_json) {
   return call_for_text(key_json, [&]() -> Text {
     const auto zkey = byte_view(excerpt, size);

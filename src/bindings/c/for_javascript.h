@@ -20,6 +20,11 @@ ZKP_FOR_JAVASCRIPT(zkp_js_timing_warning)
 zkp_error* zkp_js_timing_warning(const zkp_program* program, const zkp_job* job,
                                  zkp_buffer** warning);
 
+// Returns the memory limit that the key's last preparation would have needed to use its .r1cs, or 0
+// if its limit was enough.
+ZKP_FOR_JAVASCRIPT(zkp_js_needed_mib)
+unsigned zkp_js_needed_mib(const zkp_key* key);
+
 // Outputs the verification key of a .zkey. The excerpt may omit the sections that are not needed.
 ZKP_FOR_JAVASCRIPT(zkp_js_verification_key)
 zkp_error* zkp_js_verification_key(const void* excerpt, size_t size, zkp_buffer** key_json);

@@ -91,9 +91,11 @@ base::Result<double> give_new_cache(zkp_key& key, const engine::Preparation& pre
     ZKP_TRY(auto cache, engine::prepare(*key.held.key, preparation, context));
     ZKP_CHECK(key.held.cache->use(std::move(cache.file), kCacheInMemory, context));
     if (preparation.timing == prover::Timing::fastest) warn(job, statement::kFastestTimingNotice);
-    if (cache.omits_constraints)
-      warn(job,
-           "the constraint system was not used, because it needs three times its size in memory");
+    key.needed_mib = cache.needed_mib;
+    if (cache.needed_mib != 0) {
+      warn(job, fmt::format("the .r1cs was not used, because the preparation would need {} MiB",
+                            cache.needed_mib));
+    }
     return cache.saved_by_references;
   });
 }

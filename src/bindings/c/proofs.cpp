@@ -40,7 +40,8 @@ zkp_error* zkp_calculate_witness(const zkp_program* program, const char* inputs_
         [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::prover::circom::Witness> {
       ZKP_TRY(const auto timed, with_timing_of(nullptr, program, job, context));
       auto witness = engine::calculate_witness(*program->program, inputs, timed);
-      ZKP_CHECK(with_timing_of(nullptr, program, job, context));  // See make_uniform().
+      // The steps from a key's cache serve only proofs, so the program may have been interpreted.
+      ZKP_CHECK(with_timing_of(nullptr, program, job, context));
       return witness;
     };
     ZKP_TRY(const auto witness, run_job(job, step));

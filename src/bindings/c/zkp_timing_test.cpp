@@ -111,6 +111,17 @@ TEST_F(TimingOfCalls, APreparationIsFastestAndSaysSoUnlessAnotherTimingIsChosen)
   EXPECT_THAT(warnings, ElementsAre(statement::kFastestTimingNotice));
 }
 
+TEST_F(TimingOfCalls, APreparationWarnsIfTheRangesOfTheConstraintsDoNotFit) {
+  const std::string r1cs = read(kProduct + "product.r1cs");
+  const auto job = job_with("uniform");
+  for (const std::size_t memory_bytes : {3 * r1cs.size(), r1cs.size()}) {
+    zkp_job_set_preparation_memory(job, memory_bytes);
+    EXPECT_EQ(finish(zkp_key_prepare(key_from(zkey), r1cs.data(), r1cs.size(), nullptr, job)),
+              ZKP_OK);
+  }
+  EXPECT_THAT(warnings, ElementsAre(HasSubstr("would need 1 MiB")));
+}
+
 TEST_F(TimingOfCalls, AUniformKeyTakesNoReferences) {
   const zkp_reference reference{wtns.data(), wtns.size()};
   EXPECT_EQ(finish(zkp_key_prepare_with_references(key_from(zkey, job_with("uniform")), nullptr, 0,

@@ -213,6 +213,12 @@ napi_value prepare_in_idle_time(Arguments& arguments) {
   return start_preparation(arguments, {}, {.in_idle_time = true, .timing = "default"});
 }
 
+napi_value needed_mib(Arguments& arguments) {
+  const auto key = arguments.resource<zkp_key>(0);
+  if (!arguments.ok()) return nullptr;
+  return to_javascript(arguments.env(), static_cast<double>(zkp_js_needed_mib(key.get())));
+}
+
 napi_value use_cache(Arguments& arguments) {
   const auto key = arguments.resource<zkp_key>(0);
   if (arguments.is_text(1)) {
@@ -384,6 +390,7 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<request_stop>("requestStop"),
       method<prepare>("prepare"),
       method<prepare_in_idle_time>("prepareInIdleTime"),
+      method<needed_mib>("neededMib"),
       method<use_cache>("useCache"),
       method<check_cache>("checkCache"),
       method<check_safety>("checkSafety"),

@@ -59,7 +59,7 @@ Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& pr
       preparation.program != nullptr
           ? preparation.program->export_steps(preparation.memory_bytes, timing, job.stop)
           : base::Bytes();
-  std::uint64_t memory_bytes = preparation.memory_bytes - 2 * program.size();
+  const std::uint64_t bytes_for_program = 2 * program.size();
   CacheHead head{.magic = kCacheMagic,
                  .version = timing == Timing::fastest ? kFastestCacheVersion : kCacheVersion,
                  .checksum = {},
@@ -69,16 +69,13 @@ Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& pr
   arrays.add(std::move(program));
   if (timing != Timing::fastest) arrays.add(std::vector{timing});
   const auto ranges = preparation.program != nullptr ? preparation.program->ranges() : nullptr;
-  // Reading the matrices and deriving data from them can take three times the size of the file.
-  const bool omits_constraints =
-      preparation.constraints && 3 * std::uint64_t{preparation.constraints->size()} > memory_bytes;
-  const auto constraints = omits_constraints ? std::nullopt : preparation.constraints;
   // A program without ranges takes a time that depends on its inputs. Faster sums would make that
   // stand out more, so the default timing gets no points.
-  if (timing == Timing::standard && preparation.program != nullptr && !ranges) memory_bytes = 0;
-  ZKP_TRY(const double saved,
-          key.prepare({constraints, preparation.references, memory_bytes, timing, ranges.get()},
-                      job, arrays));
+  const bool gets_points = timing != Timing::standard || preparation.program == nullptr || ranges;
+  const systems::KeyPreparation of_key{
+      preparation.constraints, preparation.references,
+      gets_points ? preparation.memory_bytes - bytes_for_program : 0, timing, ranges.get()};
+  ZKP_TRY(const double saved, key.prepare(of_key, job, arrays));
   if (job.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
 
   ZKP_TRY(auto pages, base::Pages::reserve(sizeof head + arrays.size_bytes(), "a prepared key"));
@@ -87,7 +84,10 @@ Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& pr
   base::store_le(file.data(), head);
   head.checksum = circom::digest_of(file.subspan(kChecksumEnd));
   base::store_le(file.data(), head);
-  return NewCache{shared(std::move(pages)), saved, omits_constraints};
+  const std::uint64_t needed_bytes = bytes_for_program + of_key.bytes_for_constraints();
+  const bool omits_constraints = gets_points && needed_bytes > preparation.memory_bytes;
+  return NewCache{shared(std::move(pages)), saved,
+                  omits_constraints ? static_cast<std::uint32_t>(needed_bytes >> 20) + 1 : 0};
 }
 
 }  // namespace

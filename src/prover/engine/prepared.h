@@ -37,7 +37,9 @@ struct NewCache {
   base::SharedBytes file;
   // The predicted share of a proof's time that the references save, if its witness is like them.
   double saved_by_references = 0;
-  bool omits_constraints = false;  // The constraint system was too large for the memory limit.
+  // If the memory limit was too low to use the constraint system, this is the limit that it needs.
+  // Otherwise it is 0.
+  std::uint32_t needed_mib = 0;
 };
 
 // Makes a cache, in the time of 10 to 300 proofs. If nothing helps or fits into the memory, the

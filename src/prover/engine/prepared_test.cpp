@@ -289,6 +289,9 @@ TEST_F(PreparedKeys, FilesOfAnotherCircuitAreRefused) {
   const base::Error error = prepare(*key_, {.constraints = other}, job_).error();
   EXPECT_EQ(error.code, ErrorCode::conflict);
   EXPECT_TRUE(error.message.starts_with("the constraint system is of another circuit"));
+  const auto without_memory = prepare(*key_, {.constraints = other, .memory_bytes = 1}, job_);
+  ASSERT_FALSE(without_memory.ok());
+  EXPECT_EQ(without_memory.error().code, ErrorCode::conflict);
   EXPECT_EQ(prepare(*key_, {.constraints = zkey_}, job_).error().code, ErrorCode::invalid_argument);
   const CircomProgram weigh =
       CircomProgram::read(circom::witness::test_file("weigh.wasm"), {}).value();
@@ -304,12 +307,11 @@ TEST_F(PreparedKeys, WithoutMemoryTheCacheChangesNothing) {
 }
 
 TEST_F(PreparedKeys, APreparationSaysIfTheConstraintsDoNotFit) {
-  const auto omits = [&](std::uint64_t memory_bytes) {
-    return prepare(*key_, {.constraints = r1cs_, .memory_bytes = memory_bytes}, job_)
-        ->omits_constraints;
+  const auto needed_mib = [&](std::uint64_t memory_bytes) {
+    return prepare(*key_, {.constraints = r1cs_, .memory_bytes = memory_bytes}, job_)->needed_mib;
   };
-  EXPECT_TRUE(omits(3 * r1cs_.size() - 1));
-  EXPECT_FALSE(omits(3 * r1cs_.size()));
+  EXPECT_EQ(needed_mib(3 * r1cs_.size() - 1), 1U);
+  EXPECT_EQ(needed_mib(3 * r1cs_.size()), 0U);
 }
 
 TEST_F(PreparedKeys, APreparationReportsProgressAndStops) {

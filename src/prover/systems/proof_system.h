@@ -37,6 +37,12 @@ struct KeyPreparation {
   std::uint64_t memory_bytes = 0;
   Timing timing = Timing::fastest;
   const WireRanges* ranges = nullptr;  // The ranges that the witness program shows, if any.
+
+  // Returns the memory for reading the constraints and deriving data from them. With less than
+  // that, they are only compared with the key.
+  [[nodiscard]] std::uint64_t bytes_for_constraints() const {
+    return constraints ? 3 * std::uint64_t{constraints->size()} : 0;
+  }
 };
 
 // A proving key that was checked, and is ready for proofs. It is thread-safe. Proofs run on the

@@ -39,3 +39,8 @@ export async function withErrorContext<Result>(name: string, step: () => Promise
 export function warnOfCache(problem: string): void {
   warnOnce(`${problem}. It is ignored; prepareKey() or \`zkp zkey prepare\` makes a new one`);
 }
+
+/** Warns if a preparation could not use its .r1cs. `neededMib` is 0 if it could. */
+export function warnOfUnusedR1cs(keyName: string, neededMib: number): void {
+  if (neededMib > 0) warnOnce(`${keyName}: the .r1cs was not used, because the preparation would need ${neededMib} MiB`);
+}

@@ -59,6 +59,8 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
     r1cs?: Bytes,
     program?: Handle<"program">,
   ): Promise<unknown>;
+  /** Returns the memory limit that the last preparation would have needed to use its .r1cs, or 0 if its limit was enough. */
+  neededMib(key: Handle<"key">): number;
   /** Copies the cache, and replaces that of the key. */
   useCache(key: Handle<"key">, cache: string | Bytes): Promise<unknown>;
   /** Returns whether the key has a cache, or an error that says why it has ignored or dropped one. */

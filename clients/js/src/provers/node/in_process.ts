@@ -9,7 +9,16 @@ import type { System } from "../../base/systems.js";
 import { FASTEST_NOTICE } from "../../base/timing.js";
 import type { ProverOptions, Timing } from "../../base/types.js";
 import { Cache, type Lease } from "../cache.js";
-import { withErrorContext, CACHE_IN_MEMORY, MAX_FILES, MAX_VERIFIERS, fileLabel, warnOfCache, type FileKind } from "../in_process.js";
+import {
+  withErrorContext,
+  CACHE_IN_MEMORY,
+  MAX_FILES,
+  MAX_VERIFIERS,
+  fileLabel,
+  warnOfCache,
+  warnOfUnusedR1cs,
+  type FileKind,
+} from "../in_process.js";
 import { UniformKeys } from "../uniform_keys.js";
 import type { Addon, Bytes, Handle } from "./addon.js";
 import { copyIn, moveOut } from "./bytes.js";
@@ -77,14 +86,16 @@ export class InProcess implements NativeProver, Library {
 
   calculateWitness(inputs: string, wasm: NativeFile, log: Log, timing?: Timing): Promise<Uint8Array> {
     return this.run(this.witnesses, { program: wasm }, async ({ program }) => {
-      const witness = await logging(log, (safeLog) =>
-        withErrorContext(fileLabel("program", wasm), async () =>
-          moveOut(this.addon, await this.addon.calculateWitness(program, inputs, safeLog, timing)),
-        ),
-      );
-      // An earlier check may have accepted the unrolled program from a key's cache, which serves only proofs.
-      if (timing === "uniform") await this.checkProgram(wasm, program, { again: true });
-      return witness;
+      try {
+        return await logging(log, (safeLog) =>
+          withErrorContext(fileLabel("program", wasm), async () =>
+            moveOut(this.addon, await this.addon.calculateWitness(program, inputs, safeLog, timing)),
+          ),
+        );
+      } finally {
+        // An earlier check may have accepted the unrolled program from a key's cache, which serves only proofs.
+        if (timing === "uniform") await this.checkProgram(wasm, program, { again: true });
+      }
     });
   }
 
@@ -159,6 +170,7 @@ export class InProcess implements NativeProver, Library {
     signal?.throwIfAborted();
     if (saveTo !== undefined) await withErrorContext(saveTo, () => this.addon.saveCache(key, saveTo));
     if (timing === "fastest") warnOnce(FASTEST_NOTICE);
+    warnOfUnusedR1cs(name, this.addon.neededMib(key));
     return saving;
   }
 

@@ -8,7 +8,7 @@ import type { System } from "../../base/systems.js";
 import { FASTEST_NOTICE } from "../../base/timing.js";
 import type { ProverOptions, Timing } from "../../base/types.js";
 import type { Lease } from "../cache.js";
-import { withErrorContext, CACHE_IN_MEMORY, fileLabel, warnOfCache } from "../in_process.js";
+import { withErrorContext, CACHE_IN_MEMORY, fileLabel, warnOfCache, warnOfUnusedR1cs } from "../in_process.js";
 import { UniformKeys } from "../uniform_keys.js";
 import { expectTimings, Files, MAX_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "./files.js";
 import { arrayToSource, type Host, type Source } from "./host.js";
@@ -231,6 +231,7 @@ export class WasmProver implements NativeProver {
     if (save) await withErrorContext(saveTo!, async () => save(await exportCache()));
     if (typeof file === "string") await host.storeCache?.(file, exportCache, digest);
     if (timing === "fastest") warnOnce(FASTEST_NOTICE);
+    warnOfUnusedR1cs(fileLabel("key", file), made.neededMib ?? 0);
     return made.saving;
   }
 

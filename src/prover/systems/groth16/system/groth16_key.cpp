@@ -167,8 +167,8 @@ base::Result<double> Groth16Key::prepare(const KeyPreparation& preparation, cons
   std::optional<circom::SparseMatrix> c;
   WireRanges ranges;
   if (timing != Timing::fastest && ranges_of_program != nullptr) ranges = *ranges_of_program;
-  if (constraints) {
-    ZKP_CHECK(check_constraints(*constraints, file_, job));
+  if (constraints) ZKP_CHECK(check_constraints(*constraints, file_, job));
+  if (constraints && preparation.bytes_for_constraints() <= memory_bytes) {
     if (timing == Timing::fastest) {
       ZKP_TRY(c, circom::read_r1cs_matrix_c(*constraints));
     } else {

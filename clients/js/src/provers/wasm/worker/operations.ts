@@ -30,6 +30,8 @@ export interface Prepared {
   keyBytes: number;
   /** The fraction of a proof's time that the references save. */
   saving: number;
+  /** The memory limit that the .r1cs would have needed, or 0 if the limit was enough. A worker of release 4 omits this. */
+  neededMib?: number;
 }
 
 /** The operations of a web worker on its instance. The dispatcher makes one proof at a time. A key's id is its handle. */
@@ -88,7 +90,7 @@ export class Operations {
       const files = [key, constraints, program, list.pointer, references.length];
       instance.call("zkp_key_prepare_with_references", [...files, instance.jobWith(timing), output.pointer]);
       const [saving] = new Float64Array(instance.view(output).slice().buffer);
-      return { keyBytes: this.keyMemoryBytes(key), saving };
+      return { keyBytes: this.keyMemoryBytes(key), saving, neededMib: instance.exports.zkp_js_needed_mib(key) };
     } finally {
       for (const block of blocks) instance.free(block);
     }
