@@ -134,7 +134,7 @@ base::Status WebhookBacklog::enqueue(const std::vector<network::task::Task>& tas
 }
 
 std::optional<WebhookBacklog::Message> WebhookBacklog::begin() {
-  if (queue_.empty() || !has_room()) return std::nullopt;
+  if (!can_begin()) return std::nullopt;
   Message message = std::move(queue_.front());
   queue_.pop_front();
   return message;

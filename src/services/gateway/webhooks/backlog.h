@@ -45,7 +45,9 @@ class WebhookBacklog {
     TaskId task;
     std::string body;
   };
-  // Returns the next message if another delivery may begin. finish() must follow for each.
+  // Returns whether a task is at hand and another delivery may begin.
+  [[nodiscard]] bool can_begin() const { return !queue_.empty() && has_room(); }
+  // Returns the next message if can_begin(). finish() must follow for each.
   std::optional<Message> begin();
   void finish(const TaskId& task, const network::curl::Poster::Answer& answer);
   [[nodiscard]] std::size_t under_way() const { return open_.size() - queue_.size(); }

@@ -140,7 +140,7 @@ void WebhookDispatcher::take_if_free(const network::store::Webhook& webhook) {
 
 base::Result<bool> WebhookDispatcher::serve(Held& held) {
   WebhookBacklog& backlog = *held.backlog;
-  const bool is_idle = backlog.under_way() == 0 && !backlog.wants_tasks() &&
+  const bool is_idle = backlog.under_way() == 0 && !backlog.wants_tasks() && !backlog.can_begin() &&
                        Clock::now() - held.busy_at >= 2 * options_.poll_interval;
   if (is_idle || !can_deliver(backlog.webhook())) {
     ZKP_CHECK(backlog.save(""));
