@@ -56,10 +56,15 @@ export async function checkPreparedKeys() {
   await check("a .r1cs that exceeds the memory is compared with the key, and the warning names a limit that is enough", () => {
     compileCircuit(circuitPath("eddsa"), "--O1");
     zkpOk("groth16", "setup", file("eddsa.r1cs"), file("large.zkey"));
-    const prepare = (key, mib) => zkp("zkey", "prepare", key, "--r1cs", file("eddsa.r1cs"), "--memory-mb", mib, "--timing", "uniform");
-    const [, needed] = prepare(file("large.zkey"), "1").stderr.match(/eddsa\.r1cs was not used: raise --memory-mb to at least (\d+)\n/);
-    const { status, stderr } = prepare(file("large.zkey"), needed);
-    assert.deepEqual({ status, stderr }, { status: 0, stderr: "" });
+    const prepare = (key, mib, ...more) => zkp("zkey", "prepare", key, "--r1cs", file("eddsa.r1cs"), "--memory-mb", mib, ...more);
+    const withProgram = (timing) => ["--wasm", file("eddsa_js/eddsa.wasm"), "--timing", timing];
+    for (const options of [["--timing", "uniform"], withProgram("fastest"), withProgram("default")]) {
+      const warned = prepare(file("large.zkey"), "1", ...options).stderr;
+      const [, needed] = warned.match(/eddsa\.r1cs was not used: raise --memory-mb to (\d+)\n/) ?? assert.fail(warned);
+      const { status, stderr } = prepare(file("large.zkey"), needed, ...options);
+      assert.equal(status, 0, stderr);
+      assert.doesNotMatch(stderr, /zkp:/);
+    }
     assert.match(prepare(zkey, "1").stderr, /eddsa\.r1cs: the constraint system is of another circuit/);
   });
 

@@ -66,7 +66,7 @@ for (const [place, needs, env] of PLACES) {
       const prepare = (memoryBytes) =>
         run(`await zkp.prepareKey(key, ${text({ ...UNIFORM, r1cs: product.r1cs, memoryBytes })});`, env).stderr;
       assert.equal(prepare(2 ** 20), "");
-      assert.match(prepare(100), /^zkp-network: .*\.zkey: the \.r1cs was not used, because the preparation would need 1 MiB\n$/);
+      assert.match(prepare(100), /^zkp-network: .*\.zkey: the \.r1cs was not used: raise the preparation's memory to 1 MiB\n$/);
     });
   }
 
@@ -87,6 +87,14 @@ for (const [place, needs, env] of PLACES) {
     }
   });
 }
+
+test("the addon warns of a loop also if the witness fails", withAddon, () => {
+  for (const call of ["groth16.fullProve({}, wasm, key, null, null, uniform)", "wtns.calculate({}, wasm, { type: 'mem' }, uniform)"]) {
+    const { stdout, stderr } = run(`await zkp.${call}.catch(() => console.log("failed"));`, {});
+    assert.equal(stdout, "failed\n");
+    assert.match(stderr, WARNING, call);
+  }
+});
 
 for (const [place, needs, env] of PLACES.slice(0, 2)) {
   test(`${place}: a uniform cache beside the key makes the first witness uniform, and only "fastest" has a notice`, needs, () => {

@@ -157,7 +157,7 @@ base::Status prepare_key(PrepareArguments arguments, const cli::Environment& env
   if (arguments.timing == Timing::fastest)
     cli::say_as_zkp(out.messages(), {statement::kFastestTimingNotice});
   if (cache->needed_mib != 0) {
-    cli::say_warning("zkp: ", fmt::format("{} was not used: raise --memory-mb to at least {}",
+    cli::say_warning("zkp: ", fmt::format("{} was not used: raise --memory-mb to {}",
                                           arguments.r1cs, cache->needed_mib));
   }
   constexpr std::size_t kEmptyCacheBytes = 1024;

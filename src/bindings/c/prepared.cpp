@@ -93,7 +93,7 @@ base::Result<double> give_new_cache(zkp_key& key, const engine::Preparation& pre
     if (preparation.timing == prover::Timing::fastest) warn(job, statement::kFastestTimingNotice);
     key.needed_mib = cache.needed_mib;
     if (cache.needed_mib != 0) {
-      warn(job, fmt::format("the .r1cs was not used, because the preparation would need {} MiB",
+      warn(job, fmt::format("the .r1cs was not used: raise the preparation's memory to {} MiB",
                             cache.needed_mib));
     }
     return cache.saved_by_references;

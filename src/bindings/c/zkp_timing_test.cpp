@@ -119,7 +119,7 @@ TEST_F(TimingOfCalls, APreparationWarnsIfTheRangesOfTheConstraintsDoNotFit) {
     EXPECT_EQ(finish(zkp_key_prepare(key_from(zkey), r1cs.data(), r1cs.size(), nullptr, job)),
               ZKP_OK);
   }
-  EXPECT_THAT(warnings, ElementsAre(HasSubstr("would need 1 MiB")));
+  EXPECT_THAT(warnings, ElementsAre(HasSubstr("memory to 1 MiB")));
 }
 
 TEST_F(TimingOfCalls, AUniformKeyTakesNoReferences) {

@@ -18,7 +18,7 @@ namespace zkp::bindings::node {
 namespace {
 
 // Increment this when the functions change: the addon and its client are in different packages.
-constexpr std::uint32_t kInterfaceVersion = 8;
+constexpr std::uint32_t kInterfaceVersion = 9;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;

@@ -52,6 +52,15 @@ base::SharedBytes shared(base::Pages pages) {
   return {{kept->data(), kept->size_bytes()}, kept};
 }
 
+// Calculates NewCache::needed_mib.
+std::uint32_t needed_mib(const Preparation& preparation, std::uint64_t for_program,
+                         std::uint64_t for_constraints) {
+  if (for_program + for_constraints <= preparation.memory_bytes) return 0;
+  // A program that was left out may fit into a higher limit, and then takes up to half of it.
+  if (preparation.program != nullptr && for_program == 0) for_program = for_constraints;
+  return static_cast<std::uint32_t>((for_program + for_constraints) >> 20) + 1;
+}
+
 Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& preparation,
                             const Job& job) {
   const Timing timing = preparation.timing;
@@ -84,10 +93,8 @@ Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& pr
   base::store_le(file.data(), head);
   head.checksum = circom::digest_of(file.subspan(kChecksumEnd));
   base::store_le(file.data(), head);
-  const std::uint64_t needed_bytes = bytes_for_program + of_key.bytes_for_constraints();
-  const bool omits_constraints = gets_points && needed_bytes > preparation.memory_bytes;
   return NewCache{shared(std::move(pages)), saved,
-                  omits_constraints ? static_cast<std::uint32_t>(needed_bytes >> 20) + 1 : 0};
+                  needed_mib(preparation, bytes_for_program, of_key.bytes_for_constraints())};
 }
 
 }  // namespace

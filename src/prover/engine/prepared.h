@@ -37,8 +37,8 @@ struct NewCache {
   base::SharedBytes file;
   // The predicted share of a proof's time that the references save, if its witness is like them.
   double saved_by_references = 0;
-  // If the memory limit was too low to use the constraint system, this is the limit that it needs.
-  // Otherwise it is 0.
+  // If the memory limit was too low to use the constraint system, this is a limit that has room
+  // for it. Otherwise it is 0.
   std::uint32_t needed_mib = 0;
 };
 

@@ -42,5 +42,5 @@ export function warnOfCache(problem: string): void {
 
 /** Warns if a preparation could not use its .r1cs. `neededMib` is 0 if it could. */
 export function warnOfUnusedR1cs(keyName: string, neededMib: number): void {
-  if (neededMib > 0) warnOnce(`${keyName}: the .r1cs was not used, because the preparation would need ${neededMib} MiB`);
+  if (neededMib > 0) warnOnce(`${keyName}: the .r1cs was not used: raise the preparation's memory to ${neededMib} MiB`);
 }

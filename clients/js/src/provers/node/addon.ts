@@ -7,7 +7,7 @@ import type { Timing } from "../../base/types.js";
 import { findNativeFile, isInUsualPlace, NATIVE_PACKAGE } from "./native_package.js";
 import { optionalRequire } from "./packages.js";
 
-const INTERFACE_VERSION = 8;
+const INTERFACE_VERSION = 9;
 
 /** Refers to an object in the addon's memory. */
 export interface Handle<Kind extends string = string> {
@@ -59,7 +59,7 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
     r1cs?: Bytes,
     program?: Handle<"program">,
   ): Promise<unknown>;
-  /** Returns the memory limit that the last preparation would have needed to use its .r1cs, or 0 if its limit was enough. */
+  /** Returns a memory limit that has room for the .r1cs of the last preparation, or 0 if its limit was enough. */
   neededMib(key: Handle<"key">): number;
   /** Copies the cache, and replaces that of the key. */
   useCache(key: Handle<"key">, cache: string | Bytes): Promise<unknown>;

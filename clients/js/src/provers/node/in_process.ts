@@ -60,12 +60,15 @@ export class InProcess implements NativeProver, Library {
     return this.run(this.proofs, { program: wasm, key: file }, async ({ key, program }) => {
       options?.signal?.throwIfAborted();
       const timing = this.timingFor(file, key, options?.timing);
-      const proof = await logging(log, (safeLog) =>
-        withErrorContext(fileLabel("program", wasm), () => this.addon.fullProve(key, program, inputs, safeLog, timing)),
-      );
-      // The check comes last, because the proof may have taken the unrolled program from the key's cache.
-      if (timing === "uniform") await this.checkProgram(wasm, program);
-      return this.proved(key, proof, program);
+      try {
+        const proof = await logging(log, (safeLog) =>
+          withErrorContext(fileLabel("program", wasm), () => this.addon.fullProve(key, program, inputs, safeLog, timing)),
+        );
+        return this.proved(key, proof, program);
+      } finally {
+        // The check comes last, because the proof may have taken the unrolled program from the key's cache.
+        if (timing === "uniform") await this.checkProgram(wasm, program);
+      }
     });
   }
 
