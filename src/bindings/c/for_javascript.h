@@ -20,8 +20,8 @@ ZKP_FOR_JAVASCRIPT(zkp_js_timing_warning)
 zkp_error* zkp_js_timing_warning(const zkp_program* program, const zkp_job* job,
                                  zkp_buffer** warning);
 
-// Returns the memory limit that the key's last preparation would have needed to use its .r1cs, or 0
-// if its limit was enough.
+// Returns a memory limit that has room for the .r1cs of the key's last preparation, or 0 if its
+// limit was enough.
 ZKP_FOR_JAVASCRIPT(zkp_js_needed_mib)
 unsigned zkp_js_needed_mib(const zkp_key* key);
 

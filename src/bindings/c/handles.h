@@ -36,8 +36,8 @@ struct zkp_job {
 
 struct zkp_key {
   zkp::bindings::HeldKey held;
-  std::atomic<std::uint32_t> needed_mib =
-      0;  // This is NewCache::needed_mib of the last preparation.
+  // This is NewCache::needed_mib of the last preparation.
+  std::atomic<std::uint32_t> needed_mib = 0;
 };
 
 struct zkp_program {

@@ -30,7 +30,7 @@ export interface Prepared {
   keyBytes: number;
   /** The fraction of a proof's time that the references save. */
   saving: number;
-  /** The memory limit that the .r1cs would have needed, or 0 if the limit was enough. A worker of release 4 omits this. */
+  /** A memory limit that has room for the .r1cs, or 0 if the limit was enough. A worker of release 4 omits this. */
   neededMib?: number;
 }
 
