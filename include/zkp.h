@@ -321,7 +321,7 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_export_for(const char* target, const char* ke
 
 /* --- arithmetic ------------------------------------------------------------------------------ */
 
-/* These functions do the costly steps of Groth16 for another prover, such as gnark. They read the
+/* These functions do the costly steps of Groth16 for another prover, such as gnark or arkworks. They read the
  * caller's arrays in place, at any alignment. `curve` is "bn254" or "bls12-381". A job limits their
  * threads and cancels them. After an error, the output is unchanged. The limit of `count` and of
  * `size` is 2^28. Their time depends on the scalars, so the timing "uniform" gives
@@ -341,16 +341,31 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_msm_g1(const char* curve, const void* points,
 ZKP_API ZKP_CHECKED zkp_error* zkp_msm_g2(const char* curve, const void* points,
                                           const void* scalars, size_t count, const zkp_job* job,
                                           void* sum);
+/* These do the same for points that begin `stride` bytes apart, as in an array of larger structs.
+ * The stride is at least the size of a point, and at most 4096. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_msm_g1_strided(const char* curve, const void* points,
+                                                  size_t stride, const void* scalars, size_t count,
+                                                  const zkp_job* job, void* sum);
+ZKP_API ZKP_CHECKED zkp_error* zkp_msm_g2_strided(const char* curve, const void* points,
+                                                  size_t stride, const void* scalars, size_t count,
+                                                  const zkp_job* job, void* sum);
 
 /* Divides the product of two polynomials by X^size - 1, and drops the remainder. For a witness that
  * satisfies its constraints, this is Groth16's h = (a b - c) / (X^size - 1).
  *
  * `size` is a power of two, and the scalar `root` has that order. `a` and `b` each have `count`
  * scalars: the values at root^0, root^1 and so on. The values at the other powers are 0. Writes
- * `size` scalars: the quotient's coefficients, in the order of their bit-reversed indices. */
+ * `size` scalars: the quotient's coefficients, in the order of their bit-reversed indices. The
+ * output may be the memory of `a`. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_quotient(const char* curve, const void* a, const void* b,
                                             size_t count, const void* root, size_t size,
                                             const zkp_job* job, void* coefficients);
+/* Works like zkp_quotient(), for the keys of circom and snarkjs. `root` has the order 2 * size, and
+ * `a` and `b` are the values at its even powers. Writes the values of a b - c at root^1, root^3 and
+ * so on. The limit of `size` is 2^27. */
+ZKP_API ZKP_CHECKED zkp_error* zkp_quotient_on_coset(const char* curve, const void* a,
+                                                     const void* b, size_t count, const void* root,
+                                                     size_t size, const zkp_job* job, void* values);
 
 #ifdef __cplusplus
 }

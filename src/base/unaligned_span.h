@@ -57,4 +57,28 @@ class UnalignedSpan {
   ByteView bytes_;
 };
 
+// Works like UnalignedSpan for elements with gaps between them, such as one member of each struct
+// in an array.
+template <class T>
+class StridedSpan {
+ public:
+  template <class List>
+    requires std::convertible_to<const List&, UnalignedSpan<T>>
+  StridedSpan(const List& list)  // NOLINT(google-explicit-constructor): as std::span
+      : StridedSpan(UnalignedSpan<T>(list).bytes().data(), UnalignedSpan<T>(list).size(),
+                    sizeof(T)) {}
+  StridedSpan(const std::uint8_t* first, std::size_t count, std::size_t stride_bytes)
+      : first_(first), count_(count), stride_bytes_(stride_bytes) {}
+
+  [[nodiscard]] std::size_t size() const { return count_; }
+  // REQUIRES: i < size().
+  [[nodiscard]] T operator[](std::size_t i) const {
+    return UnalignedSpan<T>::from_bytes({first_ + i * stride_bytes_, sizeof(T)})[0];
+  }
+
+ private:
+  const std::uint8_t* first_;
+  std::size_t count_, stride_bytes_;
+};
+
 }  // namespace zkp::base

@@ -1,13 +1,28 @@
-//! Converts Groth16 proofs and keys from snarkjs' JSON to the types of arkworks 0.6, and proofs back.
+//! A faster `Groth16` for ark-groth16 0.6, and conversions between its types and snarkjs' JSON.
 //!
-//! Each number must be less than its modulus, and each point must be in its group.
+//! In a conversion, each number must be less than its modulus, and each point must be in its group.
 
 mod conversions;
+#[cfg(feature = "local")]
+mod groth16;
+#[cfg(feature = "local")]
+#[allow(unsafe_code)]
+mod native;
+#[cfg(feature = "local")]
+mod prover;
+#[cfg(feature = "local")]
+mod relations;
 
 use ::{ark_bls12_381, ark_bn254, ark_ec, ark_ff, ark_groth16};
-use ::ark_groth16::Proof;
+#[cfg(feature = "local")]
+use ::{ark_poly, ark_snark, ark_std};
+pub use ::ark_groth16::{
+    PreparedVerifyingKey, Proof, ProvingKey, VerifyingKey, prepare_verifying_key, r1cs_to_qap,
+};
 
 pub use self::conversions::{Curve, verifying_key};
+#[cfg(feature = "local")]
+pub use self::groth16::Groth16;
 use crate::{Proved, Result};
 
 impl Proved {

@@ -1,18 +1,40 @@
-//! Converts Groth16 proofs and keys from snarkjs' JSON to the types of arkworks 0.5, and proofs back.
+//! A faster `Groth16` for ark-groth16 0.5, and conversions between its types and snarkjs' JSON.
 //!
-//! Each number must be less than its modulus, and each point must be in its group.
+//! In a conversion, each number must be less than its modulus, and each point must be in its group.
 
 #[allow(clippy::duplicate_mod)]
 #[path = "arkworks/conversions.rs"]
 mod conversions;
+#[cfg(feature = "local")]
+#[allow(clippy::duplicate_mod)]
+#[path = "arkworks/groth16.rs"]
+mod groth16;
+#[cfg(feature = "local")]
+#[allow(unsafe_code)]
+#[allow(clippy::duplicate_mod)]
+#[path = "arkworks/native.rs"]
+mod native;
+#[cfg(feature = "local")]
+#[allow(clippy::duplicate_mod)]
+#[path = "arkworks/prover.rs"]
+mod prover;
+#[cfg(feature = "local")]
+#[path = "arkworks/relations_05.rs"]
+mod relations;
 
 use ::{
     ark_bls12_381_05 as ark_bls12_381, ark_bn254_05 as ark_bn254, ark_ec_05 as ark_ec,
     ark_ff_05 as ark_ff, ark_groth16_05 as ark_groth16,
 };
-use ark_groth16_05::Proof;
+#[cfg(feature = "local")]
+use ::{ark_poly_05 as ark_poly, ark_snark_05 as ark_snark, ark_std_05 as ark_std};
+pub use ::ark_groth16_05::{
+    PreparedVerifyingKey, Proof, ProvingKey, VerifyingKey, prepare_verifying_key, r1cs_to_qap,
+};
 
 pub use self::conversions::{Curve, verifying_key};
+#[cfg(feature = "local")]
+pub use self::groth16::Groth16;
 use crate::{Proved, Result};
 
 impl Proved {

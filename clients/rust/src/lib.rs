@@ -5,7 +5,7 @@
 //! | `local` (default) | `Circuit`, `Verifier` and exports for contracts, which link libzkp |
 //! | `network` | `network::Client`, which proves on a network and runs on tokio |
 //! | `network-no-provider` | the same, with the provider of rustls that the application installs |
-//! | `arkworks`, `arkworks-05` | conversions to the types of ark-groth16 0.6 and 0.5 |
+//! | `arkworks`, `arkworks-05` | a faster `Groth16` for ark-groth16 0.6 and 0.5, and conversions to its types |
 //!
 //! Warnings, such as those about an unsafe key, go to the crate `log`.
 

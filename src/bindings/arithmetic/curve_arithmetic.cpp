@@ -59,7 +59,7 @@ base::Status sum_terms(const Arithmetic::Terms& terms, const prover::Job& job,
   ZKP_ASSERT(out.size() == sizeof(Affine));
   ZKP_TRY(const Scalars scalars, read_scalars(terms.scalars, "scalars"));
   ZKP_TRY(const auto total,
-          math::msm(base::UnalignedSpan<Affine>::from_bytes(terms.points),
+          math::msm(base::StridedSpan<Affine>(terms.points.data(), scalars.size(), terms.stride),
                     standard_form(scalars, job.kernels).reveal(), job.kernels, {.stop = job.stop}));
   const Affine sum = total.to_affine();
   if (!sum.is_on_curve()) return malformed("points: a point is not on the curve");
@@ -83,15 +83,16 @@ class ThisArithmetic final : public Arithmetic {
                               : sum_terms<math::G2Affine>(terms, job, sum);
   }
 
-  base::Status quotient(const Factors& factors, const prover::Job& job,
+  base::Status quotient(const Factors& factors, Basis basis, const prover::Job& job,
                         std::span<std::uint8_t> coefficients) const override {
     ZKP_TRY(const Scalars a, read_scalars(factors.a, "a"));
     ZKP_TRY(const Scalars b, read_scalars(factors.b, "b"));
     ZKP_TRY(const Scalars root, read_scalars(factors.root, "root"));
     const auto log_size =
         static_cast<std::size_t>(std::countr_zero(coefficients.size() / kScalarBytes));
-    ZKP_TRY(const auto result, quotient_of({.a = a, .b = b, .log_size = log_size, .root = root[0]},
-                                           job.kernels, job.stop));
+    const auto compute = basis == Basis::powers ? quotient_of : quotient_on_coset;
+    ZKP_TRY(const auto result, compute({.a = a, .b = b, .log_size = log_size, .root = root[0]},
+                                       job.kernels, job.stop));
     std::memcpy(coefficients.data(), result.reveal().data(), coefficients.size());
     return {};
   }

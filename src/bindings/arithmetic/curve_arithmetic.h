@@ -17,11 +17,14 @@ namespace zkp::bindings {
 class Arithmetic {
  public:
   enum class Group : std::uint8_t { g1, g2 };
+  // The forms of a quotient: that of zkp_quotient(), and that of zkp_quotient_on_coset().
+  enum class Basis : std::uint8_t { powers, odd_coset };
   static constexpr std::size_t kScalarBytes = 32;
   static constexpr std::size_t kMaxLogSize = 28;  // This limits both MSMs and domains.
 
   struct Terms {
     base::ByteView points, scalars;
+    std::size_t stride = 0;  // The points begin this many bytes apart.
   };
   // Two polynomials, as their values at the first powers of `root`. Their other values are 0.
   struct Factors {
@@ -38,10 +41,10 @@ class Arithmetic {
   virtual base::Status msm(Group group, const Terms& terms, const prover::Job& job,
                            std::span<std::uint8_t> sum) const = 0;
 
-  // Computes the n coefficients of the quotient of a * b by X^n - 1, in bit-reversed order.
+  // Computes the n scalars that stand for the quotient of a * b by X^n - 1.
   // REQUIRES: n is a power of two up to 2^kMaxLogSize, `coefficients` has the size of n scalars,
   // and a and b have the same number of values, at most n.
-  virtual base::Status quotient(const Factors& factors, const prover::Job& job,
+  virtual base::Status quotient(const Factors& factors, Basis basis, const prover::Job& job,
                                 std::span<std::uint8_t> coefficients) const = 0;
 };
 

@@ -12,19 +12,11 @@ namespace {
 
 namespace math = prover::math;
 
-bool has_order(const Fr& root, std::size_t size) {
-  return size == 1 ? root.is_one() : root.power(size / 2) == -Fr::one();
-}
-
-// Returns the m with base^m = power, one bit at a time (Pohlig, Hellman 1978).
-// REQUIRES: both have the order `size`, which is a power of two.
-std::size_t logarithm(const Fr& base, const Fr& power, std::size_t size) {
-  std::size_t exponent = 0;
-  for (std::size_t bit = 1; bit < size; bit *= 2) {
-    const std::size_t cofactor = size / (2 * bit);
-    if (base.power(exponent).power(cofactor) != power.power(cofactor)) exponent += bit;
-  }
-  return exponent;
+base::Status check_order(const Fr& root, std::size_t size) {
+  if (size == 1 ? root.is_one() : root.power(size / 2) == -Fr::one()) return {};
+  return base::Error{base::ErrorCode::invalid_argument,
+                     fmt::format("the root does not have the order {}", size)}
+      .with(base::Reason::wrong_arguments);
 }
 
 // Reads the caller's values in the order of our domain. Programs differ in their roots of unity: on
@@ -32,7 +24,7 @@ std::size_t logarithm(const Fr& base, const Fr& power, std::size_t size) {
 class Reordering {
  public:
   Reordering(const Fr& root, const math::Domain& domain)
-      : step_(logarithm(root, domain.root(), domain.size())), mask_(domain.size() - 1) {}
+      : step_(math::logarithm(root, domain.root(), domain.size())), mask_(domain.size() - 1) {}
 
   // Sets out[i] to the value at domain.root()^(first + i).
   void read(base::UnalignedSpan<Fr> values, std::size_t first, std::span<Fr> out) const {
@@ -55,11 +47,7 @@ base::Result<base::SecretVector<Fr>> quotient_of(const Product& product,
                                                  const math::Kernels& kernels,
                                                  const std::stop_token& stop) {
   const std::size_t size = std::size_t{1} << product.log_size;
-  if (!has_order(product.root, size)) {
-    return base::Error{base::ErrorCode::invalid_argument,
-                       fmt::format("the root does not have the order {}", size)}
-        .with(base::Reason::wrong_arguments);
-  }
+  ZKP_CHECK(check_order(product.root, size));
   const math::Domain domain(product.log_size, kernels);
   const Reordering order(product.root, domain);
   const math::kernels::FieldKernels<Fr>& fr = tables_of(kernels).fr;
@@ -99,6 +87,46 @@ base::Result<base::SecretVector<Fr>> quotient_of(const Product& product,
   });
   math::bit_reverse(p);
   return first;
+}
+
+base::Result<base::SecretVector<Fr>> quotient_on_coset(const Product& product,
+                                                       const math::Kernels& kernels,
+                                                       const std::stop_token& stop) {
+  const std::size_t size = std::size_t{1} << product.log_size;
+  ZKP_CHECK(check_order(product.root, 2 * size));
+  const math::Domain domain(product.log_size, kernels);
+  const Reordering order(product.root.squared(), domain);
+  const math::kernels::FieldKernels<Fr>& fr = tables_of(kernels).fr;
+  base::SecretVector<Fr> first(base::large_vector<Fr>(size)), second(base::large_vector<Fr>(size));
+  const std::span<Fr> p = first.reveal_mutable(), q = second.reveal_mutable();
+  const auto read_both = [&](std::size_t begin, std::span<Fr> a, std::span<Fr> b) {
+    order.read(product.a, begin, a);
+    order.read(product.b, begin, b);
+  };
+
+  // p becomes the values of a b on the coset, and then q those of c.
+  math::for_chunks(size, [&](std::size_t begin, std::size_t end) {
+    read_both(begin, p.subspan(begin, end - begin), q.subspan(begin, end - begin));
+  });
+  for (const std::span<Fr> values : {p, q}) ZKP_CHECK(domain.to_odd_coset(values, stop));
+  math::for_chunks(size, [&](std::size_t begin, std::size_t end) {
+    const std::size_t count = end - begin;
+    fr.multiply(&p[begin], &p[begin], &q[begin], count);
+    base::SecretVector<Fr> a(count);
+    read_both(begin, a.reveal_mutable(), q.subspan(begin, count));
+    fr.multiply(&q[begin], &q[begin], a.reveal().data(), count);
+  });
+  ZKP_CHECK(domain.to_odd_coset(q, stop));
+  math::for_chunks(size, [&](std::size_t begin, std::size_t end) {
+    fr.subtract(&p[begin], &p[begin], &q[begin], end - begin);
+  });
+
+  const std::size_t step =
+      math::logarithm(math::root_of_order(product.log_size + 1), product.root, 2 * size);
+  math::for_chunks(size, [&](std::size_t begin, std::size_t end) {
+    for (std::size_t i = begin; i < end; ++i) q[i] = p[(2 * i + 1) * step % (2 * size) / 2];
+  });
+  return second;
 }
 
 }  // namespace zkp::bindings::inline ZKP_CURVE

@@ -26,4 +26,11 @@ base::Result<base::SecretVector<Fr>> quotient_of(const Product& product,
                                                  const prover::math::Kernels& kernels,
                                                  const std::stop_token& stop);
 
+// Returns the values of a b - c at root^1, root^3 and so on, where c has the values of a b on the
+// domain. Here the root has the order 2 n, and the lists have the values at its even powers.
+// REQUIRES: log_size < Domain::kMaxLog.
+base::Result<base::SecretVector<Fr>> quotient_on_coset(const Product& product,
+                                                       const prover::math::Kernels& kernels,
+                                                       const std::stop_token& stop);
+
 }  // namespace zkp::bindings::inline ZKP_CURVE

@@ -142,6 +142,48 @@ unsafe extern "C" {
     ) -> *mut Failure;
 }
 
+#[cfg(any(feature = "arkworks", feature = "arkworks-05"))]
+unsafe extern "C" {
+    pub fn zkp_msm_g1_strided(
+        curve: *const c_char,
+        points: *const u8,
+        stride: usize,
+        scalars: *const [u64; 4],
+        count: usize,
+        job: *const Job,
+        sum: *mut [u64; 24],
+    ) -> *mut Failure;
+    pub fn zkp_msm_g2_strided(
+        curve: *const c_char,
+        points: *const u8,
+        stride: usize,
+        scalars: *const [u64; 4],
+        count: usize,
+        job: *const Job,
+        sum: *mut [u64; 24],
+    ) -> *mut Failure;
+    pub fn zkp_quotient(
+        curve: *const c_char,
+        a: *const [u64; 4],
+        b: *const [u64; 4],
+        count: usize,
+        root: *const [u64; 4],
+        size: usize,
+        job: *const Job,
+        out: *mut [u64; 4],
+    ) -> *mut Failure;
+    pub fn zkp_quotient_on_coset(
+        curve: *const c_char,
+        a: *const [u64; 4],
+        b: *const [u64; 4],
+        count: usize,
+        root: *const [u64; 4],
+        size: usize,
+        job: *const Job,
+        out: *mut [u64; 4],
+    ) -> *mut Failure;
+}
+
 /// Owns an object. Invariant: the pointer is null, or the library has made it and not freed it.
 #[derive(Debug)]
 pub struct Owned<T: Object>(pub *mut T);

@@ -1,5 +1,8 @@
-//! Proofs and verification in this process. All unsafe code of the crate is here.
+//! Proofs and verification in this process. All unsafe code of the crate is here, except for
+//! that of arkworks/native.rs.
 
+#[cfg(any(feature = "arkworks", feature = "arkworks-05"))]
+pub(crate) mod arithmetic;
 mod circuit;
 mod contracts;
 mod ffi;

@@ -26,7 +26,7 @@ constexpr std::size_t kFewPoints = 64;
 // Finds the point that a scalar multiplies.
 template <class Params>
 struct Bases {
-  base::UnalignedSpan<AffinePoint<Params>> points;
+  base::StridedSpan<AffinePoint<Params>> points;
   std::span<const std::uint32_t> indices;
 
   [[nodiscard]] std::size_t size() const {
@@ -183,12 +183,12 @@ base::Result<JacobianPoint<Params>> run_msm(const Bases<Params>& points,
 
 }  // namespace
 
-base::Result<G1> msm(base::UnalignedSpan<G1Affine> points, std::span<const Uint256> scalars,
+base::Result<G1> msm(base::StridedSpan<G1Affine> points, std::span<const Uint256> scalars,
                      const Kernels& kernels, const MsmOptions& options) {
   return run_msm<G1Params>({points, options.indices}, scalars, kernels, options);
 }
 
-base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const Uint256> scalars,
+base::Result<G2> msm(base::StridedSpan<G2Affine> points, std::span<const Uint256> scalars,
                      const Kernels& kernels, const MsmOptions& options) {
   return run_msm<G2Params>({points, options.indices}, scalars, kernels, options);
 }

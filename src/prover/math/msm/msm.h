@@ -30,9 +30,9 @@ struct MsmOptions {
 // standard rather than Montgomery form. The points may be infinity, equal or opposite, and may be
 // in a mapped file. Returns `cancelled` within 100 ms of a stop request.
 // REQUIRES: each scalar has a point, or an index of one.
-base::Result<G1> msm(base::UnalignedSpan<G1Affine> points, std::span<const Uint256> scalars,
+base::Result<G1> msm(base::StridedSpan<G1Affine> points, std::span<const Uint256> scalars,
                      const Kernels& kernels, const MsmOptions& options = {});
-base::Result<G2> msm(base::UnalignedSpan<G2Affine> points, std::span<const Uint256> scalars,
+base::Result<G2> msm(base::StridedSpan<G2Affine> points, std::span<const Uint256> scalars,
                      const Kernels& kernels, const MsmOptions& options = {});
 
 // The window width that the cost model chooses, and its predictions. Benchmarks report these.

@@ -47,11 +47,21 @@ struct Tiles {
 
 }  // namespace
 
-Fr root_of_order(std::size_t log) {
+Fr root_of_order(std::size_t log, std::uint64_t generator) {
   const auto exponent = divided_by(Fr::kModulus, std::uint64_t{1} << FrParams::kTwoAdicity);
-  Fr root = Fr::from_u64(FrParams::kGenerator).power(exponent);
+  Fr root = Fr::from_u64(generator).power(exponent);
   for (std::size_t i = log; i < FrParams::kTwoAdicity; ++i) root = root.squared();
   return root;
+}
+
+// This finds one bit at a time (Pohlig, Hellman 1978).
+std::size_t logarithm(const Fr& base, const Fr& power, std::size_t size) {
+  std::size_t exponent = 0;
+  for (std::size_t bit = 1; bit < size; bit *= 2) {
+    const std::size_t cofactor = size / (2 * bit);
+    if (base.power(exponent).power(cofactor) != power.power(cofactor)) exponent += bit;
+  }
+  return exponent;
 }
 
 std::vector<Fr> layered_powers(std::size_t size, const Fr& root) {

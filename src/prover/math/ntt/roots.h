@@ -8,8 +8,11 @@
 // These functions compute powers of roots of unity, and permute arrays for NTTs.
 namespace zkp::prover::math::inline ZKP_CURVE {
 
-// Returns the root of unity kGenerator^((r - 1) / 2^log). REQUIRES: log <= FrParams::kTwoAdicity.
-Fr root_of_order(std::size_t log);
+// Returns the root of unity generator^((r - 1) / 2^log). REQUIRES: log <= FrParams::kTwoAdicity.
+Fr root_of_order(std::size_t log, std::uint64_t generator = curve_constants::FrParams::kGenerator);
+
+// Returns the m with base^m = power. REQUIRES: both have the order `size`, which is a power of two.
+std::size_t logarithm(const Fr& base, const Fr& power, std::size_t size);
 
 // Returns the twiddle factors of all layers of an NTT. For each power of two h < size and each
 // i < h, result[h + i] = w^i, where w = root^(size / (2 h)) has order 2 h.

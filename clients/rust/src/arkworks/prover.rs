@@ -1,0 +1,164 @@
+//! The prover of Groth16 (Groth 2016, section 3.2), which gives the same proofs as ark-groth16. This
+//! file is compiled once for each version of arkworks.
+
+use rayon::prelude::*;
+
+use super::ark_ec::{CurveGroup, pairing::Pairing};
+use super::ark_ff::{FftField, PrimeField, Zero};
+use super::ark_groth16::{Proof, ProvingKey, r1cs_to_qap::R1CSToQAP};
+use super::ark_poly::GeneralEvaluationDomain;
+use super::native::Native;
+use super::relations::{self, SynthesisError};
+use crate::Job;
+use crate::local::arithmetic::Reduction;
+
+/// A row of a matrix: coefficients and their variables.
+pub type Row<F> = Vec<(F, usize)>;
+
+/// The values of the sides A and B of each constraint.
+pub struct Sides<F> {
+    pub a: Vec<F>,
+    pub b: Vec<F>,
+}
+
+impl<F: PrimeField> Sides<F> {
+    /// Takes the rows that exist, and counts the others as 0.
+    pub fn of_matrices([a, b]: [&[Row<F>]; 2], constraint_count: usize, assignment: &[F]) -> Self {
+        const ROWS_PER_TASK: usize = 256;
+        let value_of =
+            |row: &Row<F>| sum_of(row.iter().map(|&(factor, i)| (factor, assignment[i])));
+        let [a, b] = [a, b].map(|rows| {
+            let rows = &rows[..rows.len().min(constraint_count)];
+            let mut values = Vec::with_capacity(constraint_count.next_power_of_two());
+            values.par_extend(rows.par_iter().with_min_len(ROWS_PER_TASK).map(value_of));
+            values.resize(constraint_count, F::zero());
+            values
+        });
+        Self { a, b }
+    }
+}
+
+/// Returns the sum of the products. Most circuits have many factors and values that are 0 or 1.
+pub fn sum_of<F: PrimeField>(pairs: impl Iterator<Item = (F, F)>) -> F {
+    let mut sum = F::zero();
+    for (factor, value) in pairs {
+        if factor.is_one() {
+            sum += value;
+        } else if value.is_one() {
+            sum += factor;
+        } else if !value.is_zero() {
+            sum += factor * value;
+        }
+    }
+    sum
+}
+
+/// The sums over all variables, of which a proof is made.
+pub struct Sums<E: Pairing> {
+    a: E::G1,
+    b1: E::G1,
+    b2: E::G2,
+    private: E::G1,
+}
+
+pub struct Prover<'a, E: Pairing> {
+    native: &'static Native<E>,
+    key: &'a ProvingKey<E>,
+    job: Job<'static>,
+}
+
+/// `SynthesisError` has no variant for what libzkp refuses.
+fn expect<T>(result: crate::Result<T>) -> T {
+    result.unwrap_or_else(|error| panic!("libzkp cannot prove: {error}"))
+}
+
+impl<'a, E: Pairing> Prover<'a, E> {
+    /// Returns nothing for a curve that libzkp lacks.
+    pub fn new(key: &'a ProvingKey<E>) -> Option<Self> {
+        let Some(native) = Native::find() else {
+            log::warn!("libzkp lacks this curve, so arkworks itself makes the proof");
+            return None;
+        };
+        let threads = u32::try_from(rayon::current_num_threads()).unwrap_or(0);
+        Some(Self { native, key, job: Job::new().threads(threads) })
+    }
+
+    /// Each project has its own type for circom's reduction, so a reduction is recognized by its
+    /// result for a small circuit. Returns nothing if that is neither of the two usual results.
+    pub fn reduction_of<QAP: R1CSToQAP>(&self) -> Option<Reduction> {
+        const INPUTS: usize = 2;
+        // Constraint i says that 3 x[i] times x[i + 1] is x[i + 2].
+        let three = E::ScalarField::from(3u64);
+        let mut x = vec![1u64.into(), 7u64.into()];
+        for i in 0..5 {
+            x.push(three * x[i] * x[i + 1]);
+        }
+        let [a, b, c] = [(three, 0), (x[0], 1), (x[0], 2)]
+            .map(|(factor, shift)| (0..5).map(|i| vec![(factor, i + shift)]).collect::<Vec<_>>());
+        let count = a.len();
+        let matrices = relations::matrices_of([a, b, c], INPUTS, x.len());
+        let theirs = QAP::witness_map_from_matrices::<_, GeneralEvaluationDomain<_>>(
+            &matrices, INPUTS, count, &x,
+        )
+        .ok()?;
+        [Reduction::Libsnark, Reduction::Circom].into_iter().find(|&reduction| {
+            let sides = Sides::of_matrices(relations::rows_of(&matrices), count, &x);
+            self.quotient(reduction, sides, &x[..INPUTS]).is_ok_and(|ours| ours == theirs)
+        })
+    }
+
+    /// Returns the scalars for the points H. `inputs` begins with the constant 1.
+    pub fn quotient(
+        &self,
+        reduction: Reduction,
+        Sides { mut a, mut b }: Sides<E::ScalarField>,
+        inputs: &[E::ScalarField],
+    ) -> Result<Vec<E::ScalarField>, SynthesisError> {
+        // After the constraints, A has a row for each input, in which B is 0.
+        a.extend(inputs);
+        b.resize(a.len(), Zero::zero());
+        let size = a.len().next_power_of_two();
+        a.resize(size, Zero::zero());
+        let order = if matches!(reduction, Reduction::Circom) { 2 * size } else { size };
+        let root = E::ScalarField::get_root_of_unity(order as u64)
+            .ok_or(SynthesisError::PolynomialDegreeTooLarge)?;
+        expect((self.native.quotient)(reduction, (&mut a, &b), root, &self.job));
+        Ok(a)
+    }
+
+    /// `assignment` has all variables, of which the first `input_count` are 1 and the inputs.
+    pub fn sums(
+        &self,
+        assignment: &[E::ScalarField],
+        input_count: usize,
+        is_blinded: bool,
+    ) -> Sums<E> {
+        let key = self.key;
+        let g1 = |points, scalars| expect((self.native.msm_g1)(points, scalars, &self.job));
+        // Like arkworks, this takes the first variable for 1, whatever the assignment says.
+        let values = &assignment[1..];
+        let b2 = expect((self.native.msm_g2)(&key.b_g2_query[1..], values, &self.job));
+        Sums {
+            a: g1(&key.a_query[1..], values) + key.a_query[0] + key.vk.alpha_g1,
+            b1: if is_blinded {
+                g1(&key.b_g1_query[1..], values) + key.b_g1_query[0] + key.beta_g1
+            } else {
+                Zero::zero()
+            },
+            b2: b2 + key.b_g2_query[0] + key.vk.beta_g2,
+            private: g1(&key.l_query, &assignment[input_count..]),
+        }
+    }
+
+    pub fn sum_of_quotient(&self, h: &[E::ScalarField]) -> E::G1 {
+        expect((self.native.msm_g1)(&self.key.h_query, h, &self.job))
+    }
+
+    /// Blinds the sums with r and s. In C, the terms r s delta of r B and of the paper cancel.
+    pub fn proof(&self, sums: Sums<E>, h: E::G1, [r, s]: [E::ScalarField; 2]) -> Proof<E> {
+        let a = sums.a + self.key.delta_g1 * r;
+        let b = sums.b2 + self.key.vk.delta_g2 * s;
+        let c = sums.private + h + a * s + sums.b1 * r;
+        Proof { a: a.into_affine(), b: b.into_affine(), c: c.into_affine() }
+    }
+}
