@@ -94,6 +94,15 @@ zkp_library(zkp "bindings/c;bindings/arithmetic" zkp_* "" zkp static)
 set_target_properties(zkp_libzkp_shared PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION 0)
 zkp_library(rapidsnark bindings/rapidsnark groth16_* /rapidsnark rapidsnark rapidsnark_static)
 
+# The crate rust-rapidsnark links four archives and then a shared library, all from the folder RAPIDSNARK_LIB_DIR.
+# Ours needs only the last, so the archives are empty.
+set(for_rust ${PROJECT_BINARY_DIR}/rust-rapidsnark)
+foreach(name rapidsnark fr fq gmp)
+  file(CONFIGURE OUTPUT ${for_rust}/lib${name}.a CONTENT "!<arch>\n")
+endforeach()
+file(CREATE_LINK ../librapidsnark.so ${for_rust}/librapidsnark.so SYMBOLIC)
+install(DIRECTORY ${for_rust} DESTINATION ${CMAKE_INSTALL_LIBDIR})
+
 if(ZKP_NODE_API_INCLUDE)
   file(GLOB sources CONFIGURE_DEPENDS src/bindings/node/*.cpp)
   add_library(zkp_node MODULE ${sources})

@@ -1,7 +1,8 @@
-// Implements rapidsnark's C interface, include/rapidsnark/prover.h, with our engine.
+// Implements rapidsnark's C interface, include/rapidsnark, with our engine.
 
 #include <fmt/format.h>
 #include <rapidsnark/prover.h>
+#include <rapidsnark/verifier.h>
 
 #include "base/os/file.h"
 #include "bindings/host_boundary.h"
@@ -123,6 +124,25 @@ Status prove_into(const HeldKey& held, const Request& request, int& code) {
   return {};
 }
 
+// Sets `code` unless a text is malformed. The flaw of an unsafe key is returned for a valid proof.
+Status verify_texts(const statement::Proof& proof, std::string_view key_json, int& code) {
+  namespace engine = prover::engine;
+  ZKP_TRY(const auto job, default_job());
+  const auto& system = engine::system_named(engine::curve_of_json(key_json), statement::kGroth16);
+  ZKP_TRY(const auto verifier,
+          system.verifier(
+              key_json, {.kernels = job.kernels, .random = job.random, .is_for_one_proof = true}));
+  if (const auto verified = verifier->verify(proof); !verified.ok()) {
+    if (verified.error().reason == base::Reason::invalid_proof) code = VERIFIER_INVALID_PROOF;
+    return verified.error();
+  }
+  ZKP_TRY(const auto flaws,
+          engine::find_flaws({.verification_key_json = key_json, .system = statement::kGroth16}));
+  code = VERIFIER_VALID_PROOF;
+  if (flaws.empty()) return {};
+  return Error{ErrorCode::failed_precondition, "warning: " + flaws[0].text};
+}
+
 }  // namespace
 }  // namespace zkp::bindings
 
@@ -205,4 +225,17 @@ int groth16_prover_zkey_file(const char* zkey_path, const void* wtns, Size wtns_
     return prove_into(key, {wtns, wtns_size, proof_json, proof_size, public_json, public_size},
                       code);
   });
+}
+
+int groth16_verify(const char* proof_json, const char* public_json,
+                   const char* verification_key_json, char* error, unsigned long error_size) {
+  int code = VERIFIER_ERROR;
+  copy_text("", error, error_size);
+  run_call(error, error_size, [&](int&) -> Status {
+    ZKP_CHECK(require(proof_json, "the proof"));
+    ZKP_CHECK(require(public_json, "the public signals"));
+    ZKP_CHECK(require(verification_key_json, "the verification key"));
+    return verify_texts({proof_json, public_json}, verification_key_json, code);
+  });
+  return code;
 }
