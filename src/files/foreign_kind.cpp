@@ -56,6 +56,23 @@ Kind arkworks_kind(ByteView file, std::uint64_t g1) {
                                                             : Kind::unknown;
 }
 
+// TACEO's keys begin with the matrix A, a list of rows. A row is a list of coefficients and wires.
+bool begins_with_matrix(ByteView file) {
+  constexpr std::uint64_t kPairBytes = kScalarBytes + 8;
+  std::uint64_t rows = little_64(file, 0), pairs = 0;
+  if (!is_count(rows, kMaxWires) || file.size() < 512) return false;
+  const std::uint64_t end = std::min(file.size(), kHeadBytes) - kPairBytes;
+  for (std::uint64_t at = 8; rows > 0 && at < end; --rows) {
+    std::uint64_t left = little_64(file, at);
+    if (left > kMaxWires) return false;
+    for (at += 8; left > 0 && at < end; --left, ++pairs, at += kPairBytes) {
+      const bool is_zero = little_64(file, at) == 0 && little_64(file, at + 24) == 0;
+      if (is_zero || little_64(file, at + kScalarBytes) > kMaxWires) return false;
+    }
+  }
+  return pairs > 0;
+}
+
 // Both programs begin with three points of each group, and the list IC. gnark goes on with a few
 // commitments, and bellman with a list of 2^k - 1 points.
 Kind gnark_or_bellman_kind(ByteView file, std::uint64_t g1) {
@@ -176,6 +193,16 @@ bool is_curve_points(ByteView file, std::size_t g1, std::endian order) {
 }
 
 }  // namespace
+
+bool is_arkworks_proving_key(ByteView file) {
+  if (is_gnark_constraints(file) || is_circom_data(file)) return false;
+  if (std::ranges::any_of(kG1Sizes, [&](std::uint64_t g1) {
+        return arkworks_kind(file, g1) == Kind::arkworks_proving_key;
+      }))
+    return true;
+  const bool is_list_of_signals = file.size() == 8 + little_64(file, 0) * kScalarBytes;
+  return !is_list_of_signals && begins_with_matrix(file);
+}
 
 Kind foreign_kind_of(ByteView file) {
   if (file.empty()) return Kind::unknown;

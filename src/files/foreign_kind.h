@@ -7,5 +7,7 @@ namespace zkp::files {
 // Recognises the binary files of gnark, arkworks, bellman and circom, which have no signature, by
 // the counts that they must contain. It reads only a few pages. Other files are Kind::unknown.
 Kind foreign_kind_of(base::ByteView file);
+// REQUIRES: the file is not empty.
+bool is_arkworks_proving_key(base::ByteView file);
 
 }  // namespace zkp::files

@@ -24,6 +24,8 @@ constexpr auto kSignatures = std::to_array<Signature>({
     {"zkey", Kind::zkey},
     {"r1cs", Kind::r1cs},
     {"wtns.graph.", Kind::witness_graph},
+    {"wtns.cvm.", Kind::unsupported_graph},
+    {"CWGR", Kind::unsupported_graph},
     {"wtns", Kind::wtns},
     {"zkpcache", Kind::cache},
     {"\0asm"sv, Kind::wasm},
@@ -101,9 +103,12 @@ struct Facts {
   std::string_view advice = "check the names and the order of the files";
 };
 
-constexpr std::string_view kUseJson = "keys and proofs are read in snarkjs' formats";
+constexpr std::string_view kUseJson =
+    "`zkp groth16 verify` reads the proofs and signals of arkworks and gnark as they write them, "
+    "and all else needs snarkjs' JSON";
+constexpr std::string_view kConvertKey = "`zkp zkey export verificationkey` converts it to JSON";
 constexpr std::string_view kUseGnark =
-    "gnark's Groth16 files work only with this project's module for Go";
+    "gnark's circuits are proved only with this project's module for Go";
 
 constexpr auto kFacts = std::to_array<Facts>({
     {Kind::unknown, "a file of an unknown kind"},
@@ -136,26 +141,27 @@ constexpr auto kFacts = std::to_array<Facts>({
      "use the .wasm that `circom --wasm` makes"},
     {Kind::pem, "a certificate or private key (PEM)"},
     {Kind::base64, "a file encoded in base64", Subject::none, "decode it with `base64 -d`"},
-    {Kind::witness_graph, "a witness graph of circom-witnesscalc", Subject::none,
-     "use the .wasm that `circom --wasm` makes"},
+    {Kind::witness_graph, "a witness graph of circom-witnesscalc", Subject::wasm},
+    {Kind::unsupported_graph,
+     "bytecode of circom-witnesscalc, or a graph of circom-witness-rs after 0.3", Subject::none,
+     "use the .wasm that `circom --wasm` makes, or a graph of circom-witnesscalc's build-circuit"},
     {Kind::arkworks_verification_key,
      "a binary verification key of arkworks, as `zkp export` writes it too", Subject::none,
-     kUseJson},
-    {Kind::arkworks_proving_key, "a proving key of arkworks, such as an .arkzkey", Subject::none,
-     "if it was made from a .zkey, use that"},
+     kConvertKey},
+    {Kind::arkworks_proving_key, "a proving key of arkworks, such as an .arkzkey", Subject::zkey},
     {Kind::gnark_verification_key, "a binary verification key of gnark or bellman", Subject::none,
-     kUseGnark},
+     kConvertKey},
     {Kind::gnark_proving_key, "a proving key of gnark", Subject::none, kUseGnark},
     {Kind::gnark_plonk_key, "a PLONK key of gnark", Subject::none, "only gnark reads it"},
-    {Kind::gnark_proof, "a binary proof of gnark", Subject::none, "verify it with gnark"},
+    {Kind::gnark_proof, "a binary proof of gnark", Subject::none,
+     "`zkp groth16 verify` reads it, unless it is of PLONK"},
     {Kind::gnark_constraints, "a constraint system of gnark", Subject::none, kUseGnark},
     {Kind::gnark_witness, "a witness of gnark", Subject::none, kUseGnark},
     {Kind::bellman_parameters, "Bellman parameters (.mpcparams)", Subject::mpcparams,
      "`zkp zkey import bellman` adds their contributions to a .zkey"},
     {Kind::circom_data, "the data of circom's C++ witness program (.dat)", Subject::none,
      "use the .wasm that `circom --wasm` makes, or the .wtns that this program writes"},
-    {Kind::rust_witness_graph, "a witness graph of circom-witness-rs", Subject::none,
-     "use the .wasm that `circom --wasm` makes"},
+    {Kind::rust_witness_graph, "a witness graph of circom-witness-rs", Subject::wasm},
     {Kind::curve_points,
      "unknown binary data that looks like points, as in a proof of arkworks or a file of `zkp "
      "export`",
@@ -177,10 +183,14 @@ Kind kind_of(base::ByteView file) {
   const std::string_view head = base::as_text(file).substr(0, kHeadBytes);
   if (head.empty()) return Kind::empty;
   if (is_tar(head)) return Kind::tar;
-  for (const Signature& signature : kSignatures) {
-    if (head.starts_with(signature.bytes) && !is_only_a_word(head, signature.kind))
-      return signature.kind;
-  }
+  const auto* const signature = std::ranges::find_if(kSignatures, [&](const Signature& known) {
+    return head.starts_with(known.bytes) && !is_only_a_word(head, known.kind);
+  });
+  const bool has_signature = signature != kSignatures.end();
+  // A key of arkworks begins with arbitrary bytes, which can be those of a short signature.
+  if ((!has_signature || signature->bytes.size() < 4) && is_arkworks_proving_key(file))
+    return Kind::arkworks_proving_key;
+  if (has_signature) return signature->kind;
   if (is_encoded_text(file)) return Kind::encoded_text;
   return is_text(head) ? kind_of_text(head) : foreign_kind_of(file);
 }
@@ -196,10 +206,16 @@ base::Error wrong_kind(Kind found, Kind wanted) {
       base::Reason::wrong_file, subject_of(wanted)};
 }
 
+bool serves_as(Kind found, Kind wanted) {
+  const bool is_graph = found == Kind::witness_graph || found == Kind::rust_witness_graph;
+  return found == wanted || (is_graph && wanted == Kind::wasm) ||
+         (found == Kind::arkworks_proving_key && wanted == Kind::zkey);
+}
+
 base::Status expect_kind(base::ByteView file, Kind wanted) {
   const Kind found = kind_of(file);
   const bool has_no_symbols = found == Kind::empty && wanted == Kind::sym;
-  if (found == wanted || has_no_symbols) return {};
+  if (serves_as(found, wanted) || has_no_symbols) return {};
   if (found != Kind::unknown) return wrong_kind(found, wanted);
   if (wanted == Kind::cache || wanted == Kind::bellman_parameters) return {};
   const bool wants_text = wanted == Kind::json || wanted == Kind::sym || wanted == Kind::solidity ||

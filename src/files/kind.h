@@ -39,6 +39,7 @@ enum class Kind : std::uint8_t {
   pem,
   base64,
   witness_graph,
+  unsupported_graph,
   // These have no signature. foreign_kind.h recognises their layouts.
   arkworks_verification_key,
   arkworks_proving_key,
@@ -68,6 +69,10 @@ base::Subject subject_of(Kind kind);
 
 // Returns invalid_argument, with a message that says what the file is and what to do.
 base::Error wrong_kind(Kind found, Kind wanted);
+
+// Returns whether a file of the kind `found` does where `wanted` is asked for: a witness graph
+// stands for a .wasm, and a proving key of arkworks for a .zkey.
+bool serves_as(Kind found, Kind wanted);
 
 // Fails with wrong_kind() if the file cannot be of this kind. All other checks, such as those of
 // unknown text where JSON is wanted, are left to the parser of the format.

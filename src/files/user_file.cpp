@@ -69,7 +69,7 @@ base::Result<UserFile> UserFile::collect(Kind kind, const Producer& produce) {
   return UserFile(std::move(content));
 }
 
-base::Result<UserFile> UserFile::read(const fs::path& path, Kind kind) {
+base::Result<UserFile> UserFile::open_packed(const fs::path& path, Kind kind) {
   std::error_code ignored;  // Opening the file reports the error.
   const fs::file_status status = fs::status(path, ignored);
   if (path == "-" || path == "/dev/stdin" || fs::is_fifo(status)) {
@@ -86,13 +86,18 @@ base::Result<UserFile> UserFile::read(const fs::path& path, Kind kind) {
 }
 
 base::Result<UserFile> UserFile::open(const fs::path& path, Kind wanted) {
-  ZKP_TRY(UserFile file, about(subject_of(wanted), read(path, wanted)));
+  ZKP_TRY(UserFile file, about(subject_of(wanted), open_packed(path, wanted)));
+  ZKP_CHECK(file.unpack_as(path, wanted));
+  return file;
+}
+
+base::Status UserFile::unpack_as(const fs::path& path, Kind wanted) {
   const auto keep = [&](const Producer& produce) -> base::Result<base::ByteView> {
-    ZKP_TRY(file, collect(wanted, produce));
-    return file.bytes();
+    ZKP_TRY(*this, collect(wanted, produce));
+    return bytes();
   };
-  const base::Status unpacked = unpack(file.bytes(), {wanted, max_bytes_of(wanted)}, keep);
-  if (unpacked.ok()) return file;
+  const base::Status unpacked = unpack(bytes(), {wanted, max_bytes_of(wanted)}, keep);
+  if (unpacked.ok()) return {};
   base::Error error = about(subject_of(wanted), unpacked.error());
   error.names_file = false;  // The message may name a temporary file.
   return about_file(name_of_file(path), std::move(error));

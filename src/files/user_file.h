@@ -24,6 +24,9 @@ class UserFile {
   static base::Result<UserFile> open(const std::filesystem::path& path, Kind wanted);
   // Opens a JSON file. Its errors have `subject` as their Error::subject.
   static base::Result<UserFile> open_json(const std::filesystem::path& path, base::Subject subject);
+  // These are the two steps of open(), for a caller that looks at the bytes in between.
+  static base::Result<UserFile> open_packed(const std::filesystem::path& path, Kind kind);
+  base::Status unpack_as(const std::filesystem::path& path, Kind wanted);
 
   [[nodiscard]] base::ByteView bytes() const;
   [[nodiscard]] std::string_view text() const { return base::as_text(bytes()); }
@@ -35,7 +38,6 @@ class UserFile {
   using Content = std::variant<base::MappedFile, base::GrowingSecret<std::uint8_t>>;
   explicit UserFile(Content content) : content_(std::move(content)) {}
   static base::Result<UserFile> collect(Kind kind, const Producer& produce);
-  static base::Result<UserFile> read(const std::filesystem::path& path, Kind kind);
 
   Content content_;
 };

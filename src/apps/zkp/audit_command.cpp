@@ -1,4 +1,5 @@
 // The command `zkp audit`.
+#include <deque>
 #include <filesystem>
 #include <set>
 
@@ -7,6 +8,7 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
+#include "apps/zkp/files_to_verify.h"
 #include "base/json/json_text.h"
 #include "cli/output/table.h"
 #include "prover/circom/formats/generic/json_kind.h"
@@ -80,7 +82,8 @@ base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
   if (kind == Kind::r1cs) return only(files.r1cs);
   if (kind == Kind::ptau) return only(files.ptau);
   if (kind == Kind::sym) return only(files.sym);
-  if (kind == Kind::wasm) return only(files.wasm);
+  if (files::serves_as(kind, Kind::wasm)) return only(files.wasm);
+  if (files::serves_as(kind, Kind::zkey)) kind = Kind::zkey;
   if (kind != Kind::zkey && kind != Kind::json && kind != Kind::solidity) {
     return wrong_file(
         file.name,
@@ -145,10 +148,17 @@ const prover::engine::Curve& curve_to_audit(const audit::Files& files) {
 base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
                                         const cli::Environment& environment) {
   std::vector<UserFile> opened;
+  std::deque<std::string> converted;
   audit::Files files;
   std::set<std::filesystem::path> seen;
   for (const std::string& path : arguments.paths) {
     if (!seen.insert(std::filesystem::path(path).lexically_normal()).second) continue;
+    ZKP_TRY(auto foreign, read_foreign_key(path));
+    if (foreign) {
+      const std::string& json = converted.emplace_back(*std::move(foreign));
+      files.verification_keys.push_back({path, base::as_bytes(json)});
+      continue;
+    }
     ZKP_TRY(const Kind kind, kind_to_audit(path));
     ZKP_TRY(UserFile file, UserFile::open(path, kind));
     ZKP_CHECK(add_file({path, file.bytes()}, kind, files));

@@ -4,6 +4,7 @@
 
 #include "apps/zkp/calldata.h"
 #include "apps/zkp/files.h"
+#include "apps/zkp/files_to_verify.h"
 #include "apps/zkp/key_warnings.h"
 #include "base/json/json_text.h"
 #include "prover/circom/formats/generic/json_kind.h"
@@ -46,7 +47,7 @@ bool is_zkey(const std::string& path) {
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(path, ignored)) return false;
   const auto kind = files::kind_of_file(path);
-  return kind.ok() && *kind == Kind::zkey;
+  return kind.ok() && files::serves_as(*kind, Kind::zkey);
 }
 
 base::Status read_zkey(const std::string& path, ExportParts& parts) {
@@ -58,18 +59,18 @@ base::Status read_zkey(const std::string& path, ExportParts& parts) {
 }
 
 base::Status read_json(const std::string& path, ExportParts& parts) {
-  ZKP_TRY(const auto file, UserFile::open(path, Kind::json));
-  const auto document = base::parse_json(file.text());
+  ZKP_TRY(const std::string text, read_as_json(path, base::Subject::none));
+  const auto document = base::parse_json(text);
   if (!document.ok()) return about_file(path, document.error().with(base::Reason::malformed));
   const prover::circom::JsonFacts facts = prover::circom::json_facts_of(*document);
-  if (facts.kind == JsonKind::list) return parts.signals.set(path, file.text());
+  if (facts.kind == JsonKind::list) return parts.signals.set(path, text);
   if (facts.kind == JsonKind::verification_key) {
     // An error in the key is reported when it is exported.
-    const auto flaws = prover::engine::find_flaws({.verification_key_json = file.text()});
+    const auto flaws = prover::engine::find_flaws({.verification_key_json = text});
     if (flaws.ok()) warn_of(path, *flaws);
-    return parts.key.set(path, file.text());
+    return parts.key.set(path, text);
   }
-  ZKP_TRY_FILE(const auto found, path, find_proof(file.text()));
+  ZKP_TRY_FILE(const auto found, path, find_proof(text));
   if (!found) {
     return about_file(
         path,

@@ -1,5 +1,5 @@
 // The commands that convert Groth16 keys: `zkp zkey export json`, `export bellman`, `bellman
-// contribute` and `import bellman`. Their arguments are in snarkjs' order.
+// contribute` and `import bellman`, with snarkjs' order of arguments, and `import arkworks`.
 #include <filesystem>
 #include <variant>
 
@@ -142,6 +142,34 @@ base::Status import_key_bellman(const BellmanImportArguments& arguments,
   return {};
 }
 
+struct ArkworksImportArguments {
+  std::string key, out, r1cs;
+};
+
+base::Status import_key_arkworks(const ArkworksImportArguments& arguments,
+                                 const cli::Environment& environment) {
+  std::vector inputs{arguments.key};
+  if (!arguments.r1cs.empty()) inputs.push_back(arguments.r1cs);
+  ZKP_TRY(auto out,
+          cli::OutputFiles::open({{arguments.out, Kind::zkey}}, inputs, environment.stop));
+  ZKP_TRY(const auto key, UserFile::open(arguments.key, Kind::arkworks_proving_key));
+  std::optional<UserFile> r1cs;
+  if (!arguments.r1cs.empty()) {
+    ZKP_TRY(r1cs, UserFile::open(arguments.r1cs, Kind::r1cs));
+  }
+  cli::ProgressLine progress("import");
+  ZKP_TRY(
+      const base::Bytes zkey,
+      about_inputs(
+          {{base::Subject::zkey, arguments.key}, {base::Subject::r1cs, arguments.r1cs}},
+          tools_of_file(key.bytes())
+              .import_arkworks_key(key.bytes(), r1cs ? std::optional(r1cs->bytes()) : std::nullopt,
+                                   watched_job(environment, progress))));
+  progress.end();
+  warn_of(arguments.key, flaws_of(arguments.key, {.zkey = zkey}));
+  return out.save({base::ByteView(zkey)});
+}
+
 }  // namespace
 
 void add_key_exchange_commands(CLI::App& zkey, cli::Chosen& chosen) {
@@ -174,10 +202,20 @@ void add_key_exchange_commands(CLI::App& zkey, cli::Chosen& chosen) {
         declare_entropy(command, arguments.entropy);
       },
       contribute_bellman);
+  CLI::App& imports =
+      *cli::add_command_group(zkey, "import", "Import keys and contributions of other programs");
+  cli::add_command<ArkworksImportArguments>(
+      imports, chosen, "arkworks", "Convert a proving key of arkworks into a .zkey",
+      [](CLI::App& command, ArkworksImportArguments& arguments) {
+        command.add_option("key", arguments.key, "Proving key of arkworks, or .arkzkey")
+            ->required();
+        command.add_option("out", arguments.out, "Key to write (.zkey)")->required();
+        command.add_option("--r1cs", arguments.r1cs,
+                           "The circuit's constraints, which a key without matrices needs");
+      },
+      import_key_arkworks);
   cli::add_command<BellmanImportArguments>(
-      *cli::add_command_group(zkey, "import",
-                              "Import contributions to a key that were made elsewhere"),
-      chosen, "bellman",
+      imports, chosen, "bellman",
       "Check and take over the contributions of a response; `zkey verify` checks all its points",
       [](CLI::App& command, BellmanImportArguments& arguments) {
         command.add_option("zkey", arguments.zkey, "Key that was exported (.zkey)")->required();

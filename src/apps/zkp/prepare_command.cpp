@@ -168,7 +168,7 @@ base::Status prepare_key(PrepareArguments arguments, const cli::Environment& env
                     arguments.memory_bytes() >> 20,
                     arguments.timing == Timing::fastest ? "" : " with the default timing"));
   }
-  if (program &&
+  if (program && program->mode() != engine::WitnessProgram::Mode::graph &&
       (program->mode() != engine::WitnessProgram::Mode::unrolled || !program->inputs_are_wires())) {
     cli::say_warning(
         "zkp: ",

@@ -6,6 +6,7 @@
 
 #include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
+#include "apps/zkp/files_to_verify.h"
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
@@ -196,8 +197,8 @@ struct VerifyArguments {
 // could be given such a file, and would go on to read other values than those that were verified.
 base::Result<statement::Proof> read_proof_files(const VerifyArguments& arguments) {
   const std::string& path = arguments.public_signals;
-  ZKP_TRY(const auto first, UserFile::open_json(path, base::Subject::public_signals));
-  ZKP_TRY_FILE(const auto both, path, find_proof(first.text()));
+  ZKP_TRY(const std::string first, read_as_json(path, base::Subject::public_signals));
+  ZKP_TRY_FILE(const auto both, path, find_proof(first));
   if (both && !both->public_signals_json.empty()) {
     std::error_code missing;
     if (arguments.proof == path || std::filesystem::equivalent(arguments.proof, path, missing))
@@ -208,24 +209,24 @@ base::Result<statement::Proof> read_proof_files(const VerifyArguments& arguments
                              "this file twice: as the signals and as the proof",
                              base::Reason::wrong_file, base::Subject::public_signals});
   }
-  ZKP_TRY(const auto second, UserFile::open_json(arguments.proof, base::Subject::proof));
-  return statement::Proof{std::string(second.text()), std::string(first.text())};
+  ZKP_TRY(const std::string second, read_as_json(arguments.proof, base::Subject::proof));
+  return statement::Proof{second, first};
 }
 
 base::Status verify_files(const VerifyArguments& arguments, const cli::Environment& environment) {
-  ZKP_TRY(const auto key_file,
-          UserFile::open_json(arguments.verification_key, base::Subject::verification_key));
-  const engine::Curve& curve = engine::curve_of_json(key_file.text());
+  ZKP_TRY(const std::string key_json,
+          read_as_json(arguments.verification_key, base::Subject::verification_key));
+  const engine::Curve& curve = engine::curve_of_json(key_json);
   const prover::systems::VerifierOptions job{
       .kernels = environment.kernels, .random = environment.random, .is_for_one_proof = true};
   ZKP_TRY_FILE(const auto verifier, arguments.verification_key,
-               engine::system_named(curve, arguments.system).verifier(key_file.text(), job));
-  if (key_file.text().find("\"vk_alfa_1\"") != std::string_view::npos) {
+               engine::system_named(curve, arguments.system).verifier(key_json, job));
+  if (key_json.find("\"vk_alfa_1\"") != std::string_view::npos) {
     cli::warn(
         {arguments.verification_key, "snarkjs 0.1 wrote this key. Later versions cannot read it"});
   }
   warn_if_unsafe(arguments.verification_key,
-                 {.verification_key_json = key_file.text(), .system = arguments.system});
+                 {.verification_key_json = key_json, .system = arguments.system});
   ZKP_TRY(const statement::Proof proof, read_proof_files(arguments));
   const auto [verdict, result] = verifier->check(proof);
   // If both files are wrong, report the signals, because they come first on the command line.

@@ -77,6 +77,12 @@ class Debugger {
 
   // Reads and checks the .sym and the .r1cs. Without --r1cs, the .sym is checked only when needed.
   base::Status read_constraints() {
+    if (arguments_.r1cs.empty() && is_graph()) {
+      return about_file(arguments_.files.wasm,
+                        {base::ErrorCode::invalid_argument,
+                         "a witness graph checks no assertions: add --r1cs, or use the .wasm",
+                         base::Reason::wrong_arguments});
+    }
     if (arguments_.r1cs.empty()) return {};
     ZKP_CHECK(read_symbols());
     ZKP_TRY(const auto r1cs, R1csFile::open(arguments_.r1cs));
@@ -89,8 +95,10 @@ class Debugger {
     if (system_) {
       if (const auto broken = system_->find_unsatisfied(witness); !broken.ok() || *broken) {
         base::Error error = broken.ok() ? system_->unsatisfied(**broken) : broken.error();
-        error.message +=
-            ". The program has accepted the inputs, so the files may be of different circuits";
+        if (!is_graph()) {
+          error.message +=
+              ". The program has accepted the inputs, so the files may be of different circuits";
+        }
         return about_file(arguments_.r1cs, std::move(error));
       }
     } else {
@@ -113,6 +121,9 @@ class Debugger {
   }
 
  private:
+  [[nodiscard]] bool is_graph() const {
+    return read_.program->mode() == prover::engine::WitnessProgram::Mode::graph;
+  }
   base::Status read_symbols() {
     ZKP_TRY_FILE(symbols_, arguments_.sym, circom::read_symbols(sym_));
     return about_file(arguments_.sym, tools_.fit_symbols(symbols_, *read_.program));

@@ -4,6 +4,7 @@
 #include "apps/zkp/calldata.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/files.h"
+#include "apps/zkp/files_to_verify.h"
 #include "apps/zkp/key_warnings.h"
 #include "prover/engine/systems.h"
 #include "prover/tools/solidity/contract.h"
@@ -17,13 +18,31 @@ struct ExportArguments {
   std::string zkey = "circuit_final.zkey", out;
 };
 
+struct KeyToExport {
+  const prover::systems::ProofSystem& system;
+  std::string json;
+  prover::systems::Flaws flaws;
+};
+
+// Reads a proving key, or a verification key of arkworks or gnark.
+base::Result<KeyToExport> read_key_to_export(const std::string& path) {
+  ZKP_TRY(const auto foreign, read_foreign_key(path));
+  if (foreign) {
+    const prover::systems::ProofSystem& system = engine::system_of_json(*foreign);
+    ZKP_TRY_FILE(const std::string json, path, system.normalize_verification_key(*foreign));
+    return KeyToExport{system, json, flaws_of(path, {.verification_key_json = json})};
+  }
+  ZKP_TRY(const auto file, UserFile::open(path, Kind::zkey));
+  const prover::systems::ProofSystem& system = engine::system_of_key(file.bytes());
+  ZKP_TRY_FILE(std::string json, path, system.verification_key_json(file.bytes()));
+  return KeyToExport{system, std::move(json), flaws_of(path, {.zkey = file.bytes()})};
+}
+
 base::Status export_key(const std::string& zkey, const cli::Output& output,
                         const cli::Environment& environment) {
   ZKP_TRY(auto out, cli::OutputFiles::open({output}, {zkey}, environment.stop));
-  ZKP_TRY(const auto file, UserFile::open(zkey, Kind::zkey));
-  const prover::systems::ProofSystem& system = engine::system_of_key(file.bytes());
-  ZKP_TRY_FILE(std::string text, zkey, system.verification_key_json(file.bytes()));
-  const prover::systems::Flaws flaws = flaws_of(zkey, {.zkey = file.bytes()});
+  ZKP_TRY(auto key, read_key_to_export(zkey));
+  auto& [system, text, flaws] = key;
   warn_of(zkey, flaws);
   const bool is_contract = output.kind == Kind::solidity;
   if (is_contract)
@@ -74,23 +93,22 @@ base::Result<std::string> calldata_with_warnings(const statement::Proof& proof,
 
 // The first file has the public signals, and may have the proof too.
 base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
-  ZKP_TRY(const auto first, UserFile::open_json(arguments.first, base::Subject::public_signals));
-  ZKP_TRY_FILE(const auto both, arguments.first, find_proof(first.text()));
+  ZKP_TRY(const std::string first, read_as_json(arguments.first, base::Subject::public_signals));
+  ZKP_TRY_FILE(const auto both, arguments.first, find_proof(first));
   if (both && !both->public_signals_json.empty()) {
     if (arguments.proof != CalldataArguments{}.proof && arguments.proof != arguments.first) {
       cli::warn({arguments.proof, "it is ignored, because the first file has a proof too"});
     }
     return calldata_with_warnings(*both, {arguments.first, arguments.first});
   }
-  const auto second = UserFile::open_json(arguments.proof, base::Subject::proof);
-  const engine::Curve& curve = engine::curve_of_json(second.ok() ? second->text() : "");
+  const auto second = read_as_json(arguments.proof, base::Subject::proof);
+  const engine::Curve& curve = engine::curve_of_json(second.ok() ? *second : "");
   // Without a proof, any curve could be meant, so only the kind of the first file is known.
-  const auto signals = curve.normalize_public_signals(first.text());
+  const auto signals = curve.normalize_public_signals(first);
   if (!signals.ok() && signals.error().details.empty())
     return about_file(arguments.first, signals.error());
   if (!second.ok()) return second.error();
-  const statement::Proof proof{.proof_json = std::string(second->text()),
-                               .public_signals_json = std::string(first.text())};
+  const statement::Proof proof{.proof_json = *second, .public_signals_json = first};
   return calldata_with_warnings(proof, arguments);
 }
 

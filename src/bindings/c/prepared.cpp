@@ -36,7 +36,8 @@ base::Status check_replaceable(const char* path) {
   std::vector<std::uint8_t> head(std::size_t{1} << 20);  // bzip2 needs a complete block.
   ZKP_TRY(const std::size_t size_bytes, file->read(0, head));
   const Kind kind = files::kind_of_content({head.data(), size_bytes});
-  if (kind != Kind::zkey && kind != Kind::r1cs && kind != Kind::wasm && kind != Kind::ptau) {
+  if (!serves_as(kind, Kind::zkey) && kind != Kind::r1cs && !serves_as(kind, Kind::wasm) &&
+      kind != Kind::ptau) {
     return {};
   }
   return base::Error{

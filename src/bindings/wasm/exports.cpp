@@ -40,7 +40,7 @@ const char* zkp_wasm_kernels() {
 void zkp_wasm_translate(const zkp_program* program) {
   constexpr std::uint64_t kMemoryBytes = std::uint64_t{256} << 20;
   static_cast<void>(zkp::bindings::without_exceptions([program]() -> zkp::base::Status {
-    const auto& circom = static_cast<const zkp::prover::engine::CircomProgram&>(*program->program);
-    return circom.unroll(kMemoryBytes, {});
+    const auto* circom = zkp::prover::engine::CircomProgram::of(*program->program);
+    return circom != nullptr ? circom->unroll(kMemoryBytes, {}) : zkp::base::Status();
   }));
 }

@@ -28,7 +28,9 @@ bool is_precious(Kind kind) {
                                     Kind::seven_zip,
                                     Kind::executable,
                                     Kind::arkworks_proving_key,
-                                    Kind::gnark_proving_key};
+                                    Kind::gnark_proving_key,
+                                    Kind::witness_graph,
+                                    Kind::rust_witness_graph};
   return std::ranges::count(kPrecious, kind) > 0;
 }
 
@@ -52,8 +54,14 @@ base::Error not_replaced(const Output& output, std::string_view what) {
 
 Kind kind_by_name(const std::filesystem::path& path) {
   constexpr std::pair<std::string_view, Kind> kExtensions[] = {
-      {".ptau", Kind::ptau}, {".zkey", Kind::zkey}, {".r1cs", Kind::r1cs},
-      {".wasm", Kind::wasm}, {".sym", Kind::sym},   {".circom", Kind::circom_source}};
+      {".ptau", Kind::ptau},
+      {".zkey", Kind::zkey},
+      {".r1cs", Kind::r1cs},
+      {".wasm", Kind::wasm},
+      {".sym", Kind::sym},
+      {".circom", Kind::circom_source},
+      {".arkzkey", Kind::arkworks_proving_key},
+      {".wcd", Kind::witness_graph}};
   // The last known extension decides.
   for (auto name = path.filename(); name.has_extension(); name = name.stem()) {
     std::string last = name.extension();

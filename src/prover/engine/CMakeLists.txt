@@ -2,5 +2,6 @@
 # curve and the proof system of a file, runs the witness program, and keeps the cache of a prepared key.
 # A new kind of witness program has its parser in circom/witness. Here it implements WitnessProgram, and this_curve.cpp chooses it.
 zkp_module(prover/engine PER_CURVE
-  DEPS prover/circom/witness prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk)
+  DEPS prover/circom/witness prover/circom/witness/graphs
+       prover/systems/groth16/system prover/systems/plonk prover/systems/fflonk)
 set_source_files_properties(curves.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # WebAssembly replaces it

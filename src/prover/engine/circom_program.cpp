@@ -6,7 +6,6 @@
 #include <mutex>
 #include <thread>
 
-#include "base/size.h"
 #include "prover/circom/witness/unrolled/stored_steps.h"
 #include "prover/engine/this_curve.h"
 #include "prover/math/parallel/threads.h"
@@ -14,13 +13,7 @@
 namespace zkp::prover::engine::inline ZKP_CURVE {
 namespace {
 
-circom::witness::UnrollLimits limits_for(std::uint64_t memory_bytes, const std::stop_token& stop) {
-  // The bytes that one node of the unrolled program's graph needs, including its conversion.
-  constexpr std::uint64_t kNodeBytes = 100;
-  circom::witness::UnrollLimits limits{.stop = stop};
-  limits.nodes = base::to_size(std::min<std::uint64_t>(limits.nodes, memory_bytes / kNodeBytes));
-  return limits;
-}
+using circom::witness::UnrollLimits;
 
 // Returns the signals and buses without their fields, so that each value occurs once.
 std::vector<circom::witness::Signal> outer_signals(
@@ -128,7 +121,7 @@ base::Status CircomProgram::unroll_anew(std::uint64_t memory_bytes,
   if (!declared.are_known() && code().input_count() != 0) {
     return base::Error{base::ErrorCode::failed_precondition, "it does not declare its inputs"};
   }
-  return code().unroll(outer_signals(declared), limits_for(memory_bytes, stop));
+  return code().unroll(outer_signals(declared), UnrollLimits::for_memory(memory_bytes, stop));
 }
 
 base::Status CircomProgram::unroll_for_uniform_time(bool accepts_foreign,
@@ -216,8 +209,8 @@ void CircomProgram::unroll_later(const circom::Inputs& inputs) const {
        signals = circom::witness::signals_of(inputs)](const std::stop_token& stop) {
         const auto state = waiting.lock();
         if (!state) return;  // Nobody needs the program any more.
-        const base::Status unrolled =
-            state->code.unroll(signals, limits_for(state->options.max_unrolling_bytes, stop));
+        const base::Status unrolled = state->code.unroll(
+            signals, UnrollLimits::for_memory(state->options.max_unrolling_bytes, stop));
         if (!unrolled.ok() && state->options.on_not_unrolled) {
           state->options.on_not_unrolled(unrolled.error());
         }

@@ -8,11 +8,16 @@
 namespace zkp::prover::engine::inline ZKP_CURVE {
 
 // Runs circom's witness program. Once it is used, it is unrolled in the background, which turns it
-// into steps without loops. It is a curve's only WitnessProgram. Copies share all state.
+// into steps without loops. Copies share all state.
 class CircomProgram final : public WitnessProgram {
  public:
   // Reads a .wasm. Fails like circom::witness::Program::read().
   static base::Result<CircomProgram> read(base::ByteView wasm, const Options& options);
+  // Returns null for a graph. REQUIRES: The program has this curve.
+  static const CircomProgram* of(const WitnessProgram& program) {
+    // WebAssembly has no dynamic_cast.
+    return program.mode() == Mode::graph ? nullptr : static_cast<const CircomProgram*>(&program);
+  }
 
   [[nodiscard]] const circom::witness::Program& code() const;
   // Unrolls the program on this thread, unless it has steps or has had wrong ones. Fails like

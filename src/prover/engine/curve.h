@@ -31,10 +31,12 @@ class Curve {
   [[nodiscard]] virtual bool has_name(std::string_view text) const = 0;
   // Returns whether `prime`, a little-endian number, is the modulus of Fq or of Fr.
   [[nodiscard]] virtual bool has_prime(base::ByteView prime) const = 0;
+  // Returns whether the file begins like a proving key of arkworks, which names no prime.
+  [[nodiscard]] virtual bool has_arkworks_key(base::ByteView file) const = 0;
   // Groth16 is the first.
   [[nodiscard]] virtual std::span<const systems::ProofSystem* const> proof_systems() const = 0;
 
-  // Reads a .wasm of circom. Fails like circom::witness::Program::read().
+  // Reads a .wasm of circom or a witness graph. Fails like circom::witness::Program::read().
   virtual base::Result<std::unique_ptr<const WitnessProgram>> read_program(
       base::ByteView wasm, const WitnessProgram::Options& options) const = 0;
   // Reads circom's input.json, like circom::witness::read_inputs_json(). `warnings` may be null.

@@ -42,9 +42,15 @@ Result<statement::Proof> calculate_and_prove(const AwaitKey& await_key,
   Job with_ranges = job;
   if (is_uniform) with_ranges.ranges = program.ranges();
   auto proof = prove(*key, witness, with_ranges);
-  if (proof.ok() || proof.error().reason != base::Reason::unsatisfied || !may_use_steps) {
-    return proof;
+  if (proof.ok() || proof.error().reason != base::Reason::unsatisfied) return proof;
+  if (program.mode() == WitnessProgram::Mode::graph) {
+    return Error{ErrorCode::failed_precondition,
+                 "the inputs do not satisfy the circuit, or the graph is of another circuit than "
+                 "the key. A witness graph checks no assertions: the circuit's .wasm would name "
+                 "the one that fails",
+                 base::Reason::unsatisfied, base::Subject::inputs};
   }
+  if (!may_use_steps) return proof;
   // Only the interpreter can show that the steps are wrong. The key may be at fault instead, and
   // callers with other keys share the program.
   const auto interpreted =

@@ -81,7 +81,9 @@ const Curve* curve_named(std::string_view name) {
 
 const Curve* find_curve_of_file(base::ByteView file) {
   const base::ByteView prime = prime_of(file);
-  return find_curve([prime](const Curve* curve) { return curve->has_prime(prime); });
+  return find_curve([&](const Curve* curve) {
+    return prime.empty() ? curve->has_arkworks_key(file) : curve->has_prime(prime);
+  });
 }
 
 const Curve& curve_of_file(base::ByteView file) {

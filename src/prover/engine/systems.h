@@ -13,7 +13,8 @@ std::span<const Curve* const> curves();
 inline const Curve& default_curve() { return *curves().front(); }
 // Returns null if no curve has this name.
 const Curve* curve_named(std::string_view name);
-// Finds the curve of a .zkey, .ptau, .r1cs or .wtns by the prime in its header.
+// Finds the curve of a .zkey, .ptau, .r1cs or .wtns by the prime in its header, and that of a key
+// of arkworks by the size of its points.
 const Curve& curve_of_file(base::ByteView file);
 // Does the same, but returns null if the file names no known curve.
 const Curve* find_curve_of_file(base::ByteView file);

@@ -5,9 +5,12 @@
 #include "prover/circom/formats/json_values.h"
 #include "prover/circom/formats/prime.h"
 #include "prover/circom/formats/wtns.h"
+#include "prover/circom/witness/graphs/graph_file.h"
 #include "prover/engine/all_curves.h"
 #include "prover/engine/circom_program.h"
+#include "prover/engine/graph_program.h"
 #include "prover/systems/fflonk/fflonk.h"
+#include "prover/systems/groth16/formats/arkworks_key.h"
 #include "prover/systems/groth16/system/groth16_system.h"
 #include "prover/systems/plonk/plonk.h"
 
@@ -28,12 +31,17 @@ class ThisCurve final : public Curve {
     return std::ranges::equal(prime, circom::bytes_of(math::Fq::kModulus)) ||
            std::ranges::equal(prime, circom::bytes_of(math::Fr::kModulus));
   }
+  [[nodiscard]] bool has_arkworks_key(base::ByteView file) const override {
+    return systems::groth16::is_arkworks_key(file);
+  }
   [[nodiscard]] std::span<const systems::ProofSystem* const> proof_systems() const override {
     return systems_;
   }
 
   base::Result<std::unique_ptr<const WitnessProgram>> read_program(
       base::ByteView wasm, const WitnessProgram::Options& options) const override {
+    if (circom::witness::GraphFile::recognizes(wasm))
+      return read_graph_program(wasm, options.limits);
     ZKP_TRY(CircomProgram program, CircomProgram::read(wasm, options));
     return {std::make_unique<CircomProgram>(std::move(program))};
   }

@@ -13,9 +13,9 @@ namespace zkp::prover::engine {
 
 class Curve;
 
-// A program that calculates the witness of a circuit from its inputs: the .wasm of circom. It is
-// interpreted at first, and can be unrolled into a list of steps without loops and calls, which is
-// many times faster. It is thread-safe.
+// A program that calculates the witness of a circuit from its inputs: the .wasm of circom, or a
+// witness graph. It is thread-safe. A .wasm is interpreted at first, and can be unrolled into a list of steps without loops and calls, which is
+// many times faster.
 class WitnessProgram {
  public:
   struct Options {
@@ -34,6 +34,7 @@ class WitnessProgram {
     interpreted,
     unrolled,
     refuted,  // The steps gave a wrong witness, so the program remains interpreted.
+    graph,    // The file is a witness graph, which has only steps. All others are CircomPrograms.
   };
 
   virtual ~WitnessProgram() = default;

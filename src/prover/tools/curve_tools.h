@@ -2,6 +2,7 @@
 
 #include <span>
 
+#include "prover/circom/formats/generic/foreign_file.h"
 #include "prover/circom/formats/generic/r1cs_header.h"
 #include "prover/engine/curve.h"
 #include "prover/tools/audit_report.h"
@@ -35,6 +36,13 @@ class CurveTools {
   // Checks whether the files of a circuit are safe to ship. See audit::audit().
   virtual base::Result<audit::Report> audit(const audit::Files& files, audit::Options options,
                                             const Job& job) const = 0;
+
+  // These are the functions of the same names in systems/groth16/formats.
+  [[nodiscard]] virtual std::optional<circom::ForeignFile> read_foreign_file(
+      base::ByteView file) const = 0;
+  virtual base::Result<base::Bytes> import_arkworks_key(base::ByteView key,
+                                                        std::optional<base::ByteView> r1cs,
+                                                        const Job& job) const = 0;
 
   // Checks the header of an .r1cs and the sizes of its sections. With `is_for_proofs`, it refuses
   // other primes, and custom gates, with which the constraints prove less than the circuit states.

@@ -33,6 +33,7 @@ enum class ProgramMode : std::uint8_t {
   untested,   // It is unrolled, and its next witness will be compared with the interpreter's.
   confirmed,  // It is unrolled, and has given the interpreter's witness.
   refuted,    // It has given another witness than the interpreter, and remains interpreted.
+  graph,      // Its file is a witness graph, which is unrolled from the start.
 };
 
 // A key or a program in the form that proofs use. It is thread-safe.

@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "base/heap_sort.h"
 #include "base/os/forks.h"
 #include "prover/circom/witness/inputs/name_hash.h"
 #include "prover/circom/witness/machine/machine.h"
@@ -18,21 +17,6 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 using math::Fr;
-
-base::Status check_inputs(const Inputs& inputs) {
-  std::vector<std::string_view> names;
-  for (const Input& input : inputs) {
-    names.push_back(input.name);
-    for (const Uint256& value : input.values.reveal()) {
-      ZKP_ASSERT(math::less_than(value, Fr::kModulus));
-    }
-  }
-  base::heap_sort(names);
-  if (const auto twice = std::ranges::adjacent_find(names); twice != names.end()) {
-    return Error{ErrorCode::invalid_argument, fmt::format("input {} is given twice", *twice)};
-  }
-  return {};
-}
 
 base::Status set_input_by_name(Machine& machine, const Image& image, const Input& input) {
   const std::uint64_t hash = hash_of_name(input.name);

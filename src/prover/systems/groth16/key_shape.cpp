@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "prover/math/ntt/domain.h"
+#include "prover/math/parallel/sort.h"
 #include "prover/systems/groth16/memory.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -77,6 +78,12 @@ KeyTerm key_term(std::uint32_t matrix, std::size_t row, const circom::Term& term
   const math::Uint256 r2 = Fr::from_standard(term.coefficient.limb).limb;
   return {matrix, static_cast<std::uint32_t>(row), term.wire,
           std::bit_cast<std::array<std::uint32_t, 8>>(r2)};
+}
+
+void sort_by_rows(std::vector<KeyTerm>& terms) {
+  math::parallel::sort(terms, [](const KeyTerm& a, const KeyTerm& b) {
+    return std::pair(a.row, a.matrix) < std::pair(b.row, b.matrix);
+  });
 }
 
 // Computes floor(log2(constraints + public_count)) + 1 with log2(0) = 0, like snarkjs' zkey_new.js.

@@ -12,4 +12,7 @@ base::Result<ProvingKey> key_without_points(const circom::ConstraintSystem& syst
 // Converts a term of the matrix A (0) or B (1) to the form that keys store.
 KeyTerm key_term(std::uint32_t matrix, std::size_t row, const circom::Term& term);
 
+// Sorts terms as the prover needs them, on the threads of the calling oneTBB arena.
+void sort_by_rows(std::vector<KeyTerm>& terms);
+
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

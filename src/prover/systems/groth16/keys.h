@@ -46,6 +46,10 @@ struct KeyTerm {
 };
 static_assert(sizeof(KeyTerm) == 44);
 
+// What the points H are multiplied by: the values of a b - c on the odd coset, as in a .zkey, or
+// the coefficients of the quotient, as with the reduction of arkworks and libsnark.
+enum class QuotientBasis : std::uint8_t { odd_coset, powers };
+
 // The parts of a proving key that do not grow with the circuit, except for public signals.
 struct ProvingKeyHeader {
   VerifyingKey verifying;
@@ -53,6 +57,8 @@ struct ProvingKeyHeader {
   std::uint32_t wire_count = 0;
   std::uint32_t public_count = 0;  // The count excludes wire 0.
   std::uint32_t domain_log2 = 0;
+  QuotientBasis h_basis = QuotientBasis::odd_coset;
+  bool has_moved_rows = false;  // If this is set, row i is not constraint i of the circuit.
 
   [[nodiscard]] std::size_t domain_size() const { return std::size_t{1} << domain_log2; }
 };
@@ -60,7 +66,8 @@ struct ProvingKeyHeader {
 // The key for proving one circuit, in memory. Its lists have these numbers of points:
 //   a, b1, b2  wire_count
 //   c          wire_count - public_count - 1, without wire 0 and the public wires
-//   h          domain_size(): L_{2i+1}(tau) / delta, of the domain of twice the size
+//   h          domain_size(): L_{2i+1}(tau) / delta, of the domain of twice the size, or with
+//              QuotientBasis::powers, tau^i (tau^n - 1) / delta
 // domain_size() is the smallest power of two greater than constraints + public_count. In the matrix
 // A, the constraints are followed by a row "1 * wire i" for each i from 0 to public_count.
 struct ProvingKey : ProvingKeyHeader {
@@ -86,8 +93,8 @@ struct ProvingKeyView : ProvingKeyHeader {
   base::UnalignedSpan<KeyTerm> terms;
   base::UnalignedSpan<G1Affine> a, b1, c, h;
   base::UnalignedSpan<G2Affine> b2;
-  // If the file's terms are not sorted by row, this owns the sorted copy that `terms` refers to.
-  std::shared_ptr<const std::vector<KeyTerm>> sorted_terms = {};
+  // This owns the lists that could not be used as they are in the file.
+  std::shared_ptr<const ProvingKey> copies = {};
 };
 
 // The error for a term outside its matrix. A mapped file can change after it was checked.

@@ -72,7 +72,7 @@ base::Result<std::shared_ptr<const QuotientValues>> ProofSums::quotient(RowValue
                                                                         Quotient kind) {
   runner_.start_early();
   Stopwatch stopwatch(timings.ntt);
-  ZKP_TRY(auto values, quotient_values(std::move(rows), kind, job.kernels, job.stop));
+  ZKP_TRY(auto values, quotient_values(std::move(rows), kind, key.h_basis, job.kernels, job.stop));
   stopwatch.stop();
   meter_.add(kQuotientRowWork * double(key.domain_size()), "quotient");
   return std::make_shared<const QuotientValues>(std::move(values));

@@ -7,6 +7,7 @@
 #include "base/os/large_vector.h"
 #include "prover/math/msm/msm_scalars.h"
 #include "prover/math/ntt/domain.h"
+#include "prover/math/ntt/roots.h"
 #include "prover/math/parallel/loops.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -134,6 +135,20 @@ base::Status quotient_on_coset(RowValues& rows, const math::Domain& domain,
   });
 }
 
+// Replaces the values of a b - c on the odd coset by the coefficients of the quotient. X^n - 1 is
+// -2 on that coset. The steps are linear, so the values stay in standard form.
+base::Status to_coefficients(std::span<Fr> values, const math::Domain& domain,
+                             const math::Kernels& kernels, const std::stop_token& stop) {
+  ZKP_CHECK(domain.inverse(values, stop));
+  const auto log_size = static_cast<std::size_t>(std::countr_zero(values.size()));
+  const Fr step = math::root_of_order(log_size + 1).inverse(), scale = -Fr::from_u64(2).inverse();
+  return for_rows(values.size(), stop, [&](std::size_t begin, std::size_t end) {
+    std::vector<Fr> factors(end - begin, scale * step.power(begin));
+    for (std::size_t i = 1; i < factors.size(); ++i) factors[i] = factors[i - 1] * step;
+    tables_of(kernels).fr.multiply(&values[begin], &values[begin], factors.data(), end - begin);
+  });
+}
+
 // A copy of the rows of one chunk in which a or b is not 0, or of all its rows.
 class UsedRows {
  public:
@@ -243,13 +258,15 @@ std::size_t count_long_products(const RowValues& rows, const math::Kernels& kern
 std::span<const Uint256> QuotientValues::quotient() const { return limbs_of(stored_quotient); }
 std::span<const Uint256> QuotientValues::products() const { return limbs_of(stored_products); }
 
-base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
+base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind, QuotientBasis basis,
                                              const math::Kernels& kernels, std::stop_token stop) {
   const math::Domain domain(static_cast<std::size_t>(std::countr_zero(rows.a.size())), kernels);
   const bool has_products = kind == Quotient::domain;
   ZKP_CHECK(kind == Quotient::coset
                 ? quotient_on_coset(rows, domain, kernels, stop)
                 : derivative_of_product(rows, has_products, domain, kernels, stop));
+  if (kind == Quotient::coset && basis == QuotientBasis::powers)
+    ZKP_CHECK(to_coefficients(rows.a.reveal_mutable(), domain, kernels, stop));
   return QuotientValues{std::move(rows.a),
                         has_products ? std::move(rows.b) : base::SecretVector<Fr>()};
 }

@@ -35,7 +35,7 @@ struct QuotientValues {
 
   base::SecretVector<Fr> stored_quotient, stored_products;
 };
-base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind,
+base::Result<QuotientValues> quotient_values(RowValues rows, Quotient kind, QuotientBasis basis,
                                              const math::Kernels& kernels, std::stop_token stop);
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

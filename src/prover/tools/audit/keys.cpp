@@ -6,6 +6,7 @@
 
 #include "prover/engine/systems.h"
 #include "prover/engine/this_curve.h"
+#include "prover/systems/groth16/formats/stored_key.h"
 #include "prover/tools/setups/key_setups.h"
 #include "prover/tools/solidity/key_in_contract.h"
 
@@ -26,7 +27,9 @@ base::Result<Key> read_key(const File& file, Key::Form form) {
     const auto& system =
         engine::system_named(engine::this_curve(), engine::system_of_key(file.bytes).name());
     ZKP_TRY(std::string json, system.verification_key_json(file.bytes));
-    return Key{file, form, key_setup_of(system), std::move(json)};
+    const auto stored = systems::groth16::StoredKey::open(file.bytes);
+    return Key{file, form, key_setup_of(system), std::move(json),
+               stored.ok() && (*stored)->is_from_arkworks};
   }
   if (text.size() > solidity::kMaxContractBytes) {
     return base::Error{base::ErrorCode::invalid_argument,

@@ -18,6 +18,8 @@ struct Key {
   Form form;
   const KeySetup& setup;
   std::string json;  // All forms are converted to the JSON that snarkjs exports.
+  // A key of arkworks has the form `zkey` too. It has no record of a ceremony.
+  bool is_from_arkworks = false;
 
   [[nodiscard]] bool is_groth16() const {
     return setup.proof_system().name() == statement::kGroth16;

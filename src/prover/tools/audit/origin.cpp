@@ -5,7 +5,8 @@
 #include "prover/circom/formats/ptau_layout.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/circom/formats/r1cs_layout.h"
-#include "prover/engine/circom_program.h"
+#include "prover/engine/curve.h"
+#include "prover/engine/this_curve.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
@@ -45,9 +46,9 @@ base::Result<std::uint64_t> check_all_sections(const Key& key, std::optional<bas
 
 base::Status audit_program(const File& wasm, std::uint64_t wire_count, const File& other,
                            Report& report) {
-  const auto program = engine::CircomProgram::read(wasm.bytes, {});
+  const auto program = engine::this_curve().read_program(wasm.bytes, {});
   if (!program.ok()) return wasm.add_name(program.error());
-  const std::uint64_t size = program->wire_count();
+  const std::uint64_t size = (*program)->wire_count();
   if (size == wire_count) {
     report.checked.push_back(fmt::format("{} has as many wires as {}.", wasm.name, other.name));
   } else {
@@ -134,7 +135,7 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
                           Report& report) {
   const bool is_groth16 = key.is_groth16(), is_zkey = key.form == Key::Form::zkey;
   const bool has_chain =
-      is_groth16 && is_zkey &&
+      is_groth16 && is_zkey && !key.is_from_arkworks &&
       systems::groth16::ZkeyLayout::parse(key.file.bytes).value().contribution_count() > 0;
   if (!is_groth16 && is_zkey && files.r1cs) return {};  // audit_zkey() has compared the whole key.
   const bool has_powers =
@@ -149,8 +150,9 @@ base::Status audit_origin(const Key& key, const Files& files, const File* ptau, 
     report.needs_file(fmt::format("Whether {} proves your circuit and nothing weaker: give {}.",
                                   key.file.name, fmt::join(missing, ", and ")));
     if (is_groth16 && is_zkey) {
-      report.not_checked.push_back(fmt::format(
-          "Whether sections 2 to 9 of {} have the right points and coefficients.", key.file.name));
+      report.not_checked.push_back(
+          fmt::format("Whether {} of {} have the right points and coefficients.",
+                      key.is_from_arkworks ? "the lists" : "sections 2 to 9", key.file.name));
     }
     return audit_without_setup(key, files, has_chain, job, report);
   }

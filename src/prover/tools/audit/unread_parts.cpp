@@ -28,6 +28,8 @@ void list_other_sections(const File& file, const std::function<bool(std::uint32_
 }
 
 void list_parts_of_zkey(const Key& key, Report& report) {
+  if (!base::as_text(key.file.bytes).starts_with(circom::kZkeyFile.magic))
+    return list_part(key.file, "the matrix C and the six counts beside the matrices", report);
   list_other_sections(
       key.file, [&](std::uint32_t id) { return id <= key.setup.section_count(); }, report);
   if (!key.is_groth16()) return;

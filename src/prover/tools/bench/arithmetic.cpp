@@ -4,6 +4,7 @@
 
 #include <tbb/task_arena.h>
 
+#include "prover/circom/witness/graphs/graph_file.h"
 #include "prover/circom/witness/program.h"
 #include "prover/math/msm/msm.h"
 #include "prover/math/ntt/domain.h"
@@ -103,6 +104,21 @@ base::Result<Report> measure_msm(const Affine& generator, const Options& options
   return report;
 }
 
+base::Result<Report> measure_graph(base::ByteView file, const circom::Inputs& inputs,
+                                   const Options& options) {
+  ZKP_TRY(const auto graph, circom::witness::GraphFile::read(file));
+  ZKP_CHECK(about(base::Subject::inputs, graph.calculate(inputs, false)));
+  Report report;
+  report["threads"] = 1;
+  report["wires"] = graph.steps().witness_size;
+  report["read_ms"] =
+      1e3 * measure(options.runs, [&] { (void)circom::witness::GraphFile::read(file); }).seconds;
+  report["unrolled_ms"] =
+      1e3 * measure(options.runs, [&] { (void)graph.calculate(inputs, false); }).seconds;
+  report["peak_memory_mb"] = peak_memory_mb();
+  return report;
+}
+
 }  // namespace
 
 Report ThisCurveBenchmarks::field(const Job& job) const {
@@ -146,6 +162,7 @@ base::Result<Report> ThisCurveBenchmarks::msm(const Options& options, const Job&
 
 base::Result<Report> ThisCurveBenchmarks::witness(base::ByteView wasm, const circom::Inputs& inputs,
                                                   const Options& options, const Job& job) const {
+  if (circom::witness::GraphFile::recognizes(wasm)) return measure_graph(wasm, inputs, options);
   base::Status status;
   std::optional<circom::witness::Program> program;
   const auto reading = measure(options.runs, [&] {

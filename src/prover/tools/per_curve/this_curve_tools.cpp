@@ -10,6 +10,8 @@
 #include "prover/engine/circom_program.h"
 #include "prover/engine/this_curve.h"
 #include "prover/math/field/prime_name.h"
+#include "prover/systems/groth16/formats/arkworks_import.h"
+#include "prover/systems/groth16/formats/foreign_files.h"
 #include "prover/tools/audit/audit.h"
 #include "prover/tools/ceremony/powers/phase_1.h"
 #include "prover/tools/curve_tools.h"
@@ -24,11 +26,22 @@ namespace {
 using circom::R1csLayout;
 using explain::Symbols;
 
-// A curve has only one implementation of WitnessProgram, and WebAssembly has no dynamic_cast.
-const circom::witness::Program& code_of(const engine::WitnessProgram& program) {
-  ZKP_ASSERT(&program.curve() == &engine::this_curve());
-  return static_cast<const engine::CircomProgram&>(program).code();
-}
+// Of a graph, the tools know only the number of wires.
+class ImageOfProgram {
+ public:
+  explicit ImageOfProgram(const engine::WitnessProgram& program) {
+    ZKP_ASSERT(&program.curve() == &engine::this_curve());
+    circom_ = engine::CircomProgram::of(program);
+    bare_.witness_size = program.wire_count();
+  }
+  const circom::witness::Image& operator*() const {
+    return circom_ != nullptr ? circom_->code().image() : bare_;
+  }
+
+ private:
+  const engine::CircomProgram* circom_;
+  circom::witness::Image bare_;
+};
 
 ExplanationTexts render(explain::Explanation explanation, Symbols symbols,
                         const FindSources& find_sources) {
@@ -55,7 +68,7 @@ class LoadedConstraints final : public Constraints {
           base::Subject::r1cs, base::Reason::unsupported_curve,
           math::mixed_curves_message(engine::this_curve().title(), program.curve().title()));
     }
-    return explain::check_fit(system_, code_of(program).image());
+    return explain::check_fit(system_, *ImageOfProgram(program));
   }
   base::Status fit_symbols(std::span<circom::Symbol> symbols) const override {
     return explain::fit_symbols(symbols, system_);
@@ -107,7 +120,8 @@ class ThisCurveWitnessTools final : public WitnessTools {
 
   base::Status check_inputs(const engine::WitnessProgram& program,
                             const circom::Inputs& inputs) const override {
-    const circom::witness::Image& image = code_of(program).image();
+    const ImageOfProgram found(program);
+    const circom::witness::Image& image = *found;
     if (!image.inputs.are_known()) return {};
     std::size_t given = 0;
     for (const circom::Input& input : inputs) given += input.values.size();
@@ -121,12 +135,12 @@ class ThisCurveWitnessTools final : public WitnessTools {
   [[nodiscard]] std::vector<std::string_view> name_missing_inputs(
       const engine::WitnessProgram& program, const circom::Inputs& inputs,
       Symbols symbols) const override {
-    return explain::name_missing_inputs(symbols, code_of(program).image(), inputs);
+    return explain::name_missing_inputs(symbols, *ImageOfProgram(program), inputs);
   }
 
   base::Status fit_symbols(std::span<circom::Symbol> symbols,
                            const engine::WitnessProgram& program) const override {
-    return explain::fit_symbols(symbols, code_of(program).image());
+    return explain::fit_symbols(symbols, *ImageOfProgram(program));
   }
 
   base::Result<ExplanationTexts> explain(const engine::WitnessProgram& program,
@@ -136,8 +150,14 @@ class ThisCurveWitnessTools final : public WitnessTools {
                                          const std::stop_token& stop) const override {
     // check_fit() has made sure that the constraints belong to the program's curve.
     const auto* loaded = static_cast<const LoadedConstraints*>(constraints);
+    const engine::CircomProgram* const circom = engine::CircomProgram::of(program);
+    if (circom == nullptr) {  // A graph fails only on the constraints.
+      ZKP_ASSERT(constraints != nullptr);
+      ZKP_TRY(const auto witness, program.calculate(inputs, {.stop = stop}));
+      return constraints->explain(witness, symbols, find_sources);
+    }
     ZKP_TRY(auto explanation,
-            explain::explain_inputs(code_of(program), inputs, symbols,
+            explain::explain_inputs(circom->code(), inputs, symbols,
                                     loaded != nullptr ? &loaded->constraints() : nullptr, stop));
     return render(std::move(explanation), symbols, find_sources);
   }
@@ -156,6 +176,16 @@ class ThisCurveTools final : public CurveTools {
   base::Result<audit::Report> audit(const audit::Files& files, audit::Options options,
                                     const Job& job) const override {
     return audit::audit(files, options, job);
+  }
+
+  [[nodiscard]] std::optional<circom::ForeignFile> read_foreign_file(
+      base::ByteView file) const override {
+    return systems::groth16::read_foreign_file(file);
+  }
+  base::Result<base::Bytes> import_arkworks_key(base::ByteView key,
+                                                std::optional<base::ByteView> r1cs,
+                                                const Job& job) const override {
+    return systems::groth16::import_arkworks_key(key, r1cs, job);
   }
 
   base::Result<R1csInfo> read_r1cs_info(base::ByteView r1cs, bool is_for_proofs) const override {

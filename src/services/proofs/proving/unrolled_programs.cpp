@@ -14,6 +14,9 @@ namespace engine = prover::engine;
 
 using Trust = prover::circom::witness::Program::Trust;
 
+bool is_graph(const engine::WitnessProgram& program) {
+  return program.mode() == engine::WitnessProgram::Mode::graph;
+}
 const engine::CircomProgram& circom_of(const engine::WitnessProgram& program) {
   return dynamic_cast<const engine::CircomProgram&>(program);
 }
@@ -23,6 +26,7 @@ class ThisCurvePrograms final : public UnrolledPrograms {
   [[nodiscard]] const engine::Curve& curve() const override { return engine::this_curve(); }
 
   [[nodiscard]] ProgramMode mode(const engine::WitnessProgram& program) const override {
+    if (is_graph(program)) return ProgramMode::graph;
     const auto [steps, trust] = circom_of(program).code().unrolled();
     if (trust == Trust::refuted) return ProgramMode::refuted;
     if (!steps) return ProgramMode::interpreted;
@@ -32,6 +36,8 @@ class ThisCurvePrograms final : public UnrolledPrograms {
   // Old versions of circom ask for far more memory than they touch. The components and the stack,
   // which follow the signals, take less than the signals do.
   [[nodiscard]] std::uint64_t running_bytes(const engine::WitnessProgram& program) const override {
+    // A step of a graph has 16 bytes, and makes at most one value of 32.
+    if (is_graph(program)) return 2 * program.memory_bytes();
     const prover::circom::witness::Image& image = circom_of(program).code().image();
     const std::uint64_t asked =
         std::uint64_t{image.memory_pages} * prover::circom::witness::Module::kPageBytes;
@@ -43,15 +49,17 @@ class ThisCurvePrograms final : public UnrolledPrograms {
 
   base::Status unroll(const engine::WitnessProgram& program, std::uint64_t memory_bytes,
                       const std::stop_token& stop) const override {
-    return circom_of(program).unroll(memory_bytes, stop);
+    return is_graph(program) ? base::Status() : circom_of(program).unroll(memory_bytes, stop);
   }
 
   [[nodiscard]] base::Bytes export_file(const engine::WitnessProgram& program) const override {
+    if (is_graph(program)) return {};
     const auto [steps, trust] = circom_of(program).code().unrolled();
     return trust == Trust::confirmed ? write_steps_file(*steps) : base::Bytes();
   }
 
   base::Status use_file(const engine::WitnessProgram& program, base::ByteView file) const override {
+    if (is_graph(program)) return {};
     ZKP_TRY(auto steps, read_steps_file(file));
     circom_of(program).code().use(std::move(steps));
     return {};

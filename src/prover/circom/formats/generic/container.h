@@ -33,6 +33,8 @@ class Container {
   // Returns an error for a different format or version, sizes that do not match the file, and
   // duplicate section ids.
   static base::Result<Container> parse(base::ByteView file, const FileKind& kind);
+  // Returns a container that only words the errors of a file in another format.
+  static Container without_sections(const FileKind& kind) { return Container(kind); }
 
   [[nodiscard]] bool has(std::uint32_t id) const { return find(id) != nullptr; }
   // Returns the section, or an error if it is missing.

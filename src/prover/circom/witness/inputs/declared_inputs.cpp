@@ -190,6 +190,22 @@ std::string snarkjs_size_text(std::string_view name, std::size_t given_values,
                      given_values < wanted_values ? "Not enough" : "Too many", name);
 }
 
+base::Status check_inputs(const Inputs& inputs) {
+  std::vector<std::string_view> names;
+  for (const Input& input : inputs) {
+    names.push_back(input.name);
+    for (const math::Uint256& value : input.values.reveal()) {
+      ZKP_ASSERT(math::less_than(value, math::Fr::kModulus));
+    }
+  }
+  base::heap_sort(names);
+  if (const auto twice = std::ranges::adjacent_find(names); twice != names.end()) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       fmt::format("input {} is given twice", *twice)};
+  }
+  return {};
+}
+
 base::Status check_size(const Input& input, std::uint32_t size) {
   if (size == input.values.size()) return {};
   const std::string words = snarkjs_size_text(input.name, input.values.size(), size);

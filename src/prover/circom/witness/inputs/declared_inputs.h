@@ -60,6 +60,8 @@ class DeclaredInputs {
   bool are_known_ = false;
 };
 
+// Fails with invalid_argument if a name is given twice. REQUIRES: each value is less than r.
+base::Status check_inputs(const Inputs& inputs);
 // Fails with invalid_argument unless the input has `size` values. For a name that the circuit
 // lacks, pass 0: like snarkjs, this accepts such an input if it has no values.
 base::Status check_size(const Input& input, std::uint32_t size);

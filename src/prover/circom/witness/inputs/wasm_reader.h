@@ -65,6 +65,16 @@ class WasmReader {
     fail();
     return 0;
   }
+  std::uint64_t u64() {
+    std::uint64_t value = 0;
+    for (unsigned shift = 0; shift < 64; shift += 7) {
+      const std::uint8_t next = byte();
+      value |= std::uint64_t{next & 0x7FU} << shift;
+      if (next < 0x80) return value;
+    }
+    fail();
+    return 0;
+  }
   // These read a signed LEB128 number and return its two's complement.
   [[gnu::always_inline]] std::uint32_t i32() {
     return static_cast<std::uint32_t>(signed_number<5>());

@@ -33,6 +33,15 @@ struct UnrollLimits {
   std::uint64_t instructions = 2'000'000'000;  // The limit of executed instructions.
   std::size_t nodes = 20'000'000;  // The limit of graph nodes, which take about 50 bytes each.
   std::stop_token stop = {};
+
+  // Returns the limits with which a graph and its conversion into steps fit into this memory.
+  static UnrollLimits for_memory(std::uint64_t size_bytes, std::stop_token stop = {}) {
+    constexpr std::uint64_t kNodeBytes = 100;
+    UnrollLimits limits{.stop = std::move(stop)};
+    if (size_bytes / kNodeBytes < limits.nodes)
+      limits.nodes = static_cast<std::size_t>(size_bytes / kNodeBytes);
+    return limits;
+  }
 };
 
 // Runs a program once with symbolic values for `inputs`, which lists all input signals in any

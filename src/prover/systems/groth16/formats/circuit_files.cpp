@@ -1,6 +1,7 @@
 #include "prover/systems/groth16/formats/circuit_files.h"
 
 #include <algorithm>
+#include <bit>
 #include <vector>
 
 #include <fmt/format.h>
@@ -10,8 +11,7 @@
 #include "prover/circom/formats/r1cs_layout.h"
 #include "prover/math/msm/msm.h"
 #include "prover/math/pairing/same_ratio.h"
-#include "prover/systems/groth16/formats/zkey.h"
-#include "prover/systems/groth16/formats/zkey_layout.h"
+#include "prover/systems/groth16/formats/stored_key.h"
 #include "prover/systems/groth16/setup.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -20,7 +20,6 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-constexpr std::size_t kPieceBytes = 2 << 20;  // The amount read between calls of `evict`.
 constexpr std::size_t kPointsAtOnce = 16'384;
 
 // Provides base^i for i < count. Two tables of at least 1024 and count / 1024 entries replace an
@@ -67,12 +66,11 @@ class Fingerprint {
 
 class Checker {
  public:
-  Checker(const ZkeyLayout& zkey, const CircuitCheckOptions& options)
+  Checker(const StoredKey& zkey, const CircuitCheckOptions& options)
       : zkey_(zkey), options_(options) {}
 
   base::Status check_matrices(const circom::R1csLayout& r1cs) const {
-    const Fingerprint fingerprint(std::uint64_t{1} << zkey_.domain_log2, zkey_.wire_count,
-                                  options_.random);
+    const Fingerprint fingerprint(zkey_.sizes.domain_size, zkey_.sizes.wire_count, options_.random);
     ZKP_TRY(const Fr wanted, sum_of_r1cs(r1cs, fingerprint));
     ZKP_TRY(const Fr got, sum_of_zkey(fingerprint));
     if (got == wanted) return {};
@@ -86,12 +84,12 @@ class Checker {
   // is empty there. These are the last rows.
   base::Result<std::uint32_t> count_constraints() const {
     std::uint32_t last_row = 0;
-    ZKP_CHECK(
-        for_each_term([&](const ZkeyTerm& term) { last_row = std::max(last_row, term.row); }));
-    const std::uint32_t constraint_count = last_row - std::min(last_row, zkey_.public_count);
-    std::vector<bool> bound(std::size_t{zkey_.public_count} + 1);
+    ZKP_CHECK(for_each_term([&](const KeyTerm& term) { last_row = std::max(last_row, term.row); }));
+    const auto public_count = static_cast<std::uint32_t>(zkey_.sizes.public_count);
+    const std::uint32_t constraint_count = last_row - std::min(last_row, public_count);
+    std::vector<bool> bound(std::size_t{public_count} + 1);
     bool has_others = false;
-    ZKP_CHECK(for_each_term([&](const ZkeyTerm& term) {
+    ZKP_CHECK(for_each_term([&](const KeyTerm& term) {
       if (term.row < constraint_count) return;
       const std::uint32_t signal = term.row - constraint_count;
       const bool binds = term.matrix == 0 && term.wire == signal && !bound[signal] &&
@@ -105,12 +103,12 @@ class Checker {
     if (!has_others && std::ranges::find(bound, false) == bound.end()) return constraint_count;
     return zkey_.file.error(
         fmt::format("the last {} rows of its matrices do not bind the {} public signals",
-                    bound.size(), zkey_.public_count));
+                    bound.size(), public_count));
   }
 
-  base::Status check_all_points() const {
+  base::Status check_all_points(const ProvingKeyHeader& header) const {
     ZKP_CHECK(check(zkey_.a, "A"));
-    ZKP_CHECK(check_b());
+    ZKP_CHECK(check_b(header));
     ZKP_CHECK(check(zkey_.c, "C"));
     return check(zkey_.h, "H");
   }
@@ -144,7 +142,7 @@ class Checker {
         sum += row_sum * fingerprint.weight(matrix, row);
       }
       ZKP_CHECK(rows.next([](const circom::R1csTerm&) {}));  // The row of C is skipped.
-      if (read.size() - rows.rest().size() < kPieceBytes) continue;
+      if (read.size() - rows.rest().size() < StoredKey::kPieceBytes) continue;
       evict(base::bytes_to_evict(all_rows, read.first(read.size() - rows.rest().size())));
       read = rows.rest();
       ZKP_CHECK(pause());
@@ -156,7 +154,7 @@ class Checker {
 
   base::Result<Fr> sum_of_zkey(const Fingerprint& fingerprint) const {
     Fr sum = Fr::zero();
-    ZKP_CHECK(for_each_term([&](const ZkeyTerm& term) {
+    ZKP_CHECK(for_each_term([&](const KeyTerm& term) {
       sum += coefficient_of(term) * fingerprint.weight(term.matrix, term.row) *
              fingerprint.weight(term.wire);
     }));
@@ -165,55 +163,46 @@ class Checker {
 
   // The file stores coefficient * R^2 with R = 2^256. Read as a Montgomery form, this is the
   // element coefficient * R, so that sums have to be divided by R.
-  static Fr coefficient_of(const ZkeyTerm& term) {
-    return Fr{circom::load_limbs(term.coefficient)};
+  static Fr coefficient_of(const KeyTerm& term) {
+    return Fr{std::bit_cast<math::Uint256>(term.coefficient_r2)};
   }
   static constexpr Fr kOneOverR{{1, 0, 0, 0}};
 
   // Checks each entry of matrices A and B, and calls `visit` with it.
-  template <class Visit>
-  base::Status for_each_term(const Visit& visit) const {
-    constexpr std::size_t kAtOnce = kPieceBytes / kZkeyTermBytes;
-    for (std::size_t begin = 0; begin < zkey_.coefficient_count; begin += kAtOnce) {
-      ZKP_CHECK(pause());
-      const std::size_t end = std::min<std::size_t>(begin + kAtOnce, zkey_.coefficient_count);
-      for (std::size_t i = begin; i < end; ++i) {
-        const ZkeyTerm term = zkey_.term(i);
-        ZKP_CHECK(zkey_.check_term(term, i));
-        visit(term);
-      }
-      const base::ByteView piece =
-          zkey_.coefficients.subspan(begin * kZkeyTermBytes, (end - begin) * kZkeyTermBytes);
-      evict(base::bytes_to_evict(zkey_.coefficients, piece));
-    }
-    return {};
+  base::Status for_each_term(const StoredKey::VisitTerm& visit) const {
+    ZKP_CHECK(pause());
+    return zkey_.for_each_term(visit, [this](base::ByteView list, base::ByteView piece) {
+      evict(base::bytes_to_evict(list, piece));
+      return pause();
+    });
   }
 
   template <class Point>
   base::Result<std::vector<Point>> read_piece(base::ByteView section, std::string_view name,
                                               std::size_t begin) const {
     ZKP_CHECK(pause());
-    const base::ByteView left = section.subspan(begin * sizeof(Point));
-    const base::ByteView piece = left.first(std::min(left.size(), kPointsAtOnce * sizeof(Point)));
-    auto points =
-        circom::read_points<Point>(zkey_.file, piece, circom::PointChecks::subgroup, name, begin);
+    const std::size_t point_bytes = zkey_.point_bytes<Point>();
+    const base::ByteView left = section.subspan(begin * point_bytes);
+    const base::ByteView piece = left.first(std::min(left.size(), kPointsAtOnce * point_bytes));
+    auto points = zkey_.read_points<Point>(piece, circom::PointChecks::subgroup, name, begin);
     evict(base::bytes_to_evict(section, piece));
     return points;
   }
 
   base::Status check(base::ByteView section, std::string_view name) const {
-    for (std::size_t begin = 0; begin * sizeof(G1Affine) < section.size(); begin += kPointsAtOnce) {
+    const std::size_t count = section.size() / zkey_.point_bytes<G1Affine>();
+    for (std::size_t begin = 0; begin < count; begin += kPointsAtOnce) {
       ZKP_CHECK(read_piece<G1Affine>(section, name, begin));
     }
     return {};
   }
 
   // Computes the MSMs of B1 and B2 with the same random weights. The results must be the same
-  // multiple of the two generators.
-  base::Status check_b() const {
+  // multiple of beta1 and beta2, and so of the key's generators.
+  base::Status check_b(const ProvingKeyHeader& header) const {
     math::G1 sum1 = math::G1::infinity();
     math::G2 sum2 = math::G2::infinity();
-    for (std::size_t begin = 0; begin < zkey_.wire_count; begin += kPointsAtOnce) {
+    for (std::size_t begin = 0; begin < zkey_.sizes.wire_count; begin += kPointsAtOnce) {
       ZKP_TRY(const auto b1, read_piece<G1Affine>(zkey_.b1, "B1", begin));
       ZKP_TRY(const auto b2, read_piece<G2Affine>(zkey_.b2, "B2", begin));
       const std::vector<math::Uint256> weights = random_weights(b1.size());
@@ -226,7 +215,7 @@ class Checker {
     const G1Affine g1 = sum1.to_affine();
     const G2Affine g2 = sum2.to_affine();
     if (g1.is_infinity() && g2.is_infinity()) return {};
-    if (math::same_ratio({math::g1_generator(), g1}, {math::g2_generator(), g2})) return {};
+    if (math::same_ratio({header.beta1, g1}, {header.verifying.beta2, g2})) return {};
     return zkey_.file.error("B1 and B2 are different multiples of the generators");
   }
 
@@ -240,35 +229,37 @@ class Checker {
     return weights;
   }
 
-  const ZkeyLayout& zkey_;
+  const StoredKey& zkey_;
   const CircuitCheckOptions& options_;
 };
 
-base::Status check_domain(const ZkeyLayout& zkey, std::uint32_t constraint_count) {
-  ZKP_TRY(const std::uint32_t domain_log2, domain_log2_of(constraint_count, zkey.public_count));
-  if (zkey.domain_log2 == domain_log2) return {};
-  return zkey.file.error(fmt::format("has a domain of 2^{}, want 2^{} for {} constraints",
-                                     zkey.domain_log2, domain_log2, constraint_count),
-                         base::Reason::mismatch);
+base::Status check_domain(const StoredKey& zkey, std::uint32_t constraint_count) {
+  const auto public_count = static_cast<std::uint32_t>(zkey.sizes.public_count);
+  ZKP_TRY(const std::uint32_t domain_log2, domain_log2_of(constraint_count, public_count));
+  if (zkey.sizes.domain_size == std::uint64_t{1} << domain_log2) return {};
+  return zkey.file.error(
+      fmt::format("has a domain of 2^{}, want 2^{} for {} constraints",
+                  std::countr_zero(zkey.sizes.domain_size), domain_log2, constraint_count),
+      base::Reason::mismatch);
 }
 
-base::Status check_sizes(const circom::R1csLayout& r1cs, const ZkeyLayout& zkey) {
+base::Status check_sizes(const circom::R1csLayout& r1cs, const StoredKey& zkey) {
   const auto differs = [&](const char* what, std::uint64_t got, std::uint64_t wanted) -> Error {
     return zkey.file.error(fmt::format("has {} {}, the constraint system has {}. {}", got, what,
                                        wanted, circom::kOtherCompilation),
                            base::Reason::mismatch);
   };
-  if (zkey.wire_count != r1cs.wire_count) {
-    return differs("wires", zkey.wire_count, r1cs.wire_count);
+  if (zkey.sizes.wire_count != r1cs.wire_count) {
+    return differs("wires", zkey.sizes.wire_count, r1cs.wire_count);
   }
-  if (zkey.public_count != r1cs.public_count()) {
-    return differs("public signals", zkey.public_count, r1cs.public_count());
+  if (zkey.sizes.public_count != r1cs.public_count()) {
+    return differs("public signals", zkey.sizes.public_count, r1cs.public_count());
   }
   return check_domain(zkey, r1cs.constraint_count);
 }
 
 // Checks the key's matrices, against the .r1cs if there is one. Returns the number of constraints.
-base::Result<std::uint32_t> check_matrices(const Checker& checker, const ZkeyLayout& zkey,
+base::Result<std::uint32_t> check_matrices(const Checker& checker, const StoredKey& zkey,
                                            const std::optional<base::ByteView>& r1cs_file) {
   if (!r1cs_file) {
     ZKP_TRY(const std::uint32_t constraint_count, checker.count_constraints());
@@ -286,21 +277,19 @@ base::Result<std::uint32_t> check_matrices(const Checker& checker, const ZkeyLay
 base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1cs,
                                                base::ByteView zkey_file,
                                                const CircuitCheckOptions& options) {
-  ZKP_TRY(const ZkeyLayout zkey, ZkeyLayout::parse(zkey_file));
-  CircuitFacts facts;
-  ZKP_TRY(facts.verifying, read_zkey_verifying_key(zkey_file));
-  ZKP_TRY(facts.sizes, read_zkey_sizes(zkey_file));
-
-  const Checker checker(zkey, options);
-  ZKP_TRY(facts.constraint_count, check_matrices(checker, zkey, r1cs));
-  ZKP_CHECK(checker.check_all_points());
+  ZKP_TRY(const auto zkey, StoredKey::open(zkey_file));
+  ZKP_TRY(const ProvingKeyHeader header, zkey->read_checked_header());
+  CircuitFacts facts{.verifying = header.verifying, .sizes = zkey->sizes};
+  const Checker checker(*zkey, options);
+  ZKP_TRY(facts.constraint_count, check_matrices(checker, *zkey, r1cs));
+  ZKP_CHECK(checker.check_all_points(header));
   return facts;
 }
 
 base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey_file,
                                      const CircuitCheckOptions& options) {
-  ZKP_TRY(const ZkeyLayout zkey, ZkeyLayout::parse(zkey_file));
-  ZKP_CHECK(check_matrices(Checker(zkey, options), zkey, r1cs));
+  ZKP_TRY(const auto zkey, StoredKey::open(zkey_file));
+  ZKP_CHECK(check_matrices(Checker(*zkey, options), *zkey, r1cs));
   return {};
 }
 

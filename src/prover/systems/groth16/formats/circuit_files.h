@@ -9,7 +9,7 @@
 #include "prover/systems/groth16/keys.h"
 #include "prover/systems/groth16/prove.h"
 
-// Checks that a .zkey is intact, and that it belongs to an .r1cs.
+// Checks that a .zkey or a key of arkworks is intact, and that it belongs to an .r1cs.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
 // What is known about a circuit after its files have been checked.

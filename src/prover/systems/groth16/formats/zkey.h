@@ -5,7 +5,7 @@
 #include "base/bytes.h"
 #include "base/result.h"
 #include "prover/circom/formats/points.h"
-#include "prover/systems/groth16/keys.h"
+#include "prover/systems/groth16/formats/stored_key.h"
 #include "prover/systems/groth16/prove.h"
 
 // Reads and writes a .zkey v1 for Groth16. A malformed file gives invalid_argument.
@@ -13,7 +13,11 @@ namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
 // `checks` applies to sections 3 to 9. The points of the header are always checked completely.
 base::Result<ProvingKey> read_zkey(base::ByteView file, circom::PointChecks checks);
-// Does the same, but the lists remain in the file. Without `checks`, their points are not read.
+// REQUIRES: `file` outlives the result.
+base::Result<std::unique_ptr<const StoredKey>> open_zkey(base::ByteView file);
+
+// The next three functions read a key of arkworks too, through StoredKey::open().
+// The lists of a .zkey remain in the file. Without `checks`, their points are not read.
 // REQUIRES: `file` outlives the result.
 base::Result<ProvingKeyView> view_zkey(base::ByteView file,
                                        std::optional<circom::PointChecks> checks);
@@ -21,6 +25,7 @@ base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView file);
 base::Result<KeySizes> read_zkey_sizes(base::ByteView file);
 
 // If key.contributions is empty, section 10 gets a circuit hash of zeros and no contributions.
+// REQUIRES: key.h_basis is odd_coset.
 base::Bytes write_zkey(const ProvingKey& key);
 // Returns section 2 of the key's file.
 base::Bytes zkey_header(const ProvingKeyHeader& key);

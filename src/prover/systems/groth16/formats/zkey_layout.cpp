@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "prover/circom/formats/generic/zkey_protocol.h"
+#include "prover/systems/groth16/formats/arkworks_key.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {
@@ -21,6 +22,11 @@ constexpr std::size_t kContributionBytes =
 }  // namespace
 
 base::Result<ZkeyLayout> ZkeyLayout::parse(base::ByteView bytes) {
+  if (is_arkworks_key(bytes)) {
+    return fault_in(base::Subject::zkey, base::Reason::wrong_file,
+                    "this is a key of arkworks, which proves but has no record of a ceremony: use "
+                    "the .zkey that it was made from, or `zkp zkey import arkworks`");
+  }
   ZKP_TRY(circom::Container container, circom::Container::parse(bytes, circom::kZkeyFile));
   ZkeyLayout layout(std::move(container));
   ZKP_CHECK(layout.parse_header());

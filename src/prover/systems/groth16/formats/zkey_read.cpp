@@ -1,45 +1,14 @@
 // Reads the .zkey files of Groth16.
-#include <fmt/format.h>
-
 #include "prover/circom/formats/points.h"
-#include "prover/math/pairing/same_ratio.h"
-#include "prover/math/parallel/sort.h"
+#include "prover/systems/groth16/formats/arkworks_key.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
+#include "prover/systems/groth16/key_shape.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {
 
 using base::UnalignedSpan;
-
-// Reads the points in the header. They are always checked, because zero knowledge depends on them:
-// the prover adds random multiples of delta1 to A and of delta2 to B, which makes both uniformly
-// random. C then follows from A, B and the public signals, because the prover verifies its own
-// proof.
-base::Result<ProvingKeyHeader> read_finite_header(const ZkeyLayout& layout) {
-  ZKP_TRY(ProvingKeyHeader header, layout.read_header(circom::PointChecks::subgroup));
-  const VerifyingKey& key = header.verifying;
-  for (const auto& [name, is_infinity] :
-       {std::pair("alpha1", key.alpha1.is_infinity()),
-        std::pair("beta1", header.beta1.is_infinity()), std::pair("beta2", key.beta2.is_infinity()),
-        std::pair("gamma2", key.gamma2.is_infinity()),
-        std::pair("delta1", header.delta1.is_infinity()),
-        std::pair("delta2", key.delta2.is_infinity())}) {
-    if (is_infinity) return layout.file.error(fmt::format("{} is the point at infinity", name));
-  }
-  return header;
-}
-
-// Checks with pairings that beta and delta have the same value in G1 and G2.
-base::Status check_multiples(const circom::Container& file, const ProvingKeyHeader& header) {
-  const auto check = [&](std::string_view name, const G1Affine& g1,
-                         const G2Affine& g2) -> base::Status {
-    if (math::same_ratio({math::g1_generator(), g1}, {math::g2_generator(), g2})) return {};
-    return file.error(fmt::format("{0}1 and {0}2 are different multiples of the generators", name));
-  };
-  ZKP_CHECK(check("beta", header.beta1, header.verifying.beta2));
-  return check("delta", header.delta1, header.verifying.delta2);
-}
 
 // Sets key.terms. snarkjs writes them in the order of their rows, and other files are sorted in
 // memory. It is not inlined, because a WebAssembly engine would otherwise optimise all of its
@@ -55,39 +24,90 @@ base::Status check_multiples(const circom::Container& file, const ProvingKeyHead
   }
   key.terms = UnalignedSpan<KeyTerm>::from_bytes(layout.coefficients);
   if (is_sorted) return {};
-  auto sorted = std::make_shared<std::vector<KeyTerm>>(key.terms.copy());
-  math::parallel::sort(*sorted, [](const KeyTerm& a, const KeyTerm& b) {
-    return std::pair(a.row, a.matrix) < std::pair(b.row, b.matrix);
-  });
-  key.terms = *sorted;
-  key.sorted_terms = std::move(sorted);
+  const auto sorted = std::make_shared<ProvingKey>();
+  sorted->terms = key.terms.copy();
+  sort_by_rows(sorted->terms);
+  key.terms = sorted->terms;
+  key.copies = sorted;
   return {};
 }
 
+class StoredZkey final : public StoredKey {
+ public:
+  explicit StoredZkey(ZkeyLayout layout) : layout_(std::move(layout)) {
+    sizes = {layout_.wire_count, layout_.public_count, std::uint64_t{1} << layout_.domain_log2,
+             layout_.coefficient_count};
+    a = layout_.a, b1 = layout_.b1, b2 = layout_.b2, c = layout_.c, h = layout_.h;
+    contributions = layout_.contributions;
+    is_from_arkworks = layout_.contribution_count() == 0 &&
+                       base::as_text(contributions).starts_with(kMarkOfArkworks);
+    if (is_from_arkworks) row_step_ = arkworks_steps(layout_.domain_log2).to_theirs;
+  }
+
+  [[nodiscard]] base::Result<ProvingKeyHeader> read_header() const override {
+    ZKP_TRY(ProvingKeyHeader header, layout_.read_header(circom::PointChecks::subgroup));
+    header.has_moved_rows = row_step_ != 1;
+    return header;
+  }
+
+  base::Status for_each_term(const VisitTerm& visit, const AfterPiece& after) const override {
+    constexpr std::size_t kAtOnce = kPieceBytes / kZkeyTermBytes;
+    for (std::size_t begin = 0; begin < layout_.coefficient_count; begin += kAtOnce) {
+      const std::size_t end = std::min<std::size_t>(begin + kAtOnce, layout_.coefficient_count);
+      for (std::size_t i = begin; i < end; ++i) {
+        const ZkeyTerm term = layout_.term(i);
+        ZKP_CHECK(layout_.check_term(term, i));
+        const auto row = static_cast<std::uint32_t>(term.row * row_step_ & (sizes.domain_size - 1));
+        visit({term.matrix, row, term.wire,
+               base::load_le<decltype(KeyTerm::coefficient_r2)>(term.coefficient)});
+      }
+      ZKP_CHECK(after(
+          layout_.coefficients,
+          layout_.coefficients.subspan(begin * kZkeyTermBytes, (end - begin) * kZkeyTermBytes)));
+    }
+    return {};
+  }
+
+  [[nodiscard]] base::Result<ProvingKeyView> view(
+      std::optional<circom::PointChecks> checks) const override {
+    ProvingKeyView key;
+    ZKP_TRY(static_cast<ProvingKeyHeader&>(key), read_finite_header());
+    ZKP_CHECK(find_terms(layout_, key));
+    const auto find_points = [&]<class Point>(base::ByteView section, std::string_view name,
+                                              UnalignedSpan<Point>& list) {
+      list = UnalignedSpan<Point>::from_bytes(section);
+      return checks ? circom::check_points(file, list, *checks, name) : base::Status();
+    };
+    ZKP_CHECK(find_points(a, "A", key.a));
+    ZKP_CHECK(find_points(b1, "B1", key.b1));
+    ZKP_CHECK(find_points(b2, "B2", key.b2));
+    ZKP_CHECK(find_points(c, "C", key.c));
+    ZKP_CHECK(find_points(h, "H", key.h));
+    ZKP_CHECK(check_multiples(key));
+    return key;
+  }
+
+ private:
+  ZkeyLayout layout_;
+  std::size_t row_step_ = 1;
+};
+
 }  // namespace
+
+base::Result<std::unique_ptr<const StoredKey>> open_zkey(base::ByteView bytes) {
+  ZKP_TRY(ZkeyLayout layout, ZkeyLayout::parse(bytes));
+  return {std::make_unique<StoredZkey>(std::move(layout))};
+}
 
 base::Result<ProvingKeyView> view_zkey(base::ByteView bytes,
                                        std::optional<circom::PointChecks> checks) {
-  ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
-  ProvingKeyView key;
-  ZKP_TRY(static_cast<ProvingKeyHeader&>(key), read_finite_header(layout));
-  ZKP_CHECK(find_terms(layout, key));
-  const auto find_points = [&]<class Point>(base::ByteView section, std::string_view name,
-                                            UnalignedSpan<Point>& list) {
-    list = UnalignedSpan<Point>::from_bytes(section);
-    return checks ? circom::check_points(layout.file, list, *checks, name) : base::Status();
-  };
-  ZKP_CHECK(find_points(layout.a, "A", key.a));
-  ZKP_CHECK(find_points(layout.b1, "B1", key.b1));
-  ZKP_CHECK(find_points(layout.b2, "B2", key.b2));
-  ZKP_CHECK(find_points(layout.c, "C", key.c));
-  ZKP_CHECK(find_points(layout.h, "H", key.h));
-  ZKP_CHECK(check_multiples(layout.file, key));
-  return key;
+  ZKP_TRY(const auto key, StoredKey::open(bytes));
+  return key->view(checks);
 }
 
 base::Result<ProvingKey> read_zkey(base::ByteView bytes, circom::PointChecks checks) {
-  ZKP_TRY(const ProvingKeyView view, view_zkey(bytes, checks));
+  ZKP_TRY(const auto stored, open_zkey(bytes));
+  ZKP_TRY(const ProvingKeyView view, stored->view(checks));
   ProvingKey key;
   static_cast<ProvingKeyHeader&>(key) = view;
   key.terms = view.terms.copy();
@@ -96,22 +116,19 @@ base::Result<ProvingKey> read_zkey(base::ByteView bytes, circom::PointChecks che
   key.b2 = view.b2.copy();
   key.c = view.c.copy();
   key.h = view.h.copy();
-  ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
-  key.contributions.assign(layout.contributions.begin(), layout.contributions.end());
+  key.contributions.assign(stored->contributions.begin(), stored->contributions.end());
   return key;
 }
 
 base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView bytes) {
-  ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
-  ZKP_TRY(ProvingKeyHeader header, read_finite_header(layout));
-  ZKP_CHECK(check_multiples(layout.file, header));
+  ZKP_TRY(const auto key, StoredKey::open(bytes));
+  ZKP_TRY(ProvingKeyHeader header, key->read_checked_header());
   return std::move(header.verifying);
 }
 
 base::Result<KeySizes> read_zkey_sizes(base::ByteView bytes) {
-  ZKP_TRY(const ZkeyLayout layout, ZkeyLayout::parse(bytes));
-  return KeySizes{layout.wire_count, layout.public_count, std::uint64_t{1} << layout.domain_log2,
-                  layout.coefficient_count};
+  ZKP_TRY(const auto key, StoredKey::open(bytes));
+  return key->sizes;
 }
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

@@ -95,12 +95,15 @@ base::Status fold_matrix(std::span<G1Affine> wires, const ProvingKeyView& key, s
 
 // Computes U and V from the key's points H, where g is the root of unity of order 2 n:
 //   T = -(2 / n) diag(g^k) F H,  U = F^-1 T,  V = -F^-1 diag(k) T
-// The division by n of F^-1 is done with the factors of T.
+// With QuotientBasis::powers, T is H / n. The division by n of F^-1 is done with the factors of T.
 base::Result<RowPoints> row_points(const ProvingKeyView& key, const ScaleOptions& options) {
   RowPoints points{.u = key.h.copy(), .v = {}};
-  ZKP_CHECK(math::forward_points<G1Params>(points.u, options));
-  const Fr g = math::root_of_order(key.domain_log2 + 1);
-  const Fr scale = -Fr::from_u64(2) * Fr::from_u64(key.domain_size()).squared().inverse();
+  Fr g = Fr::one(), scale = Fr::from_u64(key.domain_size()).squared().inverse();
+  if (key.h_basis == QuotientBasis::odd_coset) {
+    ZKP_CHECK(math::forward_points<G1Params>(points.u, options));
+    g = math::root_of_order(key.domain_log2 + 1);
+    scale = -(scale + scale);
+  }
   ZKP_CHECK(math::scale_each(points.u, [&](std::size_t k) { return scale * g.power(k); }, options));
   points.v = points.u;
   ZKP_CHECK(math::scale_each(points.v, [](std::size_t k) { return -Fr::from_u64(k); }, options));

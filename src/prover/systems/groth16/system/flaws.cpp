@@ -6,7 +6,7 @@
 
 #include "prover/systems/flaws/findings.h"
 #include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/zkey_layout.h"
+#include "prover/systems/groth16/formats/stored_key.h"
 #include "prover/systems/groth16/system/groth16_system.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -78,14 +78,19 @@ base::Status inspect_key(const Evidence& evidence, Findings& findings) {
     if (!evidence.contributions.empty()) findings.check_record(Phase::key, record);
     return {};
   }
-  ZKP_TRY(const auto layout, ZkeyLayout::parse(evidence.zkey));
-  ZKP_TRY(const auto header, layout.read_header(circom::PointChecks::subgroup));
+  ZKP_TRY(const auto key, StoredKey::open(evidence.zkey));
+  ZKP_TRY(const auto header, key->read_header());
   ZKP_TRY(const auto record,
-          inspect_verification_key(header.verifying, layout.contributions, findings));
-  findings.check_record_of_key(record, header.delta1, header.beta1);
-  // H holds Lagrange polynomials at tau. They are zero if tau is another point of their domain.
-  const auto h = base::UnalignedSpan<G1Affine>::from_bytes(layout.h);
-  if (h[0].is_infinity() || h[h.size() - 1].is_infinity()) findings.add_root_of_unity();
+          inspect_verification_key(header.verifying, key->contributions, findings));
+  if (!key->is_from_arkworks) findings.check_record_of_key(record, header.delta1, header.beta1);
+  // H holds polynomials at tau, which are zero if tau is a point of the domain.
+  const std::size_t size = key->point_bytes<G1Affine>();
+  for (const base::ByteView end : {key->h.first(size), key->h.last(size)}) {
+    const auto point = key->read_points<G1Affine>(end, circom::PointChecks::none, "H");
+    if (!point.ok() || !point->front().is_infinity()) continue;
+    findings.add_root_of_unity();
+    break;
+  }
   return {};
 }
 

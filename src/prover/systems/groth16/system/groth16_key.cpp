@@ -46,7 +46,11 @@ Proof without_small_orders(const Proof& proof) {
 }  // namespace
 
 std::uint64_t Groth16Key::memory_bytes() const {
-  const std::size_t copied = key_.sorted_terms ? key_.terms.bytes().size() : 0;
+  std::uint64_t copied = 0;
+  if (const ProvingKey* const key = key_.copies.get()) {
+    copied = key->terms.size() * sizeof(KeyTerm) + key->b2.size() * sizeof(G2Affine) +
+             (key->a.size() + key->b1.size() + key->c.size() + key->h.size()) * sizeof(G1Affine);
+  }
   const auto cache = cached();
   return file_.size() + copied + uniform_.memory_bytes() +
          (cache ? cache->file.bytes.size() + cache->uniform.memory_bytes() : 0) + sizeof(*this);
@@ -177,6 +181,7 @@ base::Result<double> Groth16Key::prepare(const KeyPreparation& preparation, cons
       c = std::move(system.c);
     }
   }
+  if (key_.has_moved_rows) c.reset();
   ZKP_TRY(auto prepared,
           groth16::prepare(
               key_, {c ? &*c : nullptr, references, memory_bytes, timing, std::move(ranges)}, job));

@@ -2,6 +2,7 @@
 
 #include "prover/circom/formats/generic/zkey_protocol.h"
 #include "prover/circom/formats/r1cs.h"
+#include "prover/systems/groth16/formats/arkworks_key.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/solidity.h"
@@ -115,11 +116,14 @@ class Groth16System final : public ProofSystem {
                                                            .random = job.random,
                                                            .stop = job.stop,
                                                            .evict = files.evict}));
-    return KeyFacts{.verification_key_json = write_verification_key_json(facts.verifying),
-                    .wire_count = facts.sizes.wire_count,
-                    .public_count = facts.verifying.public_count(),
-                    .constraint_count = facts.constraint_count,
-                    .proof_memory_bytes = predicted_memory_bytes(facts.sizes, kUsualMaxThreads)};
+    // A key of arkworks is converted in memory, beside its file.
+    const std::uint64_t file_bytes = is_arkworks_key(files.key) ? files.key.size() : 0;
+    return KeyFacts{
+        .verification_key_json = write_verification_key_json(facts.verifying),
+        .wire_count = facts.sizes.wire_count,
+        .public_count = facts.verifying.public_count(),
+        .constraint_count = facts.constraint_count,
+        .proof_memory_bytes = file_bytes + predicted_memory_bytes(facts.sizes, kUsualMaxThreads)};
   }
 
   base::Result<std::uint32_t> public_count(base::ByteView zkey) const override {
@@ -133,6 +137,7 @@ class Groth16System final : public ProofSystem {
   }
 
   base::Result<std::string> verification_key_json_from_excerpt(base::ByteView zkey) const override {
+    if (is_arkworks_key(zkey)) return verification_key_json(zkey);  // It has no sections.
     ZKP_TRY(const VerifyingKey key, ZkeyLayout::read_excerpt(zkey));
     return write_verification_key_json(key);
   }

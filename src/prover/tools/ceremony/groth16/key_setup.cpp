@@ -149,15 +149,18 @@ class Groth16Setup final : public KeySetup {
   // Each public signal has one term in a row of its own. The key has no matrix C, but IC[i] is
   // (beta A_i + alpha B_i + C_i) / gamma, so a pairing shows whether C_i is zero.
   base::Result<WireUses> wire_uses(base::ByteView zkey) const override {
-    ZKP_TRY(const auto layout, groth16::ZkeyLayout::parse(zkey));
-    ZKP_TRY(const auto header, layout.read_header(circom::PointChecks::subgroup));
+    ZKP_TRY(const auto stored, groth16::StoredKey::open(zkey));
+    ZKP_TRY(const auto header, stored->read_header());
     const groth16::VerifyingKey& key = header.verifying;
     std::vector<std::uint64_t> term_counts(key.ic.size());
-    for (std::uint32_t i = 0; i < layout.coefficient_count; ++i) {
-      if (const std::uint32_t wire = layout.term(i).wire; wire < key.ic.size()) ++term_counts[wire];
-    }
-    WireUses uses{std::vector<bool>(key.ic.size()), layout.wire_count};
-    const auto a = base::UnalignedSpan<math::G1Affine>::from_bytes(layout.a);
+    const auto count = [&](const groth16::KeyTerm& term) {
+      if (term.wire < key.ic.size()) ++term_counts[term.wire];
+    };
+    ZKP_CHECK(stored->for_each_term(count, [](auto, auto) { return base::Status(); }));
+    WireUses uses{std::vector<bool>(key.ic.size()), header.wire_count};
+    const std::size_t public_bytes = key.ic.size() * stored->point_bytes<math::G1Affine>();
+    ZKP_TRY(const auto a, stored->read_points<math::G1Affine>(stored->a.first(public_bytes),
+                                                              circom::PointChecks::curve, "A"));
     for (std::uint32_t wire = 1; wire < key.ic.size(); ++wire) {
       if (term_counts[wire] > 1 ||
           !math::same_ratio({a[wire], key.ic[wire]}, {key.gamma2, key.beta2})) {

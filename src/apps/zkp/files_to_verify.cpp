@@ -1,0 +1,65 @@
+#include "apps/zkp/files_to_verify.h"
+
+#include <fmt/format.h>
+
+#include "apps/zkp/files.h"
+#include "prover/engine/all_curves.h"
+#include "prover/tools/curve_tools.h"
+
+namespace zkp::apps {
+namespace {
+
+using prover::circom::ForeignFile;
+
+std::optional<ForeignFile> find_foreign(base::ByteView file) {
+  for (const auto* tools : prover::engine::implementations<prover::tools::CurveTools>()) {
+    if (auto found = tools->read_foreign_file(file)) return found;
+  }
+  return std::nullopt;
+}
+
+base::Result<std::string> json_of(ForeignFile file, base::Subject wanted) {
+  if (wanted != base::Subject::none && wanted != file.subject) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       fmt::format("this is {}: check the order of the files", file.description),
+                       base::Reason::wrong_file, wanted};
+  }
+  return std::move(file.json);
+}
+
+}  // namespace
+
+// The other provers' files can begin with any bytes, even those of a compressed file, so they are
+// looked for first. But JSON can have the size of a binary proof, so their errors come last.
+base::Result<std::string> read_as_json(const std::string& path, base::Subject subject) {
+  const std::string name = path == "-" ? "standard input" : path;
+  ZKP_TRY(UserFile file, about(subject, UserFile::open_packed(path, Kind::json)));
+  std::optional<ForeignFile> foreign = find_foreign(file.bytes());
+  if (foreign && foreign->json.ok()) return about_file(name, json_of(*std::move(foreign), subject));
+  const base::Status unpacked = about(subject, file.unpack_as(path, Kind::json));
+  if (!unpacked.ok() && foreign) return about_file(name, json_of(*std::move(foreign), subject));
+  if (!unpacked.ok()) return unpacked.error();
+  foreign = find_foreign(file.bytes());
+  // Text that has the size of a binary proof is left to the reader of JSON.
+  const bool is_malformed =
+      foreign && !foreign->json.ok() && foreign->json.error().reason == base::Reason::malformed;
+  if (!foreign || (is_malformed && file.text().find_first_of("[{") != std::string_view::npos))
+    return std::string(file.text());
+  return about_file(name, json_of(*std::move(foreign), subject));
+}
+
+base::Result<std::optional<std::string>> read_foreign_key(const std::string& path) {
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(path, ignored)) return {std::nullopt};
+  const auto kind = files::kind_of_file(path);
+  // A large file of another kind is not searched.
+  if (!kind.ok() || files::subject_of(*kind) != base::Subject::none) return {std::nullopt};
+  ZKP_TRY(UserFile file, UserFile::open_packed(path, Kind::json));
+  std::optional<ForeignFile> found = find_foreign(file.bytes());
+  if (!found && file.unpack_as(path, Kind::json).ok()) found = find_foreign(file.bytes());
+  if (!found || found->subject != base::Subject::verification_key) return {std::nullopt};
+  ZKP_TRY_FILE(std::string json, path, std::move(found->json));
+  return {std::move(json)};
+}
+
+}  // namespace zkp::apps

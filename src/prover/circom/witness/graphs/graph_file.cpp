@@ -1,0 +1,51 @@
+#include "prover/circom/witness/graphs/graph_file.h"
+
+#include <algorithm>
+
+#include "prover/circom/witness/graphs/witness_rs.h"
+#include "prover/circom/witness/graphs/witnesscalc.h"
+
+namespace zkp::prover::circom::witness::inline ZKP_CURVE {
+namespace {
+
+// Returns the end of an error's message that names the inputs without any value, or nothing.
+std::string text_of_missing(std::span<const std::string> names, const Inputs& inputs) {
+  constexpr std::size_t kMaxNames = 50;
+  std::string text;
+  for (const std::string& name : names.first(std::min(names.size(), kMaxNames))) {
+    const auto is_given = [&](const Input& input) { return outer_name(input.name) == name; };
+    if (std::ranges::none_of(inputs, is_given))
+      text += (text.empty() ? ". Missing: " : ", ") + name;
+  }
+  return text;
+}
+
+}  // namespace
+
+bool GraphFile::recognizes(base::ByteView file) {
+  return is_witnesscalc_graph(file) || is_witness_rs_graph(file);
+}
+
+base::Result<GraphFile> GraphFile::read(base::ByteView file, const Limits& limits) {
+  if (file.size() > limits.module_bytes)
+    return module_over_limit("the size of the graph", file.size(), limits.module_bytes);
+  return is_witnesscalc_graph(file) ? read_witnesscalc_graph(file, limits)
+                                    : read_witness_rs_graph(file, limits);
+}
+
+base::Result<Witness> GraphFile::calculate(const Inputs& inputs, bool is_uniform) const {
+  ZKP_CHECK(check_inputs(inputs));
+  const auto arranged = inputs_.arrange(inputs);
+  if (!arranged.ok()) {
+    base::Error error = arranged.error();
+    error.message += text_of_missing(names_, inputs);
+    return error;
+  }
+  base::SecretVector<Uint256> slots(first_slot_ + arranged->size());
+  std::ranges::copy(arranged->reveal(), slots.reveal_mutable().begin() + first_slot_);
+  auto witness = run(steps_, slots.reveal(), is_uniform);
+  ZKP_ASSERT(witness.has_value());  // A graph has no checks.
+  return *std::move(witness);
+}
+
+}  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

@@ -1,0 +1,39 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "prover/circom/witness/unrolled/steps.h"
+
+// Witness graphs, which some projects ship in place of a .wasm. A graph is a witness program that
+// another tool has unrolled, and it has lost the circuit's assertions. We read two formats: that of
+// circom-witnesscalc, and that of circom-witness-rs up to 0.3. Graphs are not trusted.
+namespace zkp::prover::circom::witness::inline ZKP_CURVE {
+
+// A graph that is ready to run. It is immutable and thread-safe.
+class GraphFile {
+ public:
+  // Returns whether the file begins like a graph.
+  static bool recognizes(base::ByteView file);
+  // Fails with invalid_argument if the file is malformed or for another field, and with too_large
+  // if it exceeds the limits. REQUIRES: recognizes(file) is true.
+  static base::Result<GraphFile> read(base::ByteView file, const Limits& limits = {});
+
+  [[nodiscard]] const DeclaredInputs& inputs() const { return inputs_; }
+  [[nodiscard]] const Steps& steps() const { return steps_; }
+
+  // Calculates a witness, which violates the constraints if the circuit rejects these inputs. Fails
+  // with invalid_argument if their names or sizes are wrong. See run() for `is_uniform`.
+  [[nodiscard]] base::Result<Witness> calculate(const Inputs& inputs, bool is_uniform) const;
+
+ private:
+  friend class GraphBuilder;
+  GraphFile() = default;
+
+  DeclaredInputs inputs_;
+  std::vector<std::string> names_;  // Not all formats have the names of the inputs.
+  std::uint32_t first_slot_ = 0;    // The steps take this many unused values before the inputs.
+  Steps steps_;
+};
+
+}  // namespace zkp::prover::circom::witness::inline ZKP_CURVE
