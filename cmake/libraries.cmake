@@ -64,7 +64,8 @@ function(zkp_library name modules pattern headers shared static)
     add_dependencies(${target} zkp_lib${name}_object)
     add_dependencies(zkp_libraries ${target})
     set_target_properties(${target} PROPERTIES OUTPUT_NAME ${name} EXPORT_NAME ${${kind}} LINKER_LANGUAGE CXX
-      LIBRARY_OUTPUT_DIRECTORY ${output} ARCHIVE_OUTPUT_DIRECTORY ${output} INSTALL_RPATH $ORIGIN/zkp)
+      LIBRARY_OUTPUT_DIRECTORY ${output} ARCHIVE_OUTPUT_DIRECTORY ${output} INSTALL_RPATH $ORIGIN/zkp
+      BUILD_WITH_INSTALL_RPATH ON)
     target_include_directories(${target} INTERFACE
       $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include${headers}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}${headers}>)
     install(TARGETS ${target} EXPORT zkp)
@@ -117,7 +118,8 @@ if(ZKP_NODE_API_INCLUDE)
 endif()
 
 cmake_path(RELATIVE_PATH CMAKE_INSTALL_FULL_LIBDIR BASE_DIRECTORY ${CMAKE_INSTALL_FULL_BINDIR} OUTPUT_VARIABLE to_libraries)
-set_target_properties(zkp-prover PROPERTIES INSTALL_RPATH $ORIGIN/${to_libraries}/zkp)
+# Without the last property, CMake reserves room for that path with empty entries, which mean the current folder.
+set_target_properties(zkp-prover PROPERTIES INSTALL_RPATH $ORIGIN/${to_libraries}/zkp BUILD_WITH_INSTALL_RPATH ON)
 install(TARGETS zkp-prover)
 install(DIRECTORY include/ TYPE INCLUDE)
 install(EXPORT zkp NAMESPACE zkp:: FILE zkpConfig.cmake DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/zkp)
