@@ -8,11 +8,12 @@
 
 namespace zkp::base {
 
+inline constexpr std::size_t kLargeBlockBytes = 4 << 20;  // malloc gives these their own mapping.
+
 // Asks the system for large pages if the block is large. In a virtual machine, page faults of small
 // pages can take a third of the time of a proof. This is only a hint: an error has no consequences.
 inline void ask_for_large_pages(void* memory, std::size_t size_bytes) {
-  constexpr std::size_t kLargeBytes = 4 << 20;  // malloc gives such blocks their own mapping.
-  if (size_bytes < kLargeBytes) return;
+  if (size_bytes < kLargeBlockBytes) return;
   const auto begin = reinterpret_cast<std::uintptr_t>(memory);
   const auto page = static_cast<std::uintptr_t>(::sysconf(_SC_PAGESIZE));
   const std::uintptr_t first_page = (begin + page - 1) / page * page;

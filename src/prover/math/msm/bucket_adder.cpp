@@ -11,7 +11,11 @@ namespace {
 // large steps, because new memory must be cleared and old memory wiped.
 template <class T>
 T* grow_to(std::size_t count, base::SecretVector<T>& buffer) {
-  if (buffer.size() < count) buffer = base::SecretVector<T>(std::bit_ceil(count));
+  if (buffer.size() < count) {
+    const std::size_t step = std::bit_ceil(count) / 8 + 1;
+    buffer = {};
+    buffer = base::SecretVector<T>((count / step + 1) * step);
+  }
   return buffer.reveal_mutable().data();
 }
 
@@ -26,7 +30,8 @@ void BucketAdder<Params>::add_entries(std::span<const std::uint32_t> start,
                                       std::span<const Affine> points, std::span<Affine> buckets,
                                       bool empty) {
   add_pairs(start, entries, points);
-  while (left_ > unfinished_count_) add_pairs_of_buffer();
+  std::size_t passes = 0;
+  for (; left_ > unfinished_count_; ++passes) add_pairs_of_buffer();
   const Affine* sum = buffer_.reveal().data();
   for (const Unfinished& finished : unfinished_.reveal().first(unfinished_count_)) {
     Affine& bucket = buckets[finished.bucket];
@@ -37,6 +42,7 @@ void BucketAdder<Params>::add_entries(std::span<const std::uint32_t> start,
     }
   }
   adder_.flush();
+  if (passes % 2 != 0) std::swap(buffer_, next_);  // Only the first pass needs the larger buffer.
   for (const std::uint32_t i : order_.reveal().first(bucket_count_)) {
     if ((start[i + 1] - start[i]) % 2 == 0) continue;
     const Entry entry = entries[start[i + 1] - 1];
@@ -91,7 +97,7 @@ void BucketAdder<Params>::add_pairs(std::span<const std::uint32_t> start,
 template <class Params>
 void BucketAdder<Params>::add_pairs_of_buffer() {
   const Affine* from = buffer_.reveal().data();
-  Affine* out = grow_to(buffer_.size(), next_);
+  Affine* out = grow_to((left_ + unfinished_count_) / 2, next_);
   for (auto& [bucket, count] : unfinished_.reveal_mutable().first(unfinished_count_)) {
     for (std::uint32_t i = count / 2; i > 0; --i, from += 2) adder_.add(out++, from[0], from[1]);
     if (count % 2 != 0) *out++ = *from++;

@@ -55,8 +55,9 @@ void fill_buckets(std::span<AffinePoint<Params>> buckets, std::span<const std::u
     AffinePoint<Params>& bucket = buckets[group.first_bucket];
     bucket = (JacobianPoint<Params>::from_affine(bucket) + sum).to_affine();
   };
-  const std::vector<Group> groups =
-      groups_of(start, static_cast<std::uint32_t>(options.group_entries));
+  const std::vector<Group> groups = groups_of(
+      start, static_cast<std::uint32_t>(std::min(
+                 options.group_entries, kMaxGroupEntries * sizeof(G1Affine) / sizeof(buckets[0]))));
   parallel::isolate([&] {
     parallel::for_each(groups.size(), [&](std::size_t i) {
       if (!options.stop.stop_requested()) add_group(groups[i]);

@@ -7,7 +7,7 @@
 // The parallel step of Pippenger's method that msm() and table_msm() have in common.
 namespace zkp::prover::math::inline ZKP_CURVE {
 
-// One task adds at most this many points. That is enough for full batches, and fits the L2 cache.
+// One task adds at most this many points of G1, or half as many of G2. That is enough for full batches, and fits the L2 cache.
 inline constexpr std::size_t kMaxGroupEntries = 16384;
 
 struct FillOptions {

@@ -1,11 +1,12 @@
-// Endomorphisms (GLV, GLS) are not used: they halve the bits but double the points, and save at
-// most 6 % for 2^16 points in G1. Precomputed multiples save 13 % of the additions for four times
-// the memory, so only prepared keys have them (table_msm.h).
+// Precomputed multiples would save additions for four times the memory, so only prepared keys have
+// them (table_msm.h).
 #include "prover/math/msm/msm.h"
 
 #include "base/os/large_array.h"
+#include "base/os/large_pages.h"
 #include "prover/math/msm/fill_buckets.h"
 #include "prover/math/parallel/loops.h"
+#include "prover/math/points/endomorphism.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
@@ -19,6 +20,17 @@ constexpr std::size_t kBlockEntries = 32768;
 // The points are copied and processed in chunks of this many, which take 8 MiB.
 template <class Affine>
 constexpr std::size_t kChunkPoints = (std::size_t{8} << 20) / sizeof(Affine);
+
+// Eisenstein digits need three copies of each point. Beyond this many points, copying and cache
+// misses take the time that they save. The longer additions of a larger field move that limit.
+template <class Affine>
+constexpr std::size_t kMaxEisensteinTerms = kChunkPoints<Affine> / (Fq::kWords > 4 ? 1 : 5);
+
+template <class Affine>
+DigitChoice with_limit(DigitChoice digits) {
+  digits.max_eisenstein_terms = kMaxEisensteinTerms<Affine>;
+  return digits;
+}
 
 // An MSM with fewer points uses straus(), because inversions would dominate its small batches.
 constexpr std::size_t kFewPoints = 64;
@@ -57,7 +69,7 @@ JacobianPoint<Params> straus(const Bases<Params>& points, std::span<const Uint25
 }
 
 // Implements Pippenger's bucket method with signed digits (Bernstein, Doumen, Lange, Oosterwijk
-// 2012, section 4). Points are read in the order of the buckets, once per window, so they are
+// 2012, section 4), or with those of eisenstein_digits.h. Points are read in the order of the buckets, once per window, so they are
 // copied to a chunk that fits into the L3 cache. Groups of buckets are the unit of parallel work.
 template <class Params>
 class Msm {
@@ -73,21 +85,28 @@ class Msm {
             [&points, &options](std::size_t i) {
               return options.stop.stop_requested() || points[i].is_infinity();
             },
-            options.window_bits),
+            with_limit<Affine>(options.digits)),
         buffers_(buffers),
-        chunk_(std::min(scalars_.terms().size(), kChunk)),
+        chunk_(std::min(scalars_.terms().size(), kChunk) +
+               (scalars_.copies() - 1) * std::min(scalars_.long_term_count(), kChunk)),
         options_(options),
         block_(std::clamp(kBlockEntries / (scalars_.long_term_count() + 1), std::size_t{1},
-                          scalars_.windows().count)),
-        buckets_(has_one_chunk() ? 0 : scalars_.windows().count * scalars_.windows().buckets()),
-        by_weight_(scalars_.windows().count * scalars_.windows().bits) {}
+                          scalars_.window_count())),
+        buckets_(has_one_chunk() ? 0 : scalars_.first_bucket(scalars_.window_count())),
+        by_weight_(scalars_.eisenstein() != nullptr
+                       ? EisensteinDigits::kHalfBits + 2
+                       : scalars_.windows().count * scalars_.windows().bits) {}
 
   base::Result<Point> run() {
+    // A larger chunk has large pages.
+    if (const std::size_t size_bytes = chunk_.values().size_bytes();
+        size_bytes < base::kLargeBlockBytes)
+      base::ask_for_pages_now(chunk_.values().data(), size_bytes);
     for (std::size_t term = 0; term < scalars_.terms().size(); term += kChunk) {
       if (options_.stop.stop_requested()) break;
       const std::size_t count = std::min(kChunk, scalars_.terms().size() - term);
       scalars_.begin_chunk(term, count);
-      copy_points(scalars_.terms().subspan(term, count));
+      copy_points(term, count);
       for_blocks([&](std::size_t block) { add_chunk(block, term); });
       if (options_.progress && term + count < scalars_.terms().size()) options_.progress(count);
     }
@@ -102,34 +121,45 @@ class Msm {
  private:
   static constexpr std::size_t kChunk = kChunkPoints<Affine>;
 
-  void copy_points(std::span<const Entry> terms) {
-    constexpr std::size_t kCopiedAtOnce = 4096;
-    parallel::for_chunks(terms.size(), kCopiedAtOnce, [&](std::size_t begin, std::size_t end) {
+  void copy_points(std::size_t first_term, std::size_t count) {
+    constexpr std::size_t kCopiedAtOnce = 1024;
+    const std::span<const Entry> terms = scalars_.terms().subspan(first_term, count);
+    const std::size_t longs = std::max(scalars_.long_term_count(), first_term) - first_term;
+    const std::size_t tripled = scalars_.eisenstein() != nullptr ? longs : 0;
+    parallel::for_chunks(count, kCopiedAtOnce, [&](std::size_t begin, std::size_t end) {
+      Affine* out = &chunk_.values()[begin + 2 * std::min(begin, tripled)];
       for (std::size_t i = begin; i < end; ++i) {
-        const Affine point = points_[terms[i] & ~kNegative];
-        chunk_.values()[i] = (terms[i] & kNegative) != 0 ? -point : point;
+        Affine point = points_[terms[i] & ~kNegative];
+        const Affine both[] = {point, -point};  // A branch would be mispredicted.
+        point = both[terms[i] >> 31];
+        *out++ = point;
+        if (i >= tripled) continue;
+        const Affine rotated = times_lambda(point);
+        *out++ = rotated;
+        *out++ = {-(point.x + rotated.x), point.y};  // The three cube roots of 1 add up to 0.
       }
     });
   }
 
   template <class Work>
   void for_blocks(const Work& work) {
-    const std::size_t count = (scalars_.windows().count + block_ - 1) / block_;
+    const std::size_t count = (scalars_.window_count() + block_ - 1) / block_;
     parallel::for_each(count, [&](std::size_t block) {
       if (!options_.stop.stop_requested()) work(block);
     });
   }
   [[nodiscard]] std::size_t windows_of_block(std::size_t block) const {
-    return std::min(block_, scalars_.windows().count - block * block_);
+    return std::min(block_, scalars_.window_count() - block * block_);
   }
 
   // If there is only one chunk, a block needs its buckets only while a thread works on it.
   [[nodiscard]] bool has_one_chunk() const { return scalars_.terms().size() <= kChunk; }
   [[nodiscard]] std::span<Affine> buckets_of_block(std::size_t block) const {
-    const std::size_t buckets = scalars_.windows().buckets();
-    const std::size_t count = windows_of_block(block) * buckets;
+    const std::size_t first = scalars_.first_bucket(block * block_);
+    const std::size_t count =
+        scalars_.first_bucket(block * block_ + windows_of_block(block)) - first;
     if (has_one_chunk()) return buffers_.empty_buckets<Params>(count);
-    return buckets_.values().subspan(block * block_ * buckets, count);
+    return buckets_.values().subspan(first, count);
   }
 
   // Adds the points of the chunk that begins with this term to the buckets of the block's windows.
@@ -139,7 +169,9 @@ class Msm {
     const std::span<Affine> buckets = buckets_of_block(block);
     fill_buckets<Params>(buckets, sorted.start(), sorted.entries.reveal(), chunk_.values(),
                          {.buffers = buffers_, .stop = options_.stop, .empty = first_term == 0});
-    if (first_term + kChunk >= scalars_.terms().size()) sum_buckets(block, buckets);
+    if (first_term + kChunk < scalars_.terms().size()) return;
+    if (scalars_.eisenstein() == nullptr) return sum_buckets(block, buckets);
+    sum_eisenstein_buckets(block, buckets, sorted);
   }
 
   // Bucket k of a window holds the sum of the points with the digit k + 1.
@@ -155,6 +187,55 @@ class Msm {
       }
       weight[0] = weight[0] + by_bit[(bits - 1) * window_count + i];
     }
+  }
+
+  // Adds up the buckets that have the same u, and those that have the same v. That leaves two short
+  // rows for each window, in which element k has the factor k + 1.
+  void sum_eisenstein_buckets(std::size_t block, std::span<const Affine> buckets,
+                              SortedEntries& sorted) {
+    const auto windows =
+        scalars_.eisenstein()->windows().subspan(block * block_, windows_of_block(block));
+    const std::size_t log = windows.front().table->bits - 1, rows = 2 * windows.size();
+    list_filled_buckets(windows, buckets, sorted);
+    base::SecretVector<Affine> lines(rows << log);
+    fill_buckets<Params>(lines.reveal_mutable(), sorted.start(), sorted.entries.reveal(), buckets,
+                         {.buffers = buffers_, .stop = options_.stop, .empty = true});
+    const base::SecretVector<Affine> sums =
+        buffers_.adder<Params>().sum_by_bits(lines.reveal(), log);
+    for (std::size_t i = 0; i < windows.size(); ++i) {
+      // This is bit k of U + (1 + w) V, where 1 + w = -w^2.
+      const auto sum_of = [&](std::size_t k) {
+        const Affine* const pair = &sums.reveal()[k * rows + 2 * i];
+        return Point::from_affine(pair[0]) + -times_lambda(times_lambda(pair[1]));
+      };
+      Point* const weight = &by_weight_.reveal_mutable()[windows[i].position];
+      for (std::size_t k = 0; k + 1 < windows[i].table->bits; ++k) weight[k] = sum_of(k);
+      weight[0] = weight[0] + sum_of(log);
+    }
+  }
+
+  // Makes the entries of those rows, each as long as the rows of the first, widest window.
+  static void list_filled_buckets(std::span<const EisensteinDigits::Window> windows,
+                                  std::span<const Affine> buckets, SortedEntries& sorted) {
+    const std::size_t row_length = std::size_t{1} << (windows.front().table->bits - 1);
+    sorted.reset(2 * buckets.size(), 2 * windows.size() * row_length);
+    Entry* const entries = sorted.entries.reveal_mutable().data();
+    std::uint32_t* start = sorted.starts.reveal_mutable().data();
+    std::uint32_t count = 0, first_bucket = 0;
+    for (const auto [position, table] : windows) {
+      const std::size_t own_length = std::size_t{1} << (table->bits - 1);
+      for (std::size_t line = 0; line < 2 * row_length; ++line) {
+        *start++ = count;
+        if (line % row_length >= own_length) continue;
+        const std::size_t list = line / row_length * own_length + line % row_length;
+        for (std::size_t i = table->list_start[list]; i < table->list_start[list + 1]; ++i) {
+          entries[count] = first_bucket + table->lists[i];
+          count += unsigned{!buckets[entries[count]].y.is_zero()};
+        }
+      }
+      first_bucket += table->bucket_count;
+    }
+    *start = count;
   }
 
   Bases<Params> points_;
@@ -195,9 +276,13 @@ base::Result<G2> msm(base::StridedSpan<G2Affine> points, std::span<const Uint256
 
 double msm_cost(std::size_t count) { return count == 0 ? 0 : MsmScalars::cost_for(count).total; }
 
-MsmPlan plan_msm(std::span<const Uint256> scalars, std::size_t window_bits) {
-  const MsmScalars planned(scalars, [](std::size_t) { return false; }, window_bits);
-  return {planned.windows().bits, planned.cost().additions, planned.cost().total};
+template <class Affine>
+MsmPlan plan_msm(std::span<const Uint256> scalars, DigitChoice digits) {
+  const MsmScalars planned(scalars, [](std::size_t) { return false; }, with_limit<Affine>(digits));
+  const DigitChoice chosen = planned.eisenstein() != nullptr
+                                 ? DigitChoice{0, planned.window_count() - 1}
+                                 : DigitChoice{planned.windows().bits, 0};
+  return {chosen, planned.cost().additions, planned.cost().total};
 }
 
 template <class Params>
@@ -205,9 +290,10 @@ std::uint64_t msm_memory_bytes(std::size_t point_count) {
   using Affine = AffinePoint<Params>;
   const Windows windows = MsmScalars::windows_for(point_count);
   const std::size_t kept_windows = point_count > kChunkPoints<Affine> ? windows.count : 0;
+  const std::size_t copies = point_count <= kMaxEisensteinTerms<Affine> ? 3 : 1;
   return point_count * sizeof(Entry) +
          std::min(point_count, kChunkPoints<Affine>) *
-             (windows.count * sizeof(std::int32_t) + sizeof(Affine)) +
+             (windows.count * sizeof(std::int32_t) + copies * sizeof(Affine)) +
          kept_windows * windows.buckets() * sizeof(Affine);
 }
 std::uint64_t msm_buffer_bytes(std::size_t point_count) {
@@ -215,9 +301,11 @@ std::uint64_t msm_buffer_bytes(std::size_t point_count) {
   const std::size_t buckets = MsmScalars::windows_for(point_count).buckets();
   const std::size_t kept_buckets = point_count <= kChunkPoints<G1Affine> ? buckets : 0;
   // A BucketAdder holds either the sums of a group or the sums of a window.
-  const std::size_t sums = std::max(kMaxGroupEntries, 3 * buckets / 2);
+  const std::size_t sums = std::max(2 * kMaxGroupEntries / 3, 3 * buckets / 2);
   return (sums + kept_buckets) * (sizeof(G1Affine) + sizeof(G2Affine)) + sorted * sizeof(Entry);
 }
+template MsmPlan plan_msm<G1Affine>(std::span<const Uint256>, DigitChoice);
+template MsmPlan plan_msm<G2Affine>(std::span<const Uint256>, DigitChoice);
 template std::uint64_t msm_memory_bytes<G1Params>(std::size_t);
 template std::uint64_t msm_memory_bytes<G2Params>(std::size_t);
 

@@ -8,6 +8,7 @@
 #include "base/result.h"
 #include "base/unaligned_span.h"
 #include "prover/math/kernels/tables.h"
+#include "prover/math/msm/msm_scalars.h"
 #include "prover/math/points/point.h"
 
 // A multi-scalar multiplication (MSM) computes the sum of scalars[i] * points[i].
@@ -17,8 +18,7 @@ struct MsmBuffers;
 
 struct MsmOptions {
   std::stop_token stop = {};
-  // Benchmarks may set the window width, from 2 to 20. With 0, the cost model chooses it.
-  std::size_t window_bits = 0;
+  DigitChoice digits = {};        // Only tests and benchmarks choose these.
   MsmBuffers* buffers = nullptr;  // If this is null, the MSM allocates its own buffers.
   // Points are processed in chunks. After each chunk but the last, this receives the chunk's size.
   std::function<void(std::size_t)> progress = {};
@@ -29,19 +29,22 @@ struct MsmOptions {
 // Computes an MSM on the threads of the calling oneTBB arena. The scalars are less than r, in
 // standard rather than Montgomery form. The points may be infinity, equal or opposite, and may be
 // in a mapped file. Returns `cancelled` within 100 ms of a stop request.
+// If a point is outside G1 or G2, the sum's part outside that group may be wrong, unless all
+// scalars are below 2^128.
 // REQUIRES: each scalar has a point, or an index of one.
 base::Result<G1> msm(base::StridedSpan<G1Affine> points, std::span<const Uint256> scalars,
                      const Kernels& kernels, const MsmOptions& options = {});
 base::Result<G2> msm(base::StridedSpan<G2Affine> points, std::span<const Uint256> scalars,
                      const Kernels& kernels, const MsmOptions& options = {});
 
-// The window width that the cost model chooses, and its predictions. Benchmarks report these.
+// The digits that the cost model chooses, and its predictions. Benchmarks report these.
 struct MsmPlan {
-  std::size_t window_bits;
+  DigitChoice digits;
   double additions;
   double cost;  // The total time, in units of one point addition.
 };
-MsmPlan plan_msm(std::span<const Uint256> scalars, std::size_t window_bits = 0);
+template <class Affine>
+MsmPlan plan_msm(std::span<const Uint256> scalars, DigitChoice digits = {});
 // Returns the predicted time of an MSM with this many random scalars, in units of one addition.
 double msm_cost(std::size_t count);
 

@@ -3,13 +3,14 @@
 #include <algorithm>
 #include <cstring>
 #include <functional>
+#include <optional>
 #include <span>
 #include <vector>
 
 #include "base/secret.h"
-#include "prover/math/field/field.h"
+#include "prover/math/msm/eisenstein_digits.h"
 
-// This header splits the scalars of an MSM into windows of signed digits, and sorts the digits.
+// This header splits the scalars of an MSM into windows of digits, and sorts the digits.
 namespace zkp::prover::math::inline ZKP_CURVE {
 
 // An entry has the index of a point in bits 0 to 30, plus kNegative if the point is subtracted.
@@ -52,9 +53,8 @@ struct SignedScalar {
 };
 SignedScalar signed_of(const Uint256& scalar);
 
-// The points to add, sorted by bucket, in reusable buffers. The bucket for the digit b >= 1 in the
-// i-th of the sorted windows has the number n = i * buckets() + b - 1. Its entries have the indices
-// start()[n] through start()[n + 1] - 1.
+// The points to add, sorted by bucket, in reusable buffers. The buckets of the sorted windows are
+// numbered in turn. The entries of bucket n have the indices start()[n] through start()[n + 1] - 1.
 struct SortedEntries {
   base::SecretVector<Entry> entries;
   base::SecretVector<std::uint32_t> starts;
@@ -62,6 +62,8 @@ struct SortedEntries {
   [[nodiscard]] std::span<const std::uint32_t> start() const {
     return starts.reveal().first(bucket_count + 1);
   }
+  // Makes room for this many entries and buckets, and discards the contents.
+  void reset(std::size_t entry_count, std::size_t new_bucket_count);
 };
 
 inline constexpr std::size_t kMaxWindowBits = 20;
@@ -74,21 +76,37 @@ struct MsmCost {
   double total = 0;      // The total time, in units of one point addition.
 };
 
+// Chooses the digits of an MSM. If the first two numbers are 0, the cost model does.
+struct DigitChoice {
+  std::size_t window_bits = 0;         // Signed digits of this width, from 2 to kMaxWindowBits.
+  std::size_t eisenstein_windows = 0;  // See EisensteinDigits.
+  // The cost model chooses Eisenstein digits only for at most this many long terms.
+  std::size_t max_eisenstein_terms = 0;
+};
+
 // Sorts the digits of the scalars, one chunk at a time. Its memory is wiped when it is freed,
 // because the scalars may be a witness.
 class MsmScalars {
  public:
   // Omits the scalars that are 0 or for which skip(i) is true. `skip` must be thread-safe.
-  // `window_bits` is between 2 and kMaxWindowBits, or 0 to choose the cheapest width.
   // REQUIRES: `scalars` outlives this object.
   MsmScalars(std::span<const Uint256> scalars, const std::function<bool(std::size_t)>& skip,
-             std::size_t window_bits = 0);
+             DigitChoice choice = {});
 
-  // Returns the cheapest windows for this many scalars of kMaxScalarBits bits.
-  static Windows windows_for(std::size_t count);
+  // These return the cost and the windows of signed digits for this many scalars of kMaxScalarBits bits.
   static MsmCost cost_for(std::size_t count);
+  static Windows windows_for(std::size_t count);
 
+  // The digits are Eisenstein integers unless this is null. Otherwise they are those of windows().
+  [[nodiscard]] const EisensteinDigits* eisenstein() const {
+    return eisenstein_ ? &*eisenstein_ : nullptr;
+  }
   [[nodiscard]] const Windows& windows() const { return windows_; }
+  [[nodiscard]] std::size_t window_count() const { return first_bucket_.size() - 1; }
+  // Returns the number of buckets in the windows before this one.
+  [[nodiscard]] std::size_t first_bucket(std::size_t window) const { return first_bucket_[window]; }
+  // With Eisenstein digits, the point of a long term is stored three times: times 1, w and w^2.
+  [[nodiscard]] std::size_t copies() const { return eisenstein_ ? 3 : 1; }
   [[nodiscard]] MsmCost cost() const { return cost_; }
   // Returns the terms: the index and sign of each scalar that is not omitted. 1 and -1 come last.
   [[nodiscard]] std::span<const Entry> terms() const { return terms_.reveal(); }
@@ -100,11 +118,11 @@ class MsmScalars {
   // Computes the digits of the next chunk of terms. REQUIRES: first_term + count <= terms().size().
   void begin_chunk(std::size_t first_term, std::size_t count);
   // Sorts the terms of the chunk by their digits in the given windows. Each entry has the index of
-  // a term within the chunk, and the sign of the digit but not of the term. This is thread-safe.
+  // a copy within the chunk, and the sign of the digit but not of the term. This is thread-safe.
   void sort(std::size_t first_window, std::size_t window_count, SortedEntries& sorted) const;
 
  private:
-  void choose_windows(std::size_t window_bits);
+  void choose_windows(DigitChoice choice, std::size_t total_half_bits);
 
   std::span<const Uint256> scalars_;
   base::SecretVector<Entry> terms_;
@@ -113,6 +131,8 @@ class MsmScalars {
   base::SecretVector<std::int32_t> digits_;  // The digits of the chunk's long terms, by window.
   std::size_t max_bits_ = 1, total_bits_ = 0;
   Windows windows_;
+  std::optional<EisensteinDigits> eisenstein_;
+  std::vector<std::size_t> first_bucket_;
   MsmCost cost_;
 };
 

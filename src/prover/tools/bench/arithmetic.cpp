@@ -55,6 +55,25 @@ struct MultiplicationNs {
 double multiplications_per_addition(const math::G1Affine& /*group*/) { return 6; }
 double multiplications_per_addition(const math::G2Affine& /*group*/) { return 15; }
 
+// Returns how many bits of a scalar one window takes, rounded.
+std::size_t bits_of(math::DigitChoice digits) {
+  const std::size_t count = digits.eisenstein_windows;
+  return count == 0 ? digits.window_bits : (Fr::kBits + count / 2) / count;
+}
+
+// Returns the choices of the same kind with up to four bits or windows more or less.
+std::vector<math::DigitChoice> choices_around(math::DigitChoice chosen) {
+  using Digits = math::EisensteinDigits;
+  const std::size_t bits = chosen.window_bits, count = chosen.eisenstein_windows;
+  std::vector<math::DigitChoice> choices;
+  for (std::size_t i = 0; i <= 8; ++i) {
+    if (bits + i >= 6 && count == 0) choices.push_back({.window_bits = bits + i - 4});
+    if (count + 4 >= Digits::kMinWindows + i && count + 4 <= Digits::kMaxWindows + i)
+      choices.push_back({.eisenstein_windows = count + 4 - i});
+  }
+  return choices;
+}
+
 template <class Affine>
 base::Result<Report> measure_msm(const Affine& generator, const Options& options, const Job& job) {
   const std::size_t count = std::size_t{1} << options.log_size;
@@ -66,24 +85,24 @@ base::Result<Report> measure_msm(const Affine& generator, const Options& options
   }
   base::Status status;
   tbb::task_arena arena(options.threads);
-  const auto run = [&](std::size_t window_bits) {
+  const auto run = [&](math::DigitChoice digits) {
     return measure(options.runs, [&] {
       arena.execute([&] {
         const auto sum =
-            math::msm(points, scalars, job.kernels, {.stop = job.stop, .window_bits = window_bits});
+            math::msm(points, scalars, job.kernels, {.stop = job.stop, .digits = digits});
         if (!sum.ok()) status = sum.error();
       });
     });
   };
-  const Measurement timing = run(0);
-  const math::MsmPlan plan = math::plan_msm(scalars);
+  const Measurement timing = run({});
+  const math::MsmPlan plan = math::plan_msm<Affine>(scalars);
   Report report;
   report["group"] = options.group;
   report["log_size"] = options.log_size;
   report["seconds"] = timing.seconds;
   report["spread"] = timing.spread;
   report["points_per_second"] = static_cast<double>(count) / timing.seconds;
-  report["window_bits"] = plan.window_bits;
+  report["window_bits"] = bits_of(plan.digits);
   report["additions"] = plan.additions;
   const double peak = MultiplicationNs<Fq>(job.kernels, job.random).peak * 1e-9;
   report["share_of_product_peak"] = plan.additions * multiplications_per_addition(generator) *
@@ -91,12 +110,12 @@ base::Result<Report> measure_msm(const Affine& generator, const Options& options
   if (options.windows) {
     // The seconds per unit of the planner's cost, calibrated with the chosen window width.
     const double second = timing.seconds / plan.cost;
-    for (std::size_t bits = plan.window_bits - std::min<std::size_t>(plan.window_bits - 2, 4);
-         bits <= plan.window_bits + 4 && status.ok(); ++bits) {
-      const auto planned = math::plan_msm(scalars, bits);
-      report["windows"].push_back({{"bits", bits},
-                                   {"predicted_seconds", planned.cost * second},
-                                   {"seconds", run(bits).seconds}});
+    for (const math::DigitChoice digits : choices_around(plan.digits)) {
+      if (!status.ok()) break;
+      report["windows"].push_back(
+          {{"bits", bits_of(digits)},
+           {"predicted_seconds", math::plan_msm<Affine>(scalars, digits).cost * second},
+           {"seconds", run(digits).seconds}});
     }
   }
   if (!status.ok()) return status.error();
