@@ -35,7 +35,7 @@ zkp_module(base/log WASM none DEPS base spdlog::spdlog nlohmann_json::nlohmann_j
 # What the programs share.
 zkp_module(cli/output WASM answer progress_line report table voice
   DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
-zkp_module(cli/program WASM command_line proof_memory released_spellings report_error signal_stop_wasm timing_setting version
+zkp_module(cli/program WASM command_line released_spellings report_error signal_stop_wasm timing_setting version
   DEPS cli/output base/crypto base/log files prover/math/kernels statement CLI11::CLI11)
 target_compile_definitions(zkp_cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 add_custom_target(revision

@@ -1,9 +1,11 @@
 // The program `prover`, which has the arguments, files and exit status of rapidsnark's `prover`.
 #include <cstdlib>
+#include <future>
 
 #include <fmt/format.h>
 
 #include "base/os/core_dumps.h"
+#include "base/os/proof_memory.h"
 #include "bindings/host_boundary.h"
 #include "bindings/rapidsnark/compact_proof.h"
 #include "cli/output_files/output_files.h"
@@ -28,11 +30,11 @@ base::Status prove(const Arguments& arguments) {
                         {{arguments.proof, Kind::json}, {arguments.public_signals, Kind::json}},
                         {arguments.zkey, arguments.witness}, {}));
   ZKP_TRY(const auto zkey, files::UserFile::open(arguments.zkey, Kind::zkey));
+  auto found = std::async([&] { return prover::engine::find_flaws({.zkey = zkey.bytes()}); });
   ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
   prover::engine::CacheBesideKey cache(arguments.zkey, options.threads);
   ZKP_TRY_FILE(const auto key, arguments.zkey, cache.load_key(zkey.bytes(), statement::kGroth16));
-  ZKP_TRY_FILE(const auto flaws, arguments.zkey,
-               prover::engine::find_flaws({.zkey = zkey.bytes()}));
+  ZKP_TRY_FILE(const auto flaws, arguments.zkey, found.get());
   for (const prover::systems::Flaw& flaw : prover::systems::public_flaws(flaws)) {
     fmt::print(stderr, "Warning: {}: {}\n", arguments.zkey, flaw.text);
   }
@@ -53,6 +55,7 @@ int main(int argc, char** argv) {
     return EXIT_FAILURE;
   }
   zkp::base::forbid_core_dumps_by_default();
+  zkp::base::keep_memory_for_one_proof();
   const zkp::base::Status status = zkp::bindings::without_exceptions(
       [&] { return zkp::apps::prove({argv[1], argv[2], argv[3], argv[4]}); });
   if (status.ok()) return EXIT_SUCCESS;

@@ -5,12 +5,12 @@
 #include <fmt/ranges.h>
 
 #include "base/log/log.h"
+#include "base/os/proof_memory.h"
 #include "base/os/system_random.h"
 #include "cli/certificates/certificate_settings.h"
 #include "cli/certificates/key_file.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
-#include "cli/program/proof_memory.h"
 #include "cli/program/timing_setting.h"
 #include "cli/program/version.h"
 #include "cli/program/witness_settings.h"
@@ -253,7 +253,7 @@ int main(int argc, char** argv) {
         return zkp::apps::run(settings, storage, ready, signals);
       },
       [&] {
-        zkp::cli::keep_memory_for_proofs();
+        zkp::base::keep_memory_for_proofs();
         return zkp::apps::prepare(settings, storage);
       });
 }

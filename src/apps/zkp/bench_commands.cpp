@@ -9,10 +9,10 @@
 #include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
 #include "base/os/new_file.h"
+#include "base/os/proof_memory.h"
 #include "cli/output/answer.h"
 #include "cli/output/table.h"
 #include "cli/program/machine.h"
-#include "cli/program/proof_memory.h"
 #include "prover/engine/all_curves.h"
 #include "prover/engine/prepared.h"
 #include "prover/math/parallel/threads.h"
@@ -140,7 +140,7 @@ base::Result<base::MappedFile> make_example(const BenchOptions& options, prover:
 
 base::Result<cli::Json> bench_groth16(const BenchOptions& options, const prover::Job& job) {
   namespace engine = prover::engine;
-  cli::keep_memory_for_proofs();  // The memory prediction is for workers, which call this too.
+  base::keep_memory_for_proofs();  // The memory prediction is for workers, which call this too.
   // The proofs get as many threads as the user asks for, even if there are fewer cores.
   const auto measure = [&](base::ByteView zkey, const prover::circom::Witness& witness,
                            std::optional<base::ArrayReader> cache) {
@@ -174,7 +174,7 @@ base::Result<cli::Json> bench_groth16(const BenchOptions& options, const prover:
 }
 
 base::Result<cli::Json> bench_timing(const BenchOptions& options, prover::Job job) {
-  cli::keep_memory_for_proofs();
+  base::keep_memory_for_proofs();
   job.threads = static_cast<unsigned>(options.threads);
   return measure_time_leaks(options.leak_files, options.runs, job);
 }

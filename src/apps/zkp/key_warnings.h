@@ -1,5 +1,6 @@
 #pragma once
 
+#include <future>
 #include <span>
 #include <string>
 
@@ -15,5 +16,17 @@ void warn_of(const std::string& path, std::span<const prover::systems::Flaw> fla
 
 // Warns about all flaws, except that a key is a development key.
 void warn_if_unsafe(const std::string& path, const prover::systems::Evidence& evidence);
+
+// Works like warn_if_unsafe(), but searches on a thread of its own while the key is loaded.
+class FlawSearch {
+ public:
+  // REQUIRES: `zkey` outlives this object.
+  FlawSearch(std::string path, base::ByteView zkey);
+  void warn_if_unsafe() const;
+
+ private:
+  std::string path_;
+  std::shared_future<base::Result<prover::systems::Flaws>> flaws_;
+};
 
 }  // namespace zkp::apps

@@ -52,6 +52,21 @@ int become_network_program(char** argv) {
               fmt::format("`zkp {}` needs the program {}: {}", argv[1], program, reason)});
 }
 
+// Declaring all commands would take a twentieth of the time of a small proof.
+void add_only_proof_commands(CLI::App& app, cli::Chosen& chosen) {
+  add_proof_system_commands(app, chosen);
+  for (CLI::App* group : app.get_subcommands([](CLI::App*) { return true; }))
+    cli::add_report_option(*group);
+}
+
+bool makes_proof(int argc, char** argv) {
+  const auto is_one_of = [](std::string_view word, std::initializer_list<std::string_view> words) {
+    return std::ranges::count(words, word) > 0;
+  };
+  return argc > 2 && is_one_of(argv[1], {"groth16", "plonk", "fflonk"}) &&
+         is_one_of(argv[2], {"prove", "fullprove"});
+}
+
 void add_commands(CLI::App& app, cli::Chosen& chosen) {
   // The commands of zkp-network are listed here for --help and for completion.
   const auto add_network_command = [&](const cli::NetworkCommand& command) {
@@ -101,5 +116,7 @@ int main(int argc, char** argv) {
   zkp::base::forbid_core_dumps_by_default();
   constexpr int kKeptBytes = 32 << 20;
   zkp::cli::return_freed_memory(kKeptBytes);
-  return zkp::cli::run_command(argc, argv, zkp::apps::add_commands, zkp::apps::names_in_network);
+  const auto declare = zkp::apps::makes_proof(argc, argv) ? zkp::apps::add_only_proof_commands
+                                                          : zkp::apps::add_commands;
+  return zkp::cli::run_command(argc, argv, declare, zkp::apps::names_in_network);
 }

@@ -10,7 +10,7 @@
 #include "apps/zkp/key_warnings.h"
 #include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
-#include "cli/program/proof_memory.h"
+#include "base/os/proof_memory.h"
 #include "prover/engine/cache_beside_key.h"
 
 namespace zkp::apps {
@@ -86,11 +86,12 @@ struct ProveArguments : ProofArguments {
 };
 
 base::Status prove(const ProveArguments& arguments, const cli::Environment& environment) {
-  cli::keep_memory_for_proofs();
+  base::keep_memory_for_one_proof();
   ZKP_TRY(auto out, cli::OutputFiles::open(arguments.outputs(), {arguments.zkey, arguments.witness},
                                            environment.stop));
   ZKP_TRY(auto wtns, UserFile::open(arguments.witness, Kind::wtns));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
+  FlawSearch flaws(arguments.zkey, zkey.bytes());
   const auto witness =
       read_witness_file(engine::curve_of_file(zkey.bytes()), wtns, arguments.witness);
   if (!witness.ok()) {
@@ -101,7 +102,7 @@ base::Status prove(const ProveArguments& arguments, const cli::Environment& envi
   }
   engine::CacheBesideKey cache(arguments.zkey, arguments.threads);
   ZKP_TRY_FILE(const auto key, arguments.zkey, cache.load_key(zkey.bytes(), arguments.system));
-  warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
+  flaws.warn_if_unsafe();
   warn_if_unused(cache, *key);
   ZKP_CHECK(save_proof(arguments, arguments.witness, out, cache, environment,
                        [&](const prover::Job& job) { return engine::prove(*key, *witness, job); }));
@@ -114,12 +115,13 @@ struct FullProveArguments : ProofArguments {
 };
 
 base::Status full_prove(const FullProveArguments& arguments, const cli::Environment& environment) {
-  cli::keep_memory_for_proofs();
+  base::keep_memory_for_one_proof();
   ZKP_TRY(auto out,
           cli::OutputFiles::open(arguments.outputs(),
                                  {arguments.zkey, arguments.files.wasm, arguments.files.input},
                                  environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
+  FlawSearch flaws(arguments.zkey, zkey.bytes());
   engine::CacheBesideKey cache(arguments.zkey, arguments.threads);
   // The key is checked while this thread calculates the witness.
   const auto load = [&] { return cache.load_key(zkey.bytes(), arguments.system); };
@@ -131,7 +133,7 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
   }
   const auto await_key = [&]() -> base::Result<const prover::systems::LoadedKey*> {
     if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
-    warn_if_unsafe(arguments.zkey, {.zkey = zkey.bytes()});
+    flaws.warn_if_unsafe();
     warn_if_unused(cache, **key.get());
     return key.get()->get();
   };

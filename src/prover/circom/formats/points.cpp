@@ -8,7 +8,7 @@
 #include "base/os/system_random.h"
 #include "prover/math/pairing/subgroup.h"
 #include "prover/math/parallel/loops.h"
-#include "prover/math/points/array_arithmetic.h"
+#include "prover/math/points/curve_check.h"
 
 namespace zkp::prover::circom::inline ZKP_CURVE {
 namespace {
@@ -38,48 +38,10 @@ const char* find_error(const Point& point, PointChecks checks) {
   return nullptr;
 }
 
-// Collects the coordinates of the points that are not infinity, and counts them. Returns nothing if
-// a coordinate is not reduced. It is not inlined, because a WebAssembly engine would otherwise
-// optimise all of its caller for this loop.
-template <class Params, class Arithmetic = math::ArrayArithmetic<typename Params::Coordinate>>
-[[gnu::noinline]] std::optional<std::size_t> copy_finite(
-    base::UnalignedSpan<math::AffinePoint<Params>> points, typename Arithmetic::Array& x,
-    typename Arithmetic::Array& y) {
-  std::size_t count = 0;
-  for (std::size_t i = 0; i < points.size(); ++i) {
-    const math::AffinePoint<Params> point = points[i];
-    if (point.is_infinity()) continue;
-    if (!is_reduced(point.x) || !is_reduced(point.y)) return std::nullopt;
-    Arithmetic::set(x, count, point.x);
-    Arithmetic::set(y, count++, point.y);
-  }
-  return count;
-}
-
 const math::Kernels& kernels_for_checks() {
   // The object is never destroyed, because other threads may outlive main().
   static const auto& chosen = *new auto(math::choose_kernels());
   return chosen.ok() ? **chosen : math::portable_kernels();
-}
-
-// Returns whether find_error() would find nothing with PointChecks::curve. In WebAssembly, this
-// takes less than half the time of find_error(), because it uses the kernels for arrays.
-template <class Params>
-bool are_on_curve(base::UnalignedSpan<math::AffinePoint<Params>> points) {
-  using Arithmetic = math::ArrayArithmetic<typename Params::Coordinate>;
-  auto x = Arithmetic::make(points.size()), y = x, cube = x;
-  const std::optional<std::size_t> count = copy_finite(points, x, y);
-  if (!count) return false;
-  Arithmetic arithmetic(kernels_for_checks(), *count);
-  arithmetic.square(cube, x, *count);
-  arithmetic.multiply(cube, cube, x, *count);
-  arithmetic.square(y, y, *count);
-  arithmetic.subtract(y, y, cube, *count);
-  const auto b = Params::b();
-  for (std::size_t i = 0; i < *count; ++i) {
-    if (Arithmetic::get(y, i) != b) return false;
-  }
-  return true;
 }
 
 // Checks that the coordinates are reduced, and unless `checks` is `none`, the curve's equation.
@@ -89,7 +51,9 @@ base::Status check_each(const Container& file, base::UnalignedSpan<Point> points
   checks = std::min(checks, PointChecks::curve);
   std::atomic<std::size_t> first_wrong = points.size();
   const auto check_range = [&](std::size_t begin, std::size_t end) {
-    if (checks == PointChecks::curve && are_on_curve(points.subspan(begin, end - begin))) return;
+    if (checks == PointChecks::curve &&
+        math::are_surely_on_curve(points.subspan(begin, end - begin), kernels_for_checks()))
+      return;
     for (std::size_t i = begin; i != end; ++i) {
       if (find_error(points[i], checks) == nullptr) continue;
       std::size_t known = first_wrong;

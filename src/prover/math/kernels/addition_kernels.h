@@ -46,6 +46,10 @@ struct AdditionKernel {
   // `scratch` holds scratch_bytes(batch.count) bytes and is aligned to 64. Returns false if a
   // secret batch has failed.
   bool (*add)(const Additions<PointWords<Words>>& batch, void* scratch, Invert invert);
+  // Returns true only if all coordinates are reduced and satisfy y^2 = x^3 + b. In rare cases, it
+  // returns false although they do. A backend may lack this function.
+  bool (*are_on_curve)(const PointWords<Words>* points, std::size_t count,
+                       const std::uint64_t* b) = nullptr;
 };
 
 extern const AdditionKernel<kFqWords> kAvx2FmaG1Addition, kAvx512FG1Addition, kAvx512IfmaG1Addition,

@@ -23,15 +23,6 @@ bool invert_element(std::uint64_t* element) noexcept {
 }
 
 template <class Params>
-const auto* addition_kernel(const Kernels& kernels) {
-  if constexpr (std::is_same_v<Params, G1Params>) {
-    return tables_of(kernels).g1_addition;
-  } else {
-    return tables_of(kernels).g2_addition;
-  }
-}
-
-template <class Params>
 class KernelAdder final : public BatchAdder<Params> {
  public:
   using Affine = AffinePoint<Params>;

@@ -22,6 +22,16 @@ class BatchAdder {
   virtual bool add(const Additions<AffinePoint<Params>>& batch) = 0;
 };
 
+// Returns the backend's kernel for this group, or null.
+template <class Params>
+const auto* addition_kernel(const Kernels& kernels) {
+  if constexpr (std::is_same_v<Params, G1Params>) {
+    return tables_of(kernels).g1_addition;
+  } else {
+    return tables_of(kernels).g2_addition;
+  }
+}
+
 // Returns the fastest adder of this backend. REQUIRES: `kernels` outlives the adder.
 template <class Params>
 std::unique_ptr<BatchAdder<Params>> make_batch_adder(const Kernels& kernels, std::size_t capacity);

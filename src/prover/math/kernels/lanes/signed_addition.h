@@ -1,5 +1,6 @@
 #pragma once
 
+#include "prover/math/kernels/lanes/signed_curve_check.h"
 #include "prover/math/kernels/lanes/signed_group.h"
 
 // This header implements AdditionKernel with signed limbs, for the FMA of x86. Like Adder, it uses
@@ -229,7 +230,8 @@ class SignedAdder {
 
 template <std::size_t Degree>
 constexpr AdditionKernel<Degree * kWords> kSignedAdditionKernel = {
-    SignedAdder<Degree>::scratch_bytes, SignedAdder<Degree>::add_batch};
+    SignedAdder<Degree>::scratch_bytes, SignedAdder<Degree>::add_batch,
+    SignedCurveCheck<Degree>::holds};
 
 }  // namespace
 }  // namespace zkp::prover::math::kernels::inline ZKP_CURVE

@@ -1,5 +1,9 @@
 // Reads the .zkey files of Groth16.
+#include <atomic>
+#include <bit>
+
 #include "prover/circom/formats/points.h"
+#include "prover/math/parallel/loops.h"
 #include "prover/systems/groth16/formats/arkworks_key.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
@@ -10,20 +14,33 @@ namespace {
 
 using base::UnalignedSpan;
 
+// Returns whether these terms pass ZkeyLayout::check_term(), and follow the order of their rows.
+bool are_plain(UnalignedSpan<KeyTerm> terms, std::size_t begin, std::size_t end,
+               const ProvingKeyHeader& key) {
+  std::uint32_t last_row = begin == 0 ? 0 : terms[begin - 1].row;
+  for (std::size_t i = begin; i < end; ++i) {
+    const KeyTerm term = terms[i];
+    if (term.row < last_row || term.matrix > 1 || term.wire >= key.wire_count) return false;
+    if (!math::less_than(std::bit_cast<math::Uint256>(term.coefficient_r2), Fr::kModulus))
+      return false;
+    last_row = term.row;
+  }
+  return last_row < key.domain_size();
+}
+
 // Sets key.terms. snarkjs writes them in the order of their rows, and other files are sorted in
 // memory. It is not inlined, because a WebAssembly engine would otherwise optimise all of its
 // caller.
 [[gnu::noinline]] base::Status find_terms(const ZkeyLayout& layout, ProvingKeyView& key) {
-  std::uint32_t last_row = 0;
-  bool is_sorted = true;
-  for (std::uint32_t i = 0; i < layout.coefficient_count; ++i) {
-    const ZkeyTerm term = layout.term(i);
-    ZKP_CHECK(layout.check_term(term, i));
-    is_sorted = is_sorted && term.row >= last_row;
-    last_row = term.row;
-  }
-  key.terms = UnalignedSpan<KeyTerm>::from_bytes(layout.coefficients);
-  if (is_sorted) return {};
+  constexpr std::size_t kTermsPerTask = 16384;
+  const auto terms = UnalignedSpan<KeyTerm>::from_bytes(layout.coefficients);
+  std::atomic<bool> is_plain = true;
+  math::parallel::for_chunks(terms.size(), kTermsPerTask, [&](std::size_t begin, std::size_t end) {
+    if (!are_plain(terms, begin, end, key)) is_plain = false;
+  });
+  key.terms = terms;
+  if (is_plain) return {};
+  for (std::size_t i = 0; i < terms.size(); ++i) ZKP_CHECK(layout.check_term(layout.term(i), i));
   const auto sorted = std::make_shared<ProvingKey>();
   sorted->terms = key.terms.copy();
   sort_by_rows(sorted->terms);
@@ -72,6 +89,16 @@ class StoredZkey final : public StoredKey {
       std::optional<circom::PointChecks> checks) const override {
     ProvingKeyView key;
     ZKP_TRY(static_cast<ProvingKeyHeader&>(key), read_finite_header());
+    base::Status lists, multiples;
+    math::parallel::invoke([&] { lists = find_lists(checks, key); },
+                           [&] { multiples = check_multiples(key); });
+    ZKP_CHECK(lists);
+    ZKP_CHECK(multiples);
+    return key;
+  }
+
+ private:
+  base::Status find_lists(std::optional<circom::PointChecks> checks, ProvingKeyView& key) const {
     ZKP_CHECK(find_terms(layout_, key));
     const auto find_points = [&]<class Point>(base::ByteView section, std::string_view name,
                                               UnalignedSpan<Point>& list) {
@@ -82,12 +109,9 @@ class StoredZkey final : public StoredKey {
     ZKP_CHECK(find_points(b1, "B1", key.b1));
     ZKP_CHECK(find_points(b2, "B2", key.b2));
     ZKP_CHECK(find_points(c, "C", key.c));
-    ZKP_CHECK(find_points(h, "H", key.h));
-    ZKP_CHECK(check_multiples(key));
-    return key;
+    return find_points(h, "H", key.h);
   }
 
- private:
   ZkeyLayout layout_;
   std::size_t row_step_ = 1;
 };

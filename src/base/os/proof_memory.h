@@ -1,10 +1,14 @@
 #pragma once
 
-namespace zkp::cli {
+namespace zkp::base {
 
 // Makes malloc keep about 32 MiB of the memory that proofs have freed, and use it again. Page faults
 // would otherwise take a tenth of the time of a proof with a prepared key. Blocks of 4 MiB or more
 // still go back to the operating system at once. Call this before the process starts its threads.
 void keep_memory_for_proofs();
 
-}  // namespace zkp::cli
+// Does the same for a process that makes one proof and ends, and also gives the heap large pages.
+// Page faults would otherwise take a tenth of its time. It can take 2 MiB more memory.
+void keep_memory_for_one_proof();
+
+}  // namespace zkp::base
