@@ -183,7 +183,7 @@ Kind kind_of(base::ByteView file) {
   const std::string_view head = base::as_text(file).substr(0, kHeadBytes);
   if (head.empty()) return Kind::empty;
   if (is_tar(head)) return Kind::tar;
-  const auto* const signature = std::ranges::find_if(kSignatures, [&](const Signature& known) {
+  const auto signature = std::ranges::find_if(kSignatures, [&](const Signature& known) {
     return head.starts_with(known.bytes) && !is_only_a_word(head, known.kind);
   });
   const bool has_signature = signature != kSignatures.end();

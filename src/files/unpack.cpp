@@ -22,6 +22,10 @@ base::Status unwrap(base::ByteView file, const Sink& sink) {
 base::Status check_first_piece(base::ByteView piece, Kind wanted) {
   const Kind found = kind_of(piece);
   if (is_wrapping(found)) return {};
+  // Some callers take the small binary keys and proofs of other provers in place of JSON.
+  if (constexpr std::size_t kSmallBytes = 1 << 15;
+      wanted == Kind::json && piece.size() < kSmallBytes)
+    return {};
   if (wanted == Kind::cache && found != wanted) return wrong_kind(found, wanted);
   return expect_kind(piece, wanted);
 }

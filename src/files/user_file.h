@@ -24,7 +24,8 @@ class UserFile {
   static base::Result<UserFile> open(const std::filesystem::path& path, Kind wanted);
   // Opens a JSON file. Its errors have `subject` as their Error::subject.
   static base::Result<UserFile> open_json(const std::filesystem::path& path, base::Subject subject);
-  // These are the two steps of open(), for a caller that looks at the bytes in between.
+  // These are the two steps of open(), for a caller that looks at the bytes in between. If the
+  // content is small and not the JSON that was wanted, bytes() has it after the error.
   static base::Result<UserFile> open_packed(const std::filesystem::path& path, Kind kind);
   base::Status unpack_as(const std::filesystem::path& path, Kind wanted);
 

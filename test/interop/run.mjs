@@ -15,6 +15,7 @@ import { checkExports } from "./exports.mjs";
 import { checkLimits } from "./limits.mjs";
 import { checkPowers } from "./powers.mjs";
 import { checkNetwork } from "./network.mjs";
+import { checkOtherProvers } from "./other_provers.mjs";
 import { checkSpellings } from "./spellings.mjs";
 
 await runChecks("interop", async () => {
@@ -29,6 +30,7 @@ await runChecks("interop", async () => {
   await checkPowers();
   await checkCounterparts();
   await checkNetwork(ceremony);
+  await checkOtherProvers();
   await checkErrors();
   await checkLimits();
   await checkSpellings();

@@ -26,6 +26,7 @@ def drive(request):
         ("product.wasm", "product_plonk.zkey", "plonk_verification_key.json"),
         ("product.wasm", "product_fflonk.zkey", "fflonk_verification_key.json"),
         ("bls12381/product.wasm", "bls12381/product.zkey", "bls12381/verification_key.json"),
+        ("graphs/product.wcd", "arkworks/product.arks.zkey", "verification_key.json"),
     ],
 )
 def test_snarkjs_accepts_the_proofs(wasm, zkey, key):
@@ -33,7 +34,7 @@ def test_snarkjs_accepts_the_proofs(wasm, zkey, key):
     for language in [name for name, command in COMMANDS.items() if command[0].exists()]:
         drive = Driver(language, zkey=DATA / zkey)
         results.append(drive.result("full_prove", wasm=DATA / wasm, inputs=INPUTS))
-        results.append(drive.result("prove", witness=(DATA / wasm).with_suffix(".wtns")))
+        results.append(drive.result("prove", witness=(DATA / key).with_name("product.wtns")))
         assert drive.result("key") == expected_key
         assert drive.result("verify", key=DATA / key, **results[-1]) is True
     assert all(result["public_signals"] == ["178"] for result in results)

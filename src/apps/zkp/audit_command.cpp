@@ -149,6 +149,7 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
                                         const cli::Environment& environment) {
   std::vector<UserFile> opened;
   std::deque<std::string> converted;
+  std::vector<std::string> of_other_provers;
   audit::Files files;
   std::set<std::filesystem::path> seen;
   for (const std::string& path : arguments.paths) {
@@ -157,6 +158,7 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
     if (foreign) {
       const std::string& json = converted.emplace_back(*std::move(foreign));
       files.verification_keys.push_back({path, base::as_bytes(json)});
+      of_other_provers.push_back(path);
       continue;
     }
     ZKP_TRY(const Kind kind, kind_to_audit(path));
@@ -165,9 +167,19 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
     opened.push_back(std::move(file));
   }
   cli::ProgressLine progress("audit");
-  return tools_of(curve_to_audit(files))
-      .audit(files, {.trusts_powers = arguments.trust_powers, .is_strict = arguments.strict},
-             watched_job(environment, progress));
+  ZKP_TRY(
+      audit::Report report,
+      tools_of(curve_to_audit(files))
+          .audit(files, {.trusts_powers = arguments.trust_powers, .is_strict = arguments.strict},
+                 watched_job(environment, progress)));
+  for (const std::string& path : of_other_provers) {
+    if (!files.zkeys.empty()) break;
+    report.not_checked.push_back(
+        fmt::format("Whether {} comes from a ceremony. Whoever runs the setup of arkworks or gnark "
+                    "alone can forge proofs.",
+                    path));
+  }
+  return report;
 }
 
 // Fails with failed_precondition only if the audit has found faults in the files.

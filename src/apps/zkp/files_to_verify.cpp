@@ -37,9 +37,9 @@ base::Result<std::string> read_as_json(const std::string& path, base::Subject su
   std::optional<ForeignFile> foreign = find_foreign(file.bytes());
   if (foreign && foreign->json.ok()) return about_file(name, json_of(*std::move(foreign), subject));
   const base::Status unpacked = about(subject, file.unpack_as(path, Kind::json));
+  foreign = find_foreign(file.bytes());
   if (!unpacked.ok() && foreign) return about_file(name, json_of(*std::move(foreign), subject));
   if (!unpacked.ok()) return unpacked.error();
-  foreign = find_foreign(file.bytes());
   // Text that has the size of a binary proof is left to the reader of JSON.
   const bool is_malformed =
       foreign && !foreign->json.ok() && foreign->json.error().reason == base::Reason::malformed;
@@ -56,7 +56,10 @@ base::Result<std::optional<std::string>> read_foreign_key(const std::string& pat
   if (!kind.ok() || files::subject_of(*kind) != base::Subject::none) return {std::nullopt};
   ZKP_TRY(UserFile file, UserFile::open_packed(path, Kind::json));
   std::optional<ForeignFile> found = find_foreign(file.bytes());
-  if (!found && file.unpack_as(path, Kind::json).ok()) found = find_foreign(file.bytes());
+  if (!found) {
+    std::ignore = file.unpack_as(path, Kind::json);
+    found = find_foreign(file.bytes());
+  }
   if (!found || found->subject != base::Subject::verification_key) return {std::nullopt};
   ZKP_TRY_FILE(std::string json, path, std::move(found->json));
   return {std::move(json)};

@@ -61,6 +61,30 @@ void check_msm(decltype(zkp_msm_g1) msm, const math::AffinePoint<Params>& genera
 TEST(Msm, SumsMultiplesInG1) { check_msm(zkp_msm_g1, math::g1_generator()); }
 TEST(Msm, SumsMultiplesInG2) { check_msm(zkp_msm_g2, math::g2_generator()); }
 
+TEST(Msm, SkipsWhatLiesBetweenPoints) {
+  base::SeededRandom random(4);
+  constexpr std::size_t kCount = 300, kStride = sizeof(math::G2Affine) + 5;
+  const Scalars scalars = random_scalars(kCount, random);
+  const auto choice = math::colliding_points(math::g2_generator());
+  std::vector<math::G2Affine> points;
+  base::Bytes apart(kCount * kStride - 5, 0xff);  // Nothing follows the last point.
+  for (std::size_t i = 0; i < kCount; ++i) {
+    points.push_back(choice[i % choice.size()]);
+    std::memcpy(&apart[i * kStride], &points[i], sizeof points[i]);
+  }
+  math::G2Affine dense{}, sum{};
+  const auto with_stride = [&](std::size_t stride) {
+    return finish(
+        zkp_msm_g2_strided(kCurve, apart.data(), stride, scalars.data(), kCount, nullptr, &sum));
+  };
+  EXPECT_EQ(finish(zkp_msm_g2(kCurve, points.data(), scalars.data(), kCount, nullptr, &dense)),
+            ZKP_OK);
+  EXPECT_EQ(with_stride(kStride), ZKP_OK);
+  EXPECT_EQ(sum, dense);
+  for (const std::size_t stride : {std::size_t{0}, sizeof sum - 1, std::size_t{4097}})
+    EXPECT_EQ(with_stride(stride), ZKP_INVALID_ARGUMENT);
+}
+
 TEST(Msm, RefusesWrongArgumentsAndLeavesTheSum) {
   const math::G1Affine point = math::g1_generator();
   math::G1Affine sum = point;
@@ -126,6 +150,27 @@ TEST(Quotient, DividesTheProductForAnyRoot) {
     for (std::size_t i = size; i-- > 0;) h_at_x = h_at_x * x + h[i];
     const auto at_x = [&](const Scalars& values) { return interpolate(values, root, size, x); };
     EXPECT_EQ(h_at_x * (x.power(size) - Fr::one()), at_x(a) * at_x(b) - at_x(c)) << log_size;
+  }
+}
+
+TEST(Quotient, HasTheValuesOnTheCosetOfAnyRoot) {
+  base::SeededRandom random(5);
+  for (const std::size_t log_size : {0U, 1U, 4U}) {
+    const std::size_t size = std::size_t{1} << log_size, count = size - size / 4;
+    const Fr root = math::root_of_order(log_size + 1).power(7);
+    const Scalars a = random_scalars(count, random), b = random_scalars(count, random);
+    Scalars c(count), values = a;
+    std::ranges::transform(a, b, c.begin(), std::multiplies());
+    values.resize(size);
+    ASSERT_EQ(finish(zkp_quotient_on_coset(kCurve, values.data(), b.data(), count, &root, size,
+                                           nullptr, values.data())),
+              ZKP_OK);
+    for (std::size_t i = 0; i < size; ++i) {
+      const auto at = [&](const Scalars& list) {
+        return interpolate(list, root.squared(), size, root.power(2 * i + 1));
+      };
+      EXPECT_EQ(values[i], at(a) * at(b) - at(c)) << i << " of " << size;
+    }
   }
 }
 

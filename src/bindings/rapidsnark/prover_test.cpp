@@ -7,6 +7,7 @@
 
 #include <gmock/gmock.h>
 #include <rapidsnark/prover.h>
+#include <rapidsnark/verifier.h>
 
 #include "bindings/c/test_calls.h"
 #include "bindings/host_boundary.h"
@@ -304,6 +305,27 @@ TEST_F(Rapidsnark, AKeyFromAPathUsesOnlyAValidCacheBesideIt) {
     EXPECT_EQ(prove_and_destroy(object, wtns, loaded), PROVER_OK);
     EXPECT_TRUE(proves_product(loaded.made()));
   }
+}
+
+TEST_F(Rapidsnark, VerifiesAProofOrSaysWhyNot) {
+  const std::string key = read(kProduct + "verification_key.json");
+  const std::string proof = read(kProduct + "proof.json");
+  const auto verdict = [&](const char* text, const char* signals) {
+    return groth16_verify(text, signals, key.c_str(), out.message.data, out.message.size);
+  };
+  EXPECT_EQ(verdict(proof.c_str(), R"(["179"])"), VERIFIER_INVALID_PROOF);
+  EXPECT_NE(out.message.text(), "");
+  EXPECT_EQ(verdict(proof.c_str(), R"(["178"])"), VERIFIER_VALID_PROOF);
+  EXPECT_EQ(out.message.text(), "");
+  // This is 178 plus the prime.
+  EXPECT_EQ(
+      verdict(
+          proof.c_str(),
+          R"(["21888242871839275222246405745257275088548364400416034343698204186575808495795"])"),
+      VERIFIER_ERROR);
+  EXPECT_EQ(verdict("{}", R"(["178"])"), VERIFIER_ERROR);
+  EXPECT_EQ(verdict(nullptr, R"(["178"])"), VERIFIER_ERROR);
+  EXPECT_EQ(groth16_verify(proof.c_str(), "[]", key.c_str(), nullptr, 0), VERIFIER_INVALID_PROOF);
 }
 
 TEST_F(Rapidsnark, ManyThreadsShareAProverEvenAfterErrors) {

@@ -13,5 +13,6 @@ zkp_module(prover/circom/witness/inputs PER_CURVE DEPS prover/circom/constraints
 zkp_module(prover/circom/witness/wasm DEPS prover/circom/witness/inputs)
 zkp_module(prover/circom/witness/machine PER_CURVE DEPS prover/circom/witness/wasm)
 zkp_module(prover/circom/witness/unrolled PER_CURVE DEPS prover/circom/witness/machine)
-zkp_module(prover/circom/witness/graphs PER_CURVE DEPS prover/circom/witness/unrolled prover/math/ntt)
+zkp_module(prover/circom/witness/graphs PER_CURVE DEPS prover/circom/witness/unrolled prover/math/ntt
+  TEST_DEPS prover/circom/formats)
 zkp_module(prover/circom/witness PER_CURVE DEPS prover/circom/witness/unrolled TEST_DEPS prover/circom/formats)

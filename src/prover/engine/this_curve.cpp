@@ -32,7 +32,7 @@ class ThisCurve final : public Curve {
            std::ranges::equal(prime, circom::bytes_of(math::Fr::kModulus));
   }
   [[nodiscard]] bool has_arkworks_key(base::ByteView file) const override {
-    return systems::groth16::is_arkworks_key(file);
+    return systems::groth16::is_arkworks_key_of_this_curve(file);
   }
   [[nodiscard]] std::span<const systems::ProofSystem* const> proof_systems() const override {
     return systems_;

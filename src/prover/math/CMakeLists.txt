@@ -16,10 +16,10 @@ zkp_module(prover/math/field PER_CURVE EACH_CURVE constant_time_inverse_test DEP
 zkp_module(prover/math/kernels PER_CURVE EACH_CURVE kernels_test kernels_fuzz DEPS prover/math/field)
 include(kernels/instruction_sets.cmake)
 zkp_module(prover/math/parallel DEPS base/os TBB::tbb)
-zkp_module(prover/math/points PER_CURVE EACH_CURVE batch_adder_test batch_adder_fuzz point_test secret_multiplier_test short_scalar_test
+zkp_module(prover/math/points PER_CURVE EACH_CURVE batch_adder_test batch_adder_fuzz curve_check_test point_test secret_multiplier_test short_scalar_test
   DEPS prover prover/math/kernels prover/math/parallel)
 zkp_module(prover/math/random PER_CURVE DEPS prover/math/points)
-zkp_module(prover/math/msm PER_CURVE EACH_CURVE msm_fuzz scale_test table_msm_test DEPS prover/math/points)
+zkp_module(prover/math/msm PER_CURVE EACH_CURVE eisenstein_digits_test msm_fuzz scale_test table_msm_test DEPS prover/math/points)
 zkp_module(prover/math/msm/runners PER_CURVE DEPS prover/math/msm)
 zkp_module(prover/math/msm/uniform PER_CURVE DEPS prover/math/msm/runners prover/math/random)
 zkp_module(prover/math/pairing PER_CURVE EACH_CURVE pairing_test pairing_fuzz pairing_kernels_test subgroup_batch_test

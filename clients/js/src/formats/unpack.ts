@@ -15,7 +15,7 @@ const OTHER_FILES: [RegExp, string][] = [
   [/^\xfd7zXZ/, onlyGzip("xz")],
   [/^BZh/, onlyGzip("bzip2")],
   [/^version https:\/\/git-lfs/, "a Git LFS pointer: fetch the file itself with `git lfs pull`"],
-  [/^wtns\.graph\./, "a witness graph of circom-witnesscalc: use the .wasm that `circom --wasm` makes"],
+  [/^(wtns\.cvm\.|CWGR)/, "bytecode of circom-witnesscalc, or a graph of circom-witness-rs after 0.3: use the .wasm"],
   [/^\s*<[^\0-\x08]*$/, "a web page (HTML or XML): the download has failed, or its link leads to a page about the file"],
   [/^zky/, "one chunk of a key that was split: use the whole .zkey, as snarkjs itself writes it"],
 ];

@@ -10,7 +10,7 @@ import { fromWords } from "../formats/field.js";
 import { artifactOf, writerOf } from "../formats/files.js";
 import { copyOf, InputReader } from "../formats/inputs.js";
 import { Sections } from "../formats/sections.js";
-import { asErrorOfSnarkjs, calculateWitness, toWtns } from "../provers/witness/calculate.js";
+import { asErrorOfSnarkjs, calculateWitness, isGraph, toWtns } from "../provers/witness/calculate.js";
 import { calculateUniformly } from "../provers/witness/uniform.js";
 import { verdictOf } from "../provers/zkp.js";
 import { calculateExplained, namingMissing, reportOnWitness, type Explanation, type SourceOptions } from "./explain.js";
@@ -34,7 +34,7 @@ export async function reducedInputs(inputs: InputReader, wasm: InputFile, known?
   return inputs.reducedBy((known ?? (await bytesOf(wasm).then(curveOfProgram, () => BN254))).r);
 }
 
-// Returns nothing if it fails, except for an assertion. JavaScript's calculator then knows the other primes, and says the
+// Returns nothing if it fails, except for an assertion or a graph. JavaScript's calculator then knows the other primes, and says the
 // same everywhere.
 async function calculateNatively(inputs: CircuitInputs, wasm: ZKArtifact): Promise<Uint8Array | undefined> {
   const native = await platform().findNative();
@@ -49,7 +49,7 @@ async function calculateNatively(inputs: CircuitInputs, wasm: ZKArtifact): Promi
   try {
     file = await native.calculateWitness(JSON.stringify(reader.decimals), wasm, (line) => lines.push(line));
   } catch (error) {
-    if (blameOf(error).reason !== "unsatisfied") return undefined;
+    if (blameOf(error).reason !== "unsatisfied" && !(await bytesOf(wasm).then(isGraph, () => false))) return undefined;
     await printAll();
     throw error;
   }

@@ -52,6 +52,8 @@ void check(std::span<const std::uint8_t> data) {
   for (const Kernels* kernels : kTested) {
     const kernels::FloatingPointSettings unusual(static_cast<unsigned>(points.size()));
     ZKP_ASSERT(msm(points, scalars, *kernels).value() == want);
+    ZKP_ASSERT(msm(points, scalars, *kernels, {.digits = {.eisenstein_windows = 32}}).value() ==
+               want);
     ZKP_ASSERT(points.empty() || !msm(points, scalars, *kernels, {.stop = stop.get_token()}).ok());
   }
 }

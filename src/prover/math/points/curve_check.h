@@ -6,8 +6,8 @@
 
 namespace zkp::prover::math::inline ZKP_CURVE {
 
-// Returns true only if each point has reduced coordinates, and is on its curve or infinity. Once in
-// about 2^58 points it returns false although they are, so check them one by one after that.
+// Returns true only if each point has reduced coordinates, and is on its curve or infinity. It can
+// return false for a coordinate whose top word is that of the prime, so check them one by one then.
 template <class Params>
 bool are_surely_on_curve(base::UnalignedSpan<AffinePoint<Params>> points, const Kernels& kernels);
 

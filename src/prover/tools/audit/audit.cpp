@@ -86,8 +86,7 @@ base::Result<bool> audit_key(const Key& key, const Files& files, const Job& job,
   if (key.is_from_arkworks) {
     report.needs_file(
         fmt::format("Whether {} had a ceremony, which a key of arkworks does not record. Without "
-                    "one, its maker "
-                    "can forge proofs. If it was made from a .zkey, give that too.",
+                    "one, its maker can forge proofs. If it was made from a .zkey, give that too.",
                     key.file.name));
   } else if (is_groth16 && is_zkey) {
     const auto layout = systems::groth16::ZkeyLayout::parse(key.file.bytes).value();

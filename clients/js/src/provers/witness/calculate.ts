@@ -1,4 +1,4 @@
-import { blamed, ZkpError } from "../../base/errors.js";
+import { blamed, faultIn, ZkpError } from "../../base/errors.js";
 import type { CircuitInputs } from "../../base/types.js";
 import { signalsOf, type Warn } from "../../formats/inputs.js";
 import { startCircom05 } from "./circom05.js";
@@ -46,6 +46,10 @@ function checkInputs(program: Program, signals: Map<string, bigint[]>): void {
   }
 }
 
+/** Recognizes the witness graphs of circom-witnesscalc and circom-witness-rs, which only the library can run. */
+export const isGraph = (bytes: Uint8Array): boolean =>
+  /^(wtns\.graph\.|[\x80-\xff]*[\x01-\x7f]\x02\x20\x01\0{31})/.test(String.fromCharCode(...bytes.subarray(0, 40)));
+
 const compile = (bytes: Uint8Array): Promise<WebAssembly.Module> =>
   WebAssembly.compile(bytes as BufferSource).catch((error: Error) => {
     if (error.name !== "CompileError" || WebAssembly.validate(bytes as BufferSource)) throw error;
@@ -69,6 +73,10 @@ export async function calculateWitness(
   code: Uint8Array | WebAssembly.Module,
   options: ProgramOptions & { warn?: Warn } = {},
 ): Promise<Witness> {
+  if (code instanceof Uint8Array && isGraph(code)) {
+    const message = "a witness graph cannot be traced, and needs this package's addon or its WebAssembly: use the circuit's .wasm";
+    throw faultIn("wasm", "wrong_file", message);
+  }
   const module = code instanceof WebAssembly.Module ? code : await compile(code);
   const importsMemory = WebAssembly.Module.imports(module).some(({ kind }) => kind === "memory");
   const program = await (importsMemory ? startCircom05 : startCircom2)(module, options);

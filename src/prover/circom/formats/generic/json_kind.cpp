@@ -14,10 +14,11 @@ struct JsonSignature {
 constexpr std::string_view kMisplacedProof = "a proof: check the order of the files";
 constexpr std::string_view kMisplacedKey = "a verification key: check the order of the files";
 constexpr JsonFacts kOfGnarkProof = {
-    JsonKind::other, "a proof in gnark's JSON: use gnark, or convert it to snarkjs' JSON"};
-constexpr JsonFacts kOfGnarkKey = {
     JsonKind::other,
-    "a verification key in gnark's JSON: use gnark, or convert it to snarkjs' JSON"};
+    "a proof in gnark's JSON: `zkp groth16 verify` reads it, unless it is of PLONK"};
+constexpr JsonFacts kOfGnarkKey = {JsonKind::other,
+                                   "a verification key in gnark's JSON: `zkp zkey export "
+                                   "verificationkey` converts it, unless it is of PLONK"};
 constexpr JsonFacts kOfExport = {JsonKind::other,
                                  "the output of `zkp export`: use the files that it was made from"};
 constexpr JsonFacts kOfCall = {JsonKind::other,

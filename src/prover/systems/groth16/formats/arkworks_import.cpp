@@ -52,6 +52,7 @@ base::Result<base::Bytes> import_arkworks_key(base::ByteView file,
   ZKP_TRY(ProvingKey key, read_with_constraints(file, r1cs));
   key.contributions.resize(kCircuitHashBytes + 4);
   std::ranges::copy(kMarkOfArkworks, key.contributions.begin());
+  key.contributions[kMarkOfArkworks.size()] = key.has_moved_rows ? 1 : 0;
   if (key.h_basis == QuotientBasis::powers) ZKP_CHECK(move_h_to_coset(key, job));
   base::Bytes zkey = write_zkey(key);
   ZKP_CHECK(check_circuit_files(r1cs, zkey, {job.kernels, job.random, job.stop}));

@@ -6,7 +6,9 @@
 #include <fmt/format.h>
 
 #include "prover/circom/formats/generic/r1cs_header.h"
+#include "prover/math/field/prime_name.h"
 #include "prover/math/ntt/roots.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/key_shape.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -63,21 +65,32 @@ std::array<StoredMatrix, 3> take_matrices(ListCursor& cursor) {
   return matrices;
 }
 
-// Where the key begins in its file, and how it stores points.
+// Where the key begins in its file, and the size of its points in G1.
 struct KeyStart {
-  std::size_t offset;
-  PointEncoding encoding;
+  std::size_t offset, g1_bytes;
+
+  [[nodiscard]] bool has_this_curve() const {
+    return g1_bytes % math::Fq::kBytes == 0 && g1_bytes <= 2 * math::Fq::kBytes;
+  }
 };
+
+base::Result<PointEncoding> encoding_of(const std::optional<KeyStart>& start) {
+  if (!start) return key_was_changed();
+  if (start->has_this_curve())
+    return PointEncoding{PointEncoding::Program::arkworks, start->g1_bytes == math::Fq::kBytes};
+  return fault_in(base::Subject::zkey, base::Reason::unsupported_curve,
+                  math::mixed_curves_message(start->g1_bytes % 48 == 0 ? "BLS12-381" : "BN254",
+                                             math::curve_constants::kTitle));
+}
 
 // The counts of IC and A show the size of a point, because a point hardly ever has four zero bytes.
 std::optional<KeyStart> key_at(base::ByteView file, std::size_t offset) {
-  for (const bool is_compressed : {true, false}) {
-    const PointEncoding encoding{PointEncoding::Program::arkworks, is_compressed};
+  for (const std::size_t g1_bytes : {32U, 64U, 48U, 96U}) {
     ListCursor cursor(file.subspan(offset));
-    cursor.take(7 * encoding.g1_bytes());
-    const std::size_t named = cursor.list(encoding.g1_bytes()).size() / encoding.g1_bytes();
-    cursor.take(2 * encoding.g1_bytes());
-    if (named > 0 && cursor.count() >= named) return KeyStart{offset, encoding};
+    cursor.take(7 * g1_bytes);
+    const std::size_t named = cursor.list(g1_bytes).size() / g1_bytes;
+    cursor.take(2 * g1_bytes);
+    if (named > 0 && cursor.count() >= named) return KeyStart{offset, g1_bytes};
   }
   return std::nullopt;
 }
@@ -92,7 +105,11 @@ std::optional<KeyStart> find_key(base::ByteView file) {
   return after_matrices ? after_matrices : key_at(file, 0);
 }
 
+// A key that was converted from a .zkey keeps the domain of snarkjs. Its gamma is 1, which
+// arkworks' setup draws at random.
 void move_to_our_domain(ProvingKey& key) {
+  if (key.h_basis == QuotientBasis::odd_coset && key.verifying.gamma2 == math::g2_generator())
+    return;
   const std::size_t size = key.domain_size(), step = arkworks_steps(key.domain_log2).to_ours;
   key.has_moved_rows = step != 1;
   if (!key.has_moved_rows) return;
@@ -108,8 +125,7 @@ class ArkworksKey final : public StoredKey {
  public:
   base::Status parse(base::ByteView bytes, const circom::ConstraintSystem* system) {
     const std::optional<KeyStart> start = find_key(bytes);
-    if (!start) return key_was_changed();
-    encoding = start->encoding;
+    ZKP_TRY(encoding, encoding_of(start));
     is_from_arkworks = true;
     const std::size_t g1 = encoding->g1_bytes();
     ListCursor cursor(bytes.subspan(start->offset));
@@ -281,6 +297,22 @@ ArkworksSteps arkworks_steps(std::uint32_t domain_log2) {
 }
 
 bool is_arkworks_key(base::ByteView file) { return find_key(file).has_value(); }
+
+bool is_arkworks_key_of_this_curve(base::ByteView file) {
+  const std::optional<KeyStart> start = find_key(file);
+  return start && start->has_this_curve();
+}
+
+bool has_mark_of_arkworks(base::ByteView contributions) {
+  return contributions.size() == kCircuitHashBytes + 4 &&
+         base::as_text(contributions).starts_with(kMarkOfArkworks);
+}
+
+base::Result<VerifyingKey> read_head_of_arkworks_key(base::ByteView head) {
+  ZKP_TRY(const PointEncoding encoding, encoding_of(key_at(head, 0)));
+  return take_arkworks_verifying_key(circom::Container::without_sections(circom::kZkeyFile), head,
+                                     encoding);
+}
 
 base::Result<std::unique_ptr<const StoredKey>> open_arkworks_key(
     base::ByteView file, const circom::ConstraintSystem* system) {

@@ -11,8 +11,10 @@
 // of n rows, H has n points with circom's reduction, and n - 1 with arkworks' own.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
-// A .zkey that was converted from such a key has these letters and zeros as its circuit hash.
+// A .zkey that was converted from such a key has these letters at the start of its circuit hash.
+// The next byte is 1 if its rows were moved, and the others are 0.
 inline constexpr std::string_view kMarkOfArkworks = "arkworks";
+bool has_mark_of_arkworks(base::ByteView contributions);
 
 // Over BLS12-381, arkworks takes its roots of unity from another generator of Fr than snarkjs, so
 // its domain has another order. Its row i is our row i * to_ours, and our row i its row
@@ -22,8 +24,12 @@ struct ArkworksSteps {
 };
 ArkworksSteps arkworks_steps(std::uint32_t domain_log2);
 
-// Returns whether the file begins like such a key of this curve.
+// These return whether the file begins like such a key, of any curve or of this one.
 bool is_arkworks_key(base::ByteView file);
+bool is_arkworks_key_of_this_curve(base::ByteView file);
+
+// Reads the verification key from a key that ends after the length of its list A.
+base::Result<VerifyingKey> read_head_of_arkworks_key(base::ByteView head);
 
 // A key alone needs the constraint system, which then outlives the result too. Other keys ignore it.
 // REQUIRES: is_arkworks_key(file) is true, and `file` outlives the result.

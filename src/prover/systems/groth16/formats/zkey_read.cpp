@@ -56,9 +56,9 @@ class StoredZkey final : public StoredKey {
              layout_.coefficient_count};
     a = layout_.a, b1 = layout_.b1, b2 = layout_.b2, c = layout_.c, h = layout_.h;
     contributions = layout_.contributions;
-    is_from_arkworks = layout_.contribution_count() == 0 &&
-                       base::as_text(contributions).starts_with(kMarkOfArkworks);
-    if (is_from_arkworks) row_step_ = arkworks_steps(layout_.domain_log2).to_theirs;
+    is_from_arkworks = has_mark_of_arkworks(contributions);
+    if (is_from_arkworks && contributions[kMarkOfArkworks.size()] != 0)
+      row_step_ = arkworks_steps(layout_.domain_log2).to_theirs;
   }
 
   [[nodiscard]] base::Result<ProvingKeyHeader> read_header() const override {

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "prover/systems/flaws/findings.h"
+#include "prover/systems/groth16/formats/arkworks_key.h"
 #include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/stored_key.h"
 #include "prover/systems/groth16/system/groth16_system.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -75,7 +75,8 @@ base::Status inspect_key(const Evidence& evidence, Findings& findings) {
   if (evidence.zkey.empty()) {
     ZKP_TRY(const auto key, read_verification_key_json(evidence.verification_key_json));
     ZKP_TRY(const auto record, inspect_verification_key(key, evidence.contributions, findings));
-    if (!evidence.contributions.empty()) findings.check_record(Phase::key, record);
+    if (!evidence.contributions.empty() && !has_mark_of_arkworks(evidence.contributions))
+      findings.check_record(Phase::key, record);
     return {};
   }
   ZKP_TRY(const auto key, StoredKey::open(evidence.zkey));

@@ -137,8 +137,8 @@ class Groth16System final : public ProofSystem {
   }
 
   base::Result<std::string> verification_key_json_from_excerpt(base::ByteView zkey) const override {
-    if (is_arkworks_key(zkey)) return verification_key_json(zkey);  // It has no sections.
-    ZKP_TRY(const VerifyingKey key, ZkeyLayout::read_excerpt(zkey));
+    ZKP_TRY(const VerifyingKey key, is_arkworks_key(zkey) ? read_head_of_arkworks_key(zkey)
+                                                          : ZkeyLayout::read_excerpt(zkey));
     return write_verification_key_json(key);
   }
 

@@ -1,0 +1,64 @@
+// test/interop/other_provers.mjs gives these files to the commands, on both curves.
+#include "prover/systems/groth16/formats/foreign_files.h"
+
+#include <gmock/gmock.h>
+
+#include "prover/circom/formats/test_files.h"
+#include "prover/math/points/testing_points.h"
+#include "prover/systems/groth16/formats/json.h"
+
+namespace zkp::prover::systems::groth16::foreign_files_test {
+namespace {
+
+using circom::test_file;
+
+// Returns the JSON of a file, or else why it has none.
+std::string text_of(base::ByteView file) {
+  const auto found = read_foreign_file(file);
+  if (!found) return "unknown";
+  return found->json.ok() ? *found->json : found->json.error().message;
+}
+
+TEST(ForeignFiles, AreTheSameInEachEncoding) {
+  const auto proof = [](const char* name) { return read_proof_json(text_of(test_file(name))); };
+  const auto key = [](const char* name) {
+    return read_verification_key_json(text_of(test_file(name)));
+  };
+  EXPECT_EQ(proof("arkworks/own.raw.proof").value(), proof("arkworks/own.proof").value());
+  EXPECT_EQ(key("arkworks/own.raw.vk").value(), key("arkworks/own.vk").value());
+  for (const char* name : {"gnark/product.raw.proof", "gnark/product.proof.json"})
+    EXPECT_EQ(proof(name).value(), proof("gnark/product.proof").value()) << name;
+  for (const char* name : {"gnark/product.raw.vk", "gnark/product.vk.json"})
+    EXPECT_EQ(key(name).value(), key("gnark/product.vk").value()) << name;
+  for (const char* name : {"arkworks/own.public", "gnark/product.public"})
+    EXPECT_EQ(text_of(test_file(name)), R"(["178"])");
+}
+
+TEST(ForeignFiles, HaveTheEndsOfOlderVersionsOfGnark) {
+  const base::Bytes key = test_file("gnark/product.vk"),
+                    proof = test_file("gnark/product.raw.proof");
+  EXPECT_EQ(text_of(std::span(key).first(key.size() - 8)), text_of(key));
+  base::Bytes with_unused_points(key.begin(), key.end() - 4);
+  with_unused_points.resize(with_unused_points.size() + 128, 0x40);
+  EXPECT_EQ(text_of(with_unused_points), text_of(key));
+  EXPECT_EQ(text_of(std::span(proof).first(256)), text_of(proof));
+}
+
+// A second encoding of a proof would let anyone change its bytes and keep it valid.
+TEST(ForeignFiles, HaveOneCompressedEncodingOfAProof) {
+  const base::Bytes proof = test_file("arkworks/own.proof");
+  const std::string json = text_of(proof);
+  circom::for_each_flip(proof, [&](base::ByteView changed) { EXPECT_NE(text_of(changed), json); });
+}
+
+TEST(ForeignFiles, HaveNoPointsOutsideTheSubgroup) {
+  base::SeededRandom random(1);
+  const G2Affine outside = math::curve_point(random);
+  base::Bytes proof = test_file("arkworks/own.proof");
+  std::ranges::copy(circom::bytes_of(outside.x.c0.to_standard()), &proof[32]);
+  std::ranges::copy(circom::bytes_of(outside.x.c1.to_standard()), &proof[64]);
+  EXPECT_THAT(text_of(proof), testing::HasSubstr("subgroup"));
+}
+
+}  // namespace
+}  // namespace zkp::prover::systems::groth16::foreign_files_test
