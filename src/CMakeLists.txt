@@ -2,6 +2,8 @@
 # scripts/check-layering rejects any other include. cmake/zkp_module.cmake explains the arguments.
 zkp_module(base DEPS fmt::fmt Threads::Threads)
 zkp_module(base/os DEPS base)
+# Only programs change malloc's settings, so the libraries must be able to leave that object out.
+set_source_files_properties(base/os/proof_memory.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 zkp_module(base/json DEPS base nlohmann_json::nlohmann_json)
 # Files as users bring them: what they are, and how to unpack them.
 zkp_module(files DEPS base/os)

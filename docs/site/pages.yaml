@@ -8,6 +8,7 @@ navigation:
   Your application:
     from-snarkjs: docs/guides/from-snarkjs.md
     from-rapidsnark: docs/guides/from-rapidsnark.md
+    from-arkworks: docs/guides/from-arkworks.md
     javascript: clients/js/README.md
     python: clients/python/README.md
     go: clients/go/README.md

@@ -57,20 +57,24 @@ Kind arkworks_kind(ByteView file, std::uint64_t g1) {
 }
 
 // TACEO's keys begin with the matrix A, a list of rows. A row is a list of coefficients and wires.
+// B follows with as many rows. This reads the first pairs, after the empty rows of linear constraints.
 bool begins_with_matrix(ByteView file) {
-  constexpr std::uint64_t kPairBytes = kScalarBytes + 8;
-  std::uint64_t rows = little_64(file, 0), pairs = 0;
-  if (!is_count(rows, kMaxWires) || file.size() < 512) return false;
-  const std::uint64_t end = std::min(file.size(), kHeadBytes) - kPairBytes;
-  for (std::uint64_t at = 8; rows > 0 && at < end; --rows) {
+  constexpr std::uint64_t kPairBytes = kScalarBytes + 8, kEnoughPairs = 100,
+                          kMaxEmptyBytes = 8 << 20;
+  const std::uint64_t row_count = little_64(file, 0);
+  if (!is_count(row_count, kMaxWires) || file.size() < 512) return false;
+  std::uint64_t at = 8, pairs = 0;
+  for (std::uint64_t row = 0; row < row_count; ++row) {
     std::uint64_t left = little_64(file, at);
-    if (left > kMaxWires) return false;
-    for (at += 8; left > 0 && at < end; --left, ++pairs, at += kPairBytes) {
-      const bool is_zero = little_64(file, at) == 0 && little_64(file, at + 24) == 0;
-      if (is_zero || little_64(file, at + kScalarBytes) > kMaxWires) return false;
+    if (left > kMaxWires || at > kMaxEmptyBytes) return false;
+    for (at += 8; left > 0; --left, at += kPairBytes) {
+      if (little_64(file, at + kScalarBytes) > kMaxWires) return false;
+      const ByteView coefficient = file.subspan(static_cast<std::size_t>(at), kScalarBytes);
+      if (std::ranges::count(coefficient, 0) == kScalarBytes) return false;
+      if (++pairs == kEnoughPairs) return true;
     }
   }
-  return pairs > 0;
+  return pairs > 0 && little_64(file, at) == row_count;
 }
 
 // Both programs begin with three points of each group, and the list IC. gnark goes on with a few
@@ -202,6 +206,13 @@ bool is_arkworks_proving_key(ByteView file) {
     return true;
   const bool is_list_of_signals = file.size() == 8 + little_64(file, 0) * kScalarBytes;
   return !is_list_of_signals && begins_with_matrix(file);
+}
+
+bool may_begin_arkworks_key(ByteView head) {
+  return is_count(little_64(head, 0), kMaxWires) ||
+         std::ranges::any_of(kG1Sizes, [&](std::uint64_t g1) {
+           return is_count(little_64(head, 7 * g1), kMaxPublic) && looks_random(head, 6 * g1);
+         });
 }
 
 Kind foreign_kind_of(ByteView file) {

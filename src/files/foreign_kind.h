@@ -9,5 +9,7 @@ namespace zkp::files {
 Kind foreign_kind_of(base::ByteView file);
 // REQUIRES: the file is not empty.
 bool is_arkworks_proving_key(base::ByteView file);
+// The counts that show such a key can lie beyond the first bytes of its file.
+bool may_begin_arkworks_key(base::ByteView head);
 
 }  // namespace zkp::files

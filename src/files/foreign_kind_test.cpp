@@ -20,6 +20,27 @@ TEST(ForeignKind, ClaimsNothingAboutRandomBytes) {
   }
 }
 
+base::Bytes words_of(const std::vector<std::uint64_t>& words) {
+  const auto* const bytes = reinterpret_cast<const std::uint8_t*>(words.data());
+  return {bytes, bytes + words.size() * sizeof words[0]};
+}
+
+TEST(ForeignKind, FindsTheMatrixOfAKeyAfterEmptyRowsAndWithAnyCoefficients) {
+  constexpr std::uint64_t kRows = 2000, kEmptyRows = 1000;
+  std::vector<std::uint64_t> words(1 + kEmptyRows);
+  words[0] = kRows;
+  for (std::uint64_t row = kEmptyRows; row < kRows; ++row)
+    words.insert(words.end(), {1, 0, 1, 0, 0, row});
+  EXPECT_EQ(kind_of(words_of(words)), Kind::arkworks_proving_key);
+}
+
+TEST(ForeignKind, DoesNotTakeSmallNumbersForAKey) {
+  std::vector<std::uint64_t> words = {4, 0, 0, 0, 1, 0, 0, 0};
+  for (std::uint64_t number = 3; number < 20; ++number)
+    words.insert(words.end(), {number, 0, 0, 0});
+  EXPECT_EQ(kind_of(words_of(words)), Kind::unknown);
+}
+
 TEST(ForeignKind, TellsTextFromSignaturesAndFromBinaryData) {
   using namespace std::string_view_literals;
   EXPECT_EQ(kind_of(base::as_bytes("zkey not found")), Kind::unknown);

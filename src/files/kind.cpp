@@ -106,7 +106,8 @@ struct Facts {
 constexpr std::string_view kUseJson =
     "`zkp groth16 verify` reads the proofs and signals of arkworks and gnark as they write them, "
     "and all else needs snarkjs' JSON";
-constexpr std::string_view kConvertKey = "`zkp zkey export verificationkey` converts it to JSON";
+constexpr std::string_view kConvertKey =
+    "`zkp zkey export verificationkey` converts it to JSON, unless it is damaged or of bellman";
 constexpr std::string_view kUseGnark =
     "gnark's circuits are proved only with this project's module for Go";
 

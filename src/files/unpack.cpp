@@ -4,6 +4,7 @@
 
 #include "base/secret.h"
 #include "files/decompress.h"
+#include "files/foreign_kind.h"
 #include "files/text_encoding.h"
 
 namespace zkp::files {
@@ -25,6 +26,9 @@ base::Status check_first_piece(base::ByteView piece, Kind wanted) {
   // Some callers take the small binary keys and proofs of other provers in place of JSON.
   if (constexpr std::size_t kSmallBytes = 1 << 15;
       wanted == Kind::json && piece.size() < kSmallBytes)
+    return {};
+  if (wanted == Kind::zkey && (found == Kind::unknown || found == Kind::curve_points) &&
+      may_begin_arkworks_key(piece))
     return {};
   if (wanted == Kind::cache && found != wanted) return wrong_kind(found, wanted);
   return expect_kind(piece, wanted);

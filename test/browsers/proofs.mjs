@@ -54,6 +54,11 @@ export async function testSystems(test, browser) {
       }
     });
   }
+
+  await test("a page proves with a witness graph and a key of arkworks", async (t) => {
+    await openPage(browser, await startSite(t));
+    await assertProves(browser, { ...PRODUCT, wasm: "/data/graphs/product.wcd", zkey: "/data/arkworks/product.arks.zkey" });
+  });
 }
 
 async function testLoading(test, browser) {

@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
 import { startDev } from "../harness/network.mjs";
 import { check, file, readJson, zkp, zkpOk } from "./tools.mjs";
-import { jsonIn, saved, testdata } from "./verdicts/files.mjs";
+import { jsonIn, kindsOf, saved, testdata } from "./verdicts/files.mjs";
 
 const KEYS = ["own.arkzkey", "circom.arkzkey", "product.arks.zkey"];
 const outputs = () => [file("other_proof.json"), file("other_public.json")];
@@ -32,6 +32,8 @@ async function checkProvingKeys(curve) {
   const data = (name) => testdata(name, curve);
   await check(`${curve}: the keys of arkworks prove, plainly and with each kind of cache`, async () => {
     assert.deepEqual(verificationKeyOf(data("arkworks/own.arkzkey")), verificationKeyOf(data("arkworks/own.vk")));
+    assert.deepEqual(verificationKeyOf(data("arkworks/own.key")), verificationKeyOf(data("arkworks/own.vk")));
+    assertRefused(/for Groth16/, "plonk", "prove", data("arkworks/own.arkzkey"), data("product.wtns"), ...outputs());
     assert.deepEqual(verificationKeyOf(data("arkworks/product.arks.zkey")), jsonIn(data("verification_key.json")));
     for (const name of KEYS) {
       const key = saved(`${curve}_${name}`, readFileSync(data(`arkworks/${name}`)));
@@ -48,7 +50,8 @@ async function checkProvingKeys(curve) {
     for (const name of ["own.key", ...KEYS]) {
       const zkey = file(`${curve}_${name}.zkey`);
       zkpOk("zkey", "import", "arkworks", data(`arkworks/${name}`), zkey, "--r1cs", data("product.r1cs"));
-      zkpOk("audit", zkey, data("product.r1cs"));
+      const { stdout } = zkp("audit", "--json", zkey, data("product.r1cs"));
+      assert.deepEqual(kindsOf(JSON.parse(stdout)), name === "product.arks.zkey" ? [] : ["development"]);
       const { proof } = await snarkjs.groth16.prove(zkey, data("product.wtns"));
       const key = verificationKeyOf(data(`arkworks/${name.replace("own.key", "own.vk")}`));
       assert.ok(await snarkjs.groth16.verify(key, ["178"], proof), name);

@@ -13,7 +13,7 @@ from harness import TOP, attempt, program, run, snarkjs
 from semaphore import SOURCES, expect_to_prove, expect_valid, is_static
 
 STRICT = ["-Wall", "-Wextra", "-pedantic", "-Werror"]
-HEADERS = {"zkp": "zkp.h", "rapidsnark": "rapidsnark/prover.h"}
+HEADERS = {"zkp": ["zkp.h"], "rapidsnark": ["rapidsnark/prover.h", "rapidsnark/verifier.h"]}
 CACHE = "circuit.zkey.prepared"
 ORDER = 21888242871839275222246405745257275088548364400416034343698204186575808495617
 
@@ -51,13 +51,14 @@ def warnings_of_prover(prefix, witness="witness.wtns"):
 
 @pytest.mark.parametrize("compiler", ["gcc -xc -std=c99", "clang-19 -xc -std=c99", "g++ -xc++ -std=c++11", "clang++-19 -xc++ -std=c++20"])
 def test_the_headers_compile_twice(prefix, compiler):
-    for header in HEADERS.values():
+    for header in HEADERS["zkp"] + HEADERS["rapidsnark"]:
         run(*compiler.split(), *STRICT, "-fsyntax-only", f"-I{prefix}/include", "-", input=f"#include <{header}>\n" * 2)
 
 
 @pytest.mark.parametrize("name", HEADERS)
 def test_a_library_exports_what_its_header_declares(prefix, name):
-    declared = set(re.findall(r"\b((?:zkp|groth16)_\w+)\(", run("cc", "-E", prefix / "include" / HEADERS[name])))
+    headers = [prefix / "include" / header for header in HEADERS[name]]
+    declared = set(re.findall(r"\b((?:zkp|groth16)_\w+)\(", run("cc", "-E", *headers)))
     assert symbols("--defined-only", "--extern-only", "--dynamic", prefix / f"lib/lib{name}.so") == declared
     in_archive = symbols("--defined-only", "--extern-only", prefix / f"lib/lib{name}.a")
     assert {symbol for symbol in in_archive if not symbol.startswith("zkp_js_")} == declared  # Those are hidden, for the addon.
@@ -67,6 +68,20 @@ def test_a_library_exports_what_its_header_declares(prefix, name):
 def test_it_needs_nothing_of_the_network_and_no_executable_stack(prefix, file):
     network = "ssl|crypto|spdlog|grpc|gpr|proto|absl|curl|pq|sqlite|seccomp|raft"
     assert not re.search(f"NEEDED.*lib({network})|GNU_STACK.*RWE", run("readelf", "--dynamic", "--segments", "--wide", prefix / file))
+
+
+@pytest.mark.parametrize("file", ["lib/libzkp.so", "lib/librapidsnark.so", "bin/prover"])
+def test_it_does_not_search_the_current_folder_for_libraries(prefix, file):
+    """An empty entry in the list of folders means the current one."""
+    for path in filter(Path.exists, [prefix / file, TOP / "build/release" / file]):
+        for folders in re.findall(r"R(?:UN)?PATH.*\[(.*)\]", run("readelf", "--dynamic", path)):
+            assert all(folders.split(":")), path
+
+
+def test_the_sizes_have_the_type_of_go_rapidsnark_beside_its_header(prefix):
+    Path("select_rapidsnark.h").write_text("#include <prover.h>\n")
+    source = "#include <select_rapidsnark.h>\nvoid (*function)(unsigned long*) = groth16_proof_size;\n"
+    run("cc", "-xc", *STRICT, "-fsyntax-only", "-I.", f"-I{prefix}/include/rapidsnark", "-", input=source)
 
 
 @pytest.mark.parametrize("name", HEADERS)

@@ -9,6 +9,8 @@ mod groth16;
 #[allow(unsafe_code)]
 mod native;
 #[cfg(feature = "local")]
+mod probe;
+#[cfg(feature = "local")]
 mod prover;
 #[cfg(feature = "local")]
 mod relations;
@@ -17,7 +19,8 @@ use ::{ark_bls12_381, ark_bn254, ark_ec, ark_ff, ark_groth16};
 #[cfg(feature = "local")]
 use ::{ark_poly, ark_snark, ark_std};
 pub use ::ark_groth16::{
-    PreparedVerifyingKey, Proof, ProvingKey, VerifyingKey, prepare_verifying_key, r1cs_to_qap,
+    PreparedVerifyingKey, Proof, ProvingKey, VerifyingKey, data_structures, prepare_verifying_key,
+    r1cs_to_qap, verifier,
 };
 
 pub use self::conversions::{Curve, verifying_key};

@@ -16,6 +16,9 @@ mod groth16;
 mod native;
 #[cfg(feature = "local")]
 #[allow(clippy::duplicate_mod)]
+#[path = "arkworks/probe.rs"]
+mod probe;
+#[cfg(feature = "local")]
 #[path = "arkworks/prover.rs"]
 mod prover;
 #[cfg(feature = "local")]
@@ -29,7 +32,8 @@ use ::{
 #[cfg(feature = "local")]
 use ::{ark_poly_05 as ark_poly, ark_snark_05 as ark_snark, ark_std_05 as ark_std};
 pub use ::ark_groth16_05::{
-    PreparedVerifyingKey, Proof, ProvingKey, VerifyingKey, prepare_verifying_key, r1cs_to_qap,
+    PreparedVerifyingKey, Proof, ProvingKey, VerifyingKey, data_structures, prepare_verifying_key,
+    r1cs_to_qap, verifier,
 };
 
 pub use self::conversions::{Curve, verifying_key};

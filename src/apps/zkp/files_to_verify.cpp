@@ -39,7 +39,12 @@ base::Result<std::string> read_as_json(const std::string& path, base::Subject su
   const base::Status unpacked = about(subject, file.unpack_as(path, Kind::json));
   foreign = find_foreign(file.bytes());
   if (!unpacked.ok() && foreign) return about_file(name, json_of(*std::move(foreign), subject));
-  if (!unpacked.ok()) return unpacked.error();
+  if (!unpacked.ok()) {
+    base::Error error = unpacked.error();
+    if (files::kind_of(file.bytes()) == Kind::unknown)
+      error.message += ". If it is of arkworks or gnark, it is incomplete or for another curve";
+    return error;
+  }
   // Text that has the size of a binary proof is left to the reader of JSON.
   const bool is_malformed =
       foreign && !foreign->json.ok() && foreign->json.error().reason == base::Reason::malformed;
@@ -53,7 +58,9 @@ base::Result<std::optional<std::string>> read_foreign_key(const std::string& pat
   if (!std::filesystem::is_regular_file(path, ignored)) return {std::nullopt};
   const auto kind = files::kind_of_file(path);
   // A large file of another kind is not searched.
-  if (!kind.ok() || files::subject_of(*kind) != base::Subject::none) return {std::nullopt};
+  if (!kind.ok() ||
+      (files::subject_of(*kind) != base::Subject::none && *kind != Kind::arkworks_proving_key))
+    return {std::nullopt};
   ZKP_TRY(UserFile file, UserFile::open_packed(path, Kind::json));
   std::optional<ForeignFile> found = find_foreign(file.bytes());
   if (!found) {

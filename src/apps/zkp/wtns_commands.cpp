@@ -56,6 +56,11 @@ base::Status calculate(const CalculateArguments& arguments, const cli::Environme
   }
   ZKP_TRY(const auto witness,
           calculate_witness(read, arguments.files, environment, arguments.timing));
+  if (read.program->mode() == prover::engine::WitnessProgram::Mode::graph) {
+    cli::warn({arguments.files.wasm,
+               "a witness graph checks no assertions, so only a proof or `zkp wtns check` shows "
+               "that the inputs are valid"});
+  }
   return save_witness(out, *read.program, witness);
 }
 

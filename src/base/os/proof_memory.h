@@ -8,7 +8,7 @@ namespace zkp::base {
 void keep_memory_for_proofs();
 
 // Does the same for a process that makes one proof and ends, and also gives the heap large pages.
-// Page faults would otherwise take a tenth of its time. It can take 2 MiB more memory.
+// Page faults would otherwise take a tenth of its time. Its heap has the blocks below 8 MiB.
 void keep_memory_for_one_proof();
 
 }  // namespace zkp::base

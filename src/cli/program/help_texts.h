@@ -29,6 +29,7 @@ zkp zkey export json vote.zkey vote.zkey.json
 zkp zkey export bellman vote_0000.zkey challenge
 zkp zkey bellman contribute bn128 challenge response
 zkp zkey import bellman vote_0000.zkey response vote_0001.zkey --name Bob
+zkp zkey import arkworks vote.key vote.zkey --r1cs vote.r1cs
 zkp zkey verify init vote_0000.zkey pot14_final.ptau vote.zkey
 zkp zkey prepare vote.zkey --r1cs vote.r1cs --wasm vote.wasm
 zkp wtns calculate vote.wasm input.json witness.wtns

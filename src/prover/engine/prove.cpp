@@ -4,6 +4,7 @@
 
 #include "prover/circom/formats/generic/r1cs_header.h"
 #include "prover/math/parallel/threads.h"
+#include "statement/proof_systems.h"
 
 namespace zkp::prover::engine {
 namespace {
@@ -92,6 +93,10 @@ Result<std::unique_ptr<const systems::LoadedKey>> load_key(base::ByteView zkey, 
                                                            PointCheck check) {
   const systems::ProofSystem& reader =
       system.empty() ? system_of_key(zkey) : system_named(curve_of_file(zkey), system);
+  if (reader.name() != statement::kGroth16 && curve_of_file(zkey).has_arkworks_key(zkey)) {
+    return fault_in(base::Subject::zkey, base::Reason::wrong_file,
+                    "this is a key of arkworks, and so for Groth16");
+  }
   const auto load = [&] {
     return check == PointCheck::needed
                ? reader.load_key(zkey)

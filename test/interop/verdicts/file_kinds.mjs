@@ -11,7 +11,7 @@ function foreignContents(curve, arkworksKey) {
   const points = (count) => seededBytes(count * (curve === "bn128" ? 32 : 48));
   const key = jsonIn(testdata("verification_key.json", curve));
   return {
-    arkzkey: [[arkworksKey, points(2), little(5), points(40)], /proving key of arkworks/],
+    arkzkey: [[arkworksKey, points(2), little(5), points(40)], /key of arkworks/],
     gnarkKey: [[points(9), big(2, 4), points(2), big(0, 8)], /verification key of gnark/],
     gnarkProvingKey: [[big(8, 8), seededBytes(96), big(5, 32), points(40)], /proving key of gnark/],
     gnarkPlonkKey: [[big(0, 8), big(1, 8), big(8, 8), seededBytes(64), big(1, 8), big(5, 32), points(40)], /PLONK key of gnark/],
@@ -25,8 +25,8 @@ function foreignContents(curve, arkworksKey) {
     prose: ["zkey files are in the folder build.\n", /unknown kind|line 1|has 36 bytes/],
     source: ['#include "stdlib.fc";\nint f() { return 1; }\n', /unknown kind|line 1(?!.*comment)|has 44 bytes/],
     empty: ["", /empty/],
-    gnarkKeyJson: [{ G1: { K: [] }, G2: { Gamma: {} } }, /got JSON|key in gnark's JSON/],
-    gnarkProofJson: [{ Ar: {}, Bs: {}, Krs: {} }, /got JSON|proof in gnark's JSON/],
+    gnarkKeyJson: [{ G1: { K: [] }, G2: { Gamma: {} } }, /got JSON|key in gnark's JSON|key of gnark/],
+    gnarkProofJson: [{ Ar: {}, Bs: {}, Krs: {} }, /got JSON|proof in gnark's JSON|proof of gnark/],
     severalKeysJson: [{ ...key, IC: [key.IC, key.IC], vk_delta_2: [key.vk_delta_2, key.vk_delta_2] }, /got JSON|several verification keys/],
     inputJson: [{ x: 5, y: 7 }, /got JSON|unknown kind/],
   };
@@ -77,7 +77,7 @@ export function filesOfEachKind(curve) {
     exportedKey: [made("sui/verification_key.bin"), /verification key of arkworks/],
     countedKey: [made("counted/verification_key.bin"), /looks like points|has \d+ bytes/],
     keyWithInfinity: [made("infinite/verification_key.bin"), /looks like points|has \d+ bytes/],
-    exportedProof: [made("sui/proof.bin"), /looks like points|has \d+ bytes/],
+    exportedProof: [made("sui/proof.bin"), /looks like points|proof of arkworks|has \d+ bytes/],
     exportedSignals: [made("sui/public.bin"), /unknown kind|has 32 bytes/],
   }).map(([kind, [path, words]]) => [kind, [readFileSync(path), words]]);
   const contents = { ...Object.fromEntries(ours), exportJson: [exported, /got JSON|output of `zkp export`/] };

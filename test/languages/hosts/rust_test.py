@@ -1,9 +1,10 @@
-"""The crate in an application that has chosen its own provider for rustls."""
+"""The crate in an application that has chosen its own provider for rustls, and our libraries inside other projects' crates."""
 
+import json
 import shutil
 from pathlib import Path
 
-from drivers import Driver
+from drivers import DATA, Driver
 from harness import TOP, run
 
 MANIFEST = f"""
@@ -37,3 +38,21 @@ def test_the_documentation_needs_no_library():
     Driver("rust")
     settings = {"DOCS_RS": "1", "PKG_CONFIG": "false", "RUSTDOCFLAGS": "-D warnings"}
     run("cargo", "doc", "--no-deps", "--all-features", cwd=TOP / "clients/rust", settings=settings)
+
+
+def test_rust_rapidsnark_proves_and_verifies_with_our_library(tmp_path):
+    Driver("rust")
+    run("cargo", "init", "--vcs", "none", "--name", "with-rapidsnark", cwd=tmp_path)
+    run("cargo", "add", "rust-rapidsnark@=0.1.4", cwd=tmp_path)
+    shutil.copy(Path(__file__).with_name("rust") / "rapidsnark.rs", tmp_path / "src/main.rs")
+    libraries = Path(run("pkg-config", "--variable=libdir", "zkp").strip())
+    run("cargo", "run", "--", DATA, cwd=tmp_path, settings={"RAPIDSNARK_LIB_DIR": str(libraries / "rust-rapidsnark")})
+
+
+def test_zerokit_accepts_the_proofs_of_the_example():
+    Driver("rust")
+    example = TOP / "clients/rust/examples/zerokit"
+    run("cargo", "clippy", "--", "-D", "warnings", cwd=example)
+    packages = json.loads(run("cargo", "metadata", "--format-version=1", cwd=example))["packages"]
+    (manifest,) = (Path(package["manifest_path"]) for package in packages if package["name"] == "rln")
+    assert "time ratio" in run("cargo", "run", "--", manifest.with_name("resources") / "tree_depth_20", "1", cwd=example)

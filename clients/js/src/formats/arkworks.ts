@@ -14,6 +14,9 @@ function countIn(bytes: DataView, at: number): number {
 const countAt = async (file: Ranges, at: number): Promise<number> =>
   at < file.size ? countIn(new DataView(await file.slice(at, at + COUNT_BYTES).arrayBuffer()), 0) : NaN;
 
+/** Stands for the record of a ceremony, which such a key lacks: a mark in place of the circuit's hash, and no contributions. */
+export const RECORD_OF_ARKWORKS = new TextEncoder().encode("arkworks".padEnd(64 + 4, "\0"));
+
 /** TACEO's keys begin with three matrices and six counts. Returns NaN for other files. */
 async function endOfMatrices(file: Ranges): Promise<number> {
   if (!((await countAt(file, 0)) * COUNT_BYTES < file.size)) return NaN;

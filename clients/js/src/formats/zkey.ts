@@ -3,7 +3,7 @@ import { CURVES, type CurveParameters } from "../base/curves.js";
 import { faultIn, unknownCurve } from "../base/errors.js";
 import type { Ranges } from "../base/platform.js";
 import { SYSTEMS, type System } from "../base/systems.js";
-import { headOfArkworksKey } from "./arkworks.js";
+import { headOfArkworksKey, RECORD_OF_ARKWORKS } from "./arkworks.js";
 import { Sections } from "./sections.js";
 
 const systemOf = (number: number): System | undefined =>
@@ -27,15 +27,14 @@ export async function kindOf(zkey: Ranges): Promise<KeyKind> {
 export interface KeyExcerpt {
   curve: CurveParameters;
   sections: Uint8Array;
-  /** A key of arkworks has none, and its beginning stands for the sections. */
-  contributions?: Uint8Array;
+  contributions: Uint8Array;
 }
 
 /** Reads only a small part of the file. */
 export async function excerptOf(zkey: Ranges): Promise<KeyExcerpt> {
   const isZkey = new TextDecoder().decode(await zkey.slice(0, 4).arrayBuffer()) === "zkey";
   const foreign = isZkey ? undefined : await headOfArkworksKey(zkey);
-  if (foreign) return { curve: foreign.curve, sections: foreign.head };
+  if (foreign) return { curve: foreign.curve, sections: foreign.head, contributions: RECORD_OF_ARKWORKS };
   const file = await Sections.open(zkey, "zkey");
   const number = (await file.reader(1)).uint32();
   const system = systemOf(number);

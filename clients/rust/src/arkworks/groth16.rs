@@ -10,23 +10,27 @@ use super::ark_groth16::{self, PreparedVerifyingKey, Proof, ProvingKey, Verifyin
 use super::ark_poly::GeneralEvaluationDomain;
 use super::ark_snark::{CircuitSpecificSetupSNARK, SNARK};
 use super::ark_std::rand::{CryptoRng, Rng, RngCore};
+use super::probe::Probe;
 use super::prover::{Prover, Sides};
-use super::relations::{self, ConstraintSynthesizer, Matrices, SynthesisError};
+use super::relations::{
+    self, ConstraintSynthesizer, ConstraintSystemRef, Matrices, SynthesisError,
+};
 
 type Result<T> = std::result::Result<T, SynthesisError>;
 type Original<E, QAP> = ark_groth16::Groth16<E, QAP>;
 
 /// Replaces `ark_groth16::Groth16`, and has the same functions. With the same random numbers, it
-/// makes the same proofs. libzkp computes them over BN254 and BLS12-381, on as many threads as the
-/// current pool of rayon has. arkworks does all else: setups, verification and other curves.
+/// makes the same proofs. libzkp computes them over BN254 and BLS12-381. Each step has as many threads
+/// as the current pool of rayon, and two steps can overlap unless that is one. arkworks does all
+/// else: setups, verification and other curves. `SNARKGadget` needs arkworks' own type.
 ///
 /// As in arkworks, a proof is not verified, and is invalid if the circuit is not satisfied. Its time
-/// depends on the witness, and the key is trusted.
+/// depends on the witness, copies of the witness are not wiped, and the key is trusted.
 ///
 /// # Panics
 ///
-/// Proving panics if memory runs out, if it finds that a point of the key is not on its curve, or if
-/// the variable `ZKP_TIMING` is `uniform`, which this prover cannot keep.
+/// Where libzkp proves, it panics if memory runs out, if it finds that a point of the key is not on its
+/// curve, or if the variable `ZKP_TIMING` is `uniform`, which it cannot keep.
 pub struct Groth16<E: Pairing, QAP: R1CSToQAP = LibsnarkReduction>(PhantomData<(E, QAP)>);
 
 impl<E: Pairing, QAP: R1CSToQAP> Groth16<E, QAP> {
@@ -44,7 +48,7 @@ impl<E: Pairing, QAP: R1CSToQAP> Groth16<E, QAP> {
             let prove = Original::<E, QAP>::create_proof_with_reduction_and_matrices;
             return prove(pk, r, s, matrices, num_inputs, num_constraints, full_assignment);
         };
-        let h = if let Some(reduction) = prover.reduction_of::<QAP>() {
+        let h = if let Some(reduction) = prover.reduction_of(Probe::map_matrices::<QAP>) {
             let rows = relations::rows_of(matrices);
             let sides = Sides::of_matrices(rows, num_constraints, full_assignment);
             prover.quotient(reduction, sides, &full_assignment[..num_inputs])
@@ -66,21 +70,23 @@ impl<E: Pairing, QAP: R1CSToQAP> Groth16<E, QAP> {
         let Some(prover) = Prover::new(pk) else {
             return Original::<E, QAP>::create_proof_with_reduction(circuit, pk, r, s);
         };
-        let reduction = prover.reduction_of::<QAP>();
+        let reduction = prover.reduction_of(Probe::map_circuit::<QAP>);
         let system = relations::synthesize(circuit, reduction.is_none())?;
         let (assignment, input_count) = relations::assignment_of(&system)?;
         let sums = || prover.sums(&assignment, input_count, !r.is_zero());
+        let quotient = |system: &ConstraintSystemRef<_>| match reduction {
+            Some(reduction) => {
+                prover.quotient(reduction, relations::sides_of(system)?, &assignment[..input_count])
+            }
+            None => QAP::witness_map::<_, GeneralEvaluationDomain<_>>(system.clone()),
+        };
+        if rayon::current_num_threads() == 1 {
+            return Ok(prover.proof(sums(), prover.sum_of_quotient(&quotient(&system)?), [r, s]));
+        }
         // A constraint system belongs to one thread, so other threads compute the MSMs meanwhile.
         thread::scope(|scope| {
             let sums = scope.spawn(sums);
-            let h = match reduction {
-                Some(reduction) => prover.quotient(
-                    reduction,
-                    relations::sides_of(&system)?,
-                    &assignment[..input_count],
-                ),
-                None => QAP::witness_map::<_, GeneralEvaluationDomain<_>>(system.clone()),
-            }?;
+            let h = quotient(&system)?;
             let prover = &prover;
             let h = scope.spawn(move || prover.sum_of_quotient(&h));
             drop(system);

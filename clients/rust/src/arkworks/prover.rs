@@ -5,10 +5,10 @@ use rayon::prelude::*;
 
 use super::ark_ec::{CurveGroup, pairing::Pairing};
 use super::ark_ff::{FftField, PrimeField, Zero};
-use super::ark_groth16::{Proof, ProvingKey, r1cs_to_qap::R1CSToQAP};
-use super::ark_poly::GeneralEvaluationDomain;
+use super::ark_groth16::{Proof, ProvingKey};
 use super::native::Native;
-use super::relations::{self, SynthesisError};
+use super::probe::{self, Probe};
+use super::relations::SynthesisError;
 use crate::Job;
 use crate::local::arithmetic::Reduction;
 
@@ -73,37 +73,33 @@ fn expect<T>(result: crate::Result<T>) -> T {
 }
 
 impl<'a, E: Pairing> Prover<'a, E> {
-    /// Returns nothing for a curve that libzkp lacks.
+    /// Returns nothing for a curve that libzkp lacks, and for a key beyond its limits.
     pub fn new(key: &'a ProvingKey<E>) -> Option<Self> {
         let Some(native) = Native::find() else {
             log::warn!("libzkp lacks this curve, so arkworks itself makes the proof");
             return None;
         };
+        if key.h_query.len().max(key.a_query.len()) > 1 << 27 {
+            log::warn!("the key is too large for libzkp, so arkworks itself makes the proof");
+            return None;
+        }
         let threads = u32::try_from(rayon::current_num_threads()).unwrap_or(0);
         Some(Self { native, key, job: Job::new().threads(threads) })
     }
 
-    /// Each project has its own type for circom's reduction, so a reduction is recognized by its
-    /// result for a small circuit. Returns nothing if that is neither of the two usual results.
-    pub fn reduction_of<QAP: R1CSToQAP>(&self) -> Option<Reduction> {
-        const INPUTS: usize = 2;
-        // Constraint i says that 3 x[i] times x[i + 1] is x[i + 2].
-        let three = E::ScalarField::from(3u64);
-        let mut x = vec![1u64.into(), 7u64.into()];
-        for i in 0..5 {
-            x.push(three * x[i] * x[i + 1]);
-        }
-        let [a, b, c] = [(three, 0), (x[0], 1), (x[0], 2)]
-            .map(|(factor, shift)| (0..5).map(|i| vec![(factor, i + shift)]).collect::<Vec<_>>());
-        let count = a.len();
-        let matrices = relations::matrices_of([a, b, c], INPUTS, x.len());
-        let theirs = QAP::witness_map_from_matrices::<_, GeneralEvaluationDomain<_>>(
-            &matrices, INPUTS, count, &x,
-        )
-        .ok()?;
+    /// Each project has its own type for circom's reduction, so a reduction is recognized by what
+    /// `map` returns for a small circuit. Returns nothing if that is neither of the usual results.
+    pub fn reduction_of(
+        &self,
+        map: impl FnOnce(&Probe<E::ScalarField>) -> Result<Vec<E::ScalarField>, SynthesisError>,
+    ) -> Option<Reduction> {
+        let probe = Probe::new();
+        let theirs = map(&probe).ok()?;
         [Reduction::Libsnark, Reduction::Circom].into_iter().find(|&reduction| {
-            let sides = Sides::of_matrices(relations::rows_of(&matrices), count, &x);
-            self.quotient(reduction, sides, &x[..INPUTS]).is_ok_and(|ours| ours == theirs)
+            let [a, b, _] = probe.rows();
+            let sides = Sides::of_matrices([&a, &b], probe::CONSTRAINTS, &probe.values);
+            let ours = self.quotient(reduction, sides, &probe.values[..probe::INPUTS]);
+            ours.is_ok_and(|ours| ours == theirs)
         })
     }
 

@@ -1,10 +1,11 @@
 //! What the prover needs of ark-relations 0.6.
 
 use ::ark_ff::PrimeField;
-pub use ::ark_relations::gr1cs::{ConstraintSynthesizer, SynthesisError};
+pub use ::ark_relations::gr1cs::{
+    ConstraintSynthesizer, ConstraintSystemRef, SynthesisError, Variable,
+};
 use ::ark_relations::gr1cs::{
-    ConstraintSystem, ConstraintSystemRef, Matrix, OptimizationGoal, R1CS_PREDICATE_LABEL, Result,
-    SynthesisMode, Variable,
+    ConstraintSystem, Matrix, OptimizationGoal, R1CS_PREDICATE_LABEL, Result, SynthesisMode,
 };
 
 use super::prover::{Row, Sides, sum_of};
@@ -17,6 +18,14 @@ pub fn matrices_of<F>(rows: [Matrix<F>; 3], _inputs: usize, _variables: usize) -
 
 pub fn rows_of<F>(matrices: &Matrices<F>) -> [&[Row<F>]; 2] {
     [&matrices[0], &matrices[1]]
+}
+
+/// Adds a constraint with one term on each side.
+pub fn enforce<F: PrimeField>(
+    system: &ConstraintSystemRef<F>,
+    [a, b, c]: [(F, Variable); 3],
+) -> Result<()> {
+    system.enforce_r1cs_constraint(|| a.into(), || b.into(), || c.into())
 }
 
 /// Synthesizes a circuit as arkworks' prover does. That prover then inlines the linear combinations

@@ -2,10 +2,11 @@
 
 use ::ark_ff_05::PrimeField;
 use ::ark_relations_05::r1cs::{
-    ConstraintMatrices, ConstraintSystem, ConstraintSystemRef, Matrix, OptimizationGoal, Result,
-    Variable,
+    ConstraintMatrices, ConstraintSystem, Matrix, OptimizationGoal, Result,
 };
-pub use ::ark_relations_05::r1cs::{ConstraintSynthesizer, SynthesisError};
+pub use ::ark_relations_05::r1cs::{
+    ConstraintSynthesizer, ConstraintSystemRef, SynthesisError, Variable,
+};
 
 use super::prover::{Row, Sides, sum_of};
 
@@ -32,6 +33,14 @@ pub fn matrices_of<F: PrimeField>(
 
 pub fn rows_of<F: PrimeField>(matrices: &Matrices<F>) -> [&[Row<F>]; 2] {
     [&matrices.a, &matrices.b]
+}
+
+/// Adds a constraint with one term on each side.
+pub fn enforce<F: PrimeField>(
+    system: &ConstraintSystemRef<F>,
+    [a, b, c]: [(F, Variable); 3],
+) -> Result<()> {
+    system.enforce_constraint(a.into(), b.into(), c.into())
 }
 
 /// Synthesizes a circuit as arkworks' prover does. That prover then inlines the linear combinations

@@ -70,6 +70,35 @@ impl<const SCALE: u64> R1CSToQAP for OnCoset<SCALE> {
     }
 }
 
+/// This reduction has only the function that arkworks calls for a circuit.
+struct ForCircuits;
+
+impl R1CSToQAP for ForCircuits {
+    fn instance_map_with_evaluation<F: PrimeField, D: EvaluationDomain<F>>(
+        _: System<F>,
+        _: &F,
+    ) -> relations::Result<(Vec<F>, Vec<F>, Vec<F>, F, usize, usize)> {
+        unimplemented!()
+    }
+
+    fn witness_map<F: PrimeField, D: EvaluationDomain<F>>(system: System<F>) -> relations::Result<Vec<F>> {
+        OnCoset::<3>::witness_map::<F, D>(system)
+    }
+
+    fn witness_map_from_matrices<F: PrimeField, D: EvaluationDomain<F>>(
+        _: &Matrices<F>,
+        _: usize,
+        _: usize,
+        _: &[F],
+    ) -> relations::Result<Vec<F>> {
+        unimplemented!()
+    }
+
+    fn h_query_scalars<F: PrimeField, D: EvaluationDomain<F>>(_: usize, _: F, _: F, _: F) -> relations::Result<Vec<F>> {
+        unimplemented!()
+    }
+}
+
 fn key_of<E: Pairing, QAP: R1CSToQAP>(circuit: Chain) -> ProvingKey<E> {
     Groth16::<E, QAP>::circuit_specific_setup(circuit, &mut StdRng::seed_from_u64(1)).unwrap().0
 }
@@ -123,6 +152,15 @@ fn proofs_are_the_same_with_the_reduction_of_circom() {
 #[test]
 fn an_unknown_reduction_computes_its_own_quotient() {
     compare::<Bn254, OnCoset<3>>(14);
+    let key = key_of::<Bn254, OnCoset<3>>(Chain { length: 14 });
+    let proof = Groth16::<Bn254, ForCircuits>::create_proof_with_reduction_no_zk(Chain { length: 14 }, &key);
+    assert!(Original::<Bn254>::verify(&key.vk, &[9u64.into()], &proof.unwrap()).unwrap());
+}
+
+#[test]
+fn proofs_are_the_same_on_one_thread() {
+    let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().unwrap();
+    pool.install(|| compare::<Bn254, LibsnarkReduction>(14));
 }
 
 #[test]

@@ -290,16 +290,21 @@ std::uint64_t msm_memory_bytes(std::size_t point_count) {
   using Affine = AffinePoint<Params>;
   const Windows windows = MsmScalars::windows_for(point_count);
   const std::size_t kept_windows = point_count > kChunkPoints<Affine> ? windows.count : 0;
-  const std::size_t copies = point_count <= kMaxEisensteinTerms<Affine> ? 3 : 1;
+  // Even a large MSM has Eisenstein digits if few of its scalars are long.
+  const std::size_t tripled = std::min(point_count, kMaxEisensteinTerms<Affine>);
   return point_count * sizeof(Entry) +
          std::min(point_count, kChunkPoints<Affine>) *
-             (windows.count * sizeof(std::int32_t) + copies * sizeof(Affine)) +
-         kept_windows * windows.buckets() * sizeof(Affine);
+             (windows.count * sizeof(std::int32_t) + sizeof(Affine)) +
+         (kept_windows * windows.buckets() + 2 * tripled) * sizeof(Affine);
 }
 std::uint64_t msm_buffer_bytes(std::size_t point_count) {
   const std::size_t sorted = std::clamp(point_count, kBlockEntries, kChunkPoints<G1Affine>);
   const std::size_t buckets = MsmScalars::windows_for(point_count).buckets();
-  const std::size_t kept_buckets = point_count <= kChunkPoints<G1Affine> ? buckets : 0;
+  // A block of Eisenstein digits has about a third as many buckets as entries.
+  const std::size_t in_block =
+      std::min(kBlockEntries, EisensteinDigits::kMaxWindows * point_count) / 3;
+  const std::size_t kept_buckets =
+      std::max(point_count <= kChunkPoints<G1Affine> ? buckets : 0, in_block);
   // A BucketAdder holds either the sums of a group or the sums of a window.
   const std::size_t sums = std::max(2 * kMaxGroupEntries / 3, 3 * buckets / 2);
   return (sums + kept_buckets) * (sizeof(G1Affine) + sizeof(G2Affine)) + sorted * sizeof(Entry);

@@ -17,6 +17,7 @@ impl ZkpBackend {
     }
 }
 
+/// Unlike zerokit's `SecretFr`, these copies of the secret are not wiped when they are dropped.
 fn inputs_of(witness: &RLNWitnessInput) -> zkp_network::Result<Inputs> {
     let message_ids =
         witness.message_ids().map_or_else(|| Vec::from_iter(witness.message_id()), Vec::from);

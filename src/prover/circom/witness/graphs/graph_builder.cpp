@@ -61,9 +61,19 @@ NodeId GraphBuilder::constant(base::ByteView little_endian) {
   return refuse("has a constant that is not below the prime");
 }
 
+NodeId GraphBuilder::operation(FieldOperator op, NodeId a, NodeId b) {
+  using enum FieldOperator;
+  const bool is_slow = op == power || op == integer_divide || op == modulo || op == invert;
+  if (op == divide ? graph().constant_of(b).has_value()
+                   : is_slow && graph().constant_of(a).has_value())
+    ++slow_steps_;
+  return graph().operation(op, a, b);
+}
+
 // This is the algorithm of Tonelli and Shanks without branches (RFC 9380, appendix I.4).
 NodeId GraphBuilder::square_root(NodeId value) {
   constexpr unsigned kTwoAdicity = math::curve_constants::FrParams::kTwoAdicity;
+  slow_steps_ += 20;
   Graph& nodes = graph();
   const auto product = [&](NodeId a, NodeId b) {
     return nodes.operation(FieldOperator::multiply, a, b);
@@ -93,6 +103,9 @@ base::Status GraphBuilder::add(NodeId expression) {
     return invalid_module(fmt::format("node {} of the graph {}", nodes_.size(), fault_));
   if (const std::size_t count = graph().nodes().size(); count > max_nodes_)
     return module_over_limit("the number of the graph's nodes", count, max_nodes_);
+  if (constexpr std::size_t kMaxSlowSteps = 1'000'000; slow_steps_ > kMaxSlowSteps)
+    return module_over_limit("the work for the graph's roots and constant divisions", slow_steps_,
+                             kMaxSlowSteps);
   nodes_.push_back(expression);
   return {};
 }
@@ -121,6 +134,8 @@ void GraphBuilder::find_wires_of(std::span<DeclaredInput> inputs) const {
 
 base::Result<GraphFile> GraphBuilder::finish(std::span<const std::uint32_t> wires,
                                              GraphInputs inputs) && {
+  if (wires.size() > max_nodes_)
+    return module_over_limit("the number of the graph's wires", wires.size(), max_nodes_);
   for (const std::uint32_t index : wires) {
     if (index >= nodes_.size())
       return invalid_module(fmt::format("a wire has node {}, which the graph lacks", index));

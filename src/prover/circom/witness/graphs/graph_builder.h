@@ -21,6 +21,8 @@ class GraphBuilder {
  public:
   // The most values that the inputs of a graph can have together.
   static constexpr std::uint32_t kMaxSlots = 1 << 22;
+  // A graph has at most as many wires as it can have nodes. Readers need keep only one more.
+  static constexpr std::size_t kMaxWires = UnrollLimits::kMaxNodes;
 
   // Fails with too_large if so many nodes exceed the limits, and with invalid_argument if
   // `size_bytes` cannot hold them.
@@ -33,6 +35,7 @@ class GraphBuilder {
   NodeId earlier(std::uint32_t index);
   NodeId slot(std::uint32_t index);
   NodeId constant(base::ByteView little_endian);
+  NodeId operation(FieldOperator op, NodeId a, NodeId b);
   // Returns the square root that is at most r / 2, or 0 if there is none.
   NodeId square_root(NodeId value);
   NodeId refuse(std::string what);
@@ -50,6 +53,7 @@ class GraphBuilder {
   std::size_t max_nodes_;
   Unrolled unrolled_;
   std::vector<NodeId> nodes_;
+  std::size_t slow_steps_ = 0;  // Inversions and powers of constants are calculated while reading.
   std::uint32_t min_slot_ = UINT32_MAX, max_slot_ = 0;
   std::string fault_;
 };

@@ -43,10 +43,15 @@ class RustGraph {
     nodes_.insert(nodes_.end(), name.begin(), name.end());
     return numbers({arguments.size()}).numbers(arguments);
   }
-  [[nodiscard]] base::Bytes bytes(std::uint64_t size_of_x = 1) const {
-    RustGraph file = *this;
-    file.nodes_.insert(file.nodes_.begin(), count_);
-    return file.numbers({3, 0, count_ - 1U, 1, 1, hash_of_name("x"), 1, size_of_x}).nodes_;
+  [[nodiscard]] base::Bytes bytes(std::uint64_t size_of_x = 1,
+                                  std::size_t further_wires = 0) const {
+    RustGraph file;
+    file.nodes_.clear();
+    file.numbers({count_});
+    file.nodes_.insert(file.nodes_.end(), nodes_.begin(), nodes_.end());
+    file.numbers({3 + further_wires, 0, count_ - 1, 1});
+    file.nodes_.resize(file.nodes_.size() + further_wires);
+    return file.numbers({1, hash_of_name("x"), 1, size_of_x}).nodes_;
   }
   [[nodiscard]] Fr operator()(const Fr& x) const {
     return Fr::from_standard(wires_of(bytes(), R"({"x": ")" + x.to_decimal() + "\"}")[1]);
@@ -62,7 +67,7 @@ class RustGraph {
   }
 
   base::Bytes nodes_;
-  std::uint8_t count_ = 2;
+  std::uint64_t count_ = 2;
 };
 
 const std::vector<Uint256> kProduct = {{1}, {178}, {5}, {7}, {35}};
@@ -126,6 +131,11 @@ TEST(Graphs, KeepToTheLimits) {
   EXPECT_THAT(refusal_of(file, {.module_bytes = 100}), HasSubstr("the size of the graph"));
   EXPECT_THAT(refusal_of(file, {.memory_bytes = 100}), HasSubstr("the graph's nodes"));
   EXPECT_THAT(refusal_of(RustGraph().bytes(1 << 30)), HasSubstr("the graph's inputs"));
+  EXPECT_THAT(refusal_of(RustGraph().bytes(1, 2000), {.memory_bytes = 100'000}),
+              HasSubstr("the graph's wires"));
+  RustGraph roots;
+  for (int i = 0; i < 50'001; ++i) roots.call("bbf_sqrt_unchecked", {1});
+  EXPECT_THAT(refusal_of(roots.bytes()), HasSubstr("the graph's roots"));
 }
 
 TEST(Graphs, NameANodeThatCannotRun) {
@@ -139,9 +149,9 @@ TEST(Graphs, NameANodeThatCannotRun) {
 
 TEST(Graphs, HaveTheFunctionsThatProjectsSupply) {
   base::SeededRandom random(1);
-  const RustGraph inverse = RustGraph().call("bbf_inv_12", {1}),
+  const RustGraph inverse = RustGraph().call("bbf_inv_12", {1, 0}),
                   symbol = RustGraph().call("bbf_legendre_0", {1}),
-                  root = RustGraph().call("bbf_sqrt_unchecked_7", {1}),
+                  root = RustGraph().call("bbf_sqrt_unchecked_7", {1, 0, 0, 0, 0, 0, 0, 0, 0}),
                   second_bit = RustGraph().call("bbf_bit_1", {1, 0});
   EXPECT_EQ(inverse(Fr::zero()), Fr::zero());
   EXPECT_EQ(root(Fr::zero()), Fr::zero());

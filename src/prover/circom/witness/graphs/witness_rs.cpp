@@ -8,28 +8,29 @@ namespace {
 enum RsNode : std::uint8_t { kRsInput, kRsBigEndianConstant, kRsConstant, kRsOperation, kRsCall };
 
 // A graph can call functions that its host supplies. We have those of the projects that we know.
-// Their names end with a number, as in "bbf_inv_4".
+// Their names end with a number, as in "bbf_inv_4", and their variables follow their arguments.
 NodeId call(std::string_view name, std::span<const NodeId> arguments, GraphBuilder& builder) {
   if (const std::size_t end = name.find_last_not_of("0123456789");
       end < name.size() && name[end] == '_')
     name = name.substr(0, end);
   const auto is = [&](std::string_view known, std::size_t count) {
-    return name == known && arguments.size() == count;
+    return name == known && arguments.size() >= count;
   };
   Graph& graph = builder.graph();
-  if (is("bbf_inv", 1)) return graph.operation(FieldOperator::invert, arguments[0], arguments[0]);
+  if (is("bbf_inv", 1)) return builder.operation(FieldOperator::invert, arguments[0], arguments[0]);
   if (is("bbf_bit", 2) || is("bbf_num_2_bits_helper", 2)) {
-    const NodeId shifted = graph.operation(FieldOperator::shift_right, arguments[0], arguments[1]);
-    return graph.operation(FieldOperator::bit_and, shifted, graph.constant(1));
+    const NodeId shifted =
+        builder.operation(FieldOperator::shift_right, arguments[0], arguments[1]);
+    return builder.operation(FieldOperator::bit_and, shifted, graph.constant(1));
   }
   if (is("bbf_legendre", 1)) {
-    return graph.operation(FieldOperator::power, arguments[0],
-                           graph.constant(shift_right(math::Fr::kModulus, 1)));
+    return builder.operation(FieldOperator::power, arguments[0],
+                             graph.constant(shift_right(math::Fr::kModulus, 1)));
   }
   if (is("bbf_sqrt_unchecked", 1)) return builder.square_root(arguments[0]);
   if (is("bbf_sqrt_input", 3)) {
     const NodeId has_no_root =
-        graph.operation(FieldOperator::equal, arguments[0], graph.constant(from_signed(-1)));
+        builder.operation(FieldOperator::equal, arguments[0], graph.constant(from_signed(-1)));
     return graph.select(has_no_root, arguments[2], arguments[1]);
   }
   constexpr std::size_t kMaxNameBytes = 100;
@@ -48,7 +49,7 @@ NodeId read_operation(WasmReader& reader, GraphBuilder& builder) {
        power,       logical_and, integer_divide});
   const std::uint32_t op = reader.u32();
   const NodeId a = builder.earlier(reader.u32()), b = builder.earlier(reader.u32());
-  if (op != 1 && op < kOperators.size()) return builder.graph().operation(kOperators[op], a, b);
+  if (op != 1 && op < kOperators.size()) return builder.operation(kOperators[op], a, b);
   return builder.refuse(fmt::format("has the unknown operator {}", op));
 }
 
@@ -98,10 +99,15 @@ base::Result<GraphFile> read_witness_rs_graph(base::ByteView file, const Limits&
     ZKP_CHECK(builder.add(node));
   }
   std::vector<std::uint32_t> wires;
-  for (std::uint32_t left = reader.u32(); left > 0 && !reader.failed(); --left)
-    wires.push_back(reader.u32());
+  for (std::uint32_t left = reader.u32(); left > 0 && !reader.failed(); --left) {
+    const std::uint32_t node = reader.u32();
+    if (wires.size() <= GraphBuilder::kMaxWires) wires.push_back(node);
+  }
   GraphInputs inputs;
   for (std::uint32_t left = reader.u32(); left > 0 && !reader.failed(); --left) {
+    if (inputs.declared.size() == GraphBuilder::kMaxSlots)
+      return module_over_limit("the number of the graph's inputs", GraphBuilder::kMaxSlots + left,
+                               GraphBuilder::kMaxSlots);
     DeclaredInput input{.name_hash = reader.u64()};
     input.signal = reader.u32();
     input.size = reader.u32();

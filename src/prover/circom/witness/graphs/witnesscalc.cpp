@@ -57,13 +57,13 @@ NodeId unary(std::uint32_t op, NodeId a, GraphBuilder& builder) {
   enum : std::uint8_t { kNegate, kIdentity, kLogicalNot, kBitNot, kSquareRoot };
   switch (op) {
     case kNegate:
-      return builder.graph().operation(FieldOperator::negate, a, a);
+      return builder.operation(FieldOperator::negate, a, a);
     case kIdentity:
       return a;
     case kLogicalNot:
       return builder.graph().opposite(a);
     case kBitNot:
-      return builder.graph().operation(FieldOperator::bit_not, a, a);
+      return builder.operation(FieldOperator::bit_not, a, a);
     case kSquareRoot:
       return builder.square_root(a);
     default:
@@ -77,7 +77,7 @@ NodeId binary(std::uint32_t op, NodeId a, NodeId b, GraphBuilder& builder) {
       {multiply,   divide,     add,         subtract, power,         integer_divide,   modulo,
        equal,      not_equal,  less,        greater,  less_or_equal, greater_or_equal, logical_and,
        logical_or, shift_left, shift_right, bit_or,   bit_and,       bit_xor});
-  if (op < kOperators.size()) return builder.graph().operation(kOperators[op], a, b);
+  if (op < kOperators.size()) return builder.operation(kOperators[op], a, b);
   return builder.refuse(fmt::format("has the unknown operator {}", op));
 }
 
@@ -127,14 +127,19 @@ base::Result<Metadata> read_metadata(base::ByteView message) {
   bool has_valid_fields = true;
   const bool is_valid = for_fields(message, [&](const Field& field) {
     if (field.id == kWires) {
-      if (!field.is_block) metadata.wires.push_back(field.number);
+      const auto add = [&](std::uint32_t node) {
+        if (metadata.wires.size() <= GraphBuilder::kMaxWires) metadata.wires.push_back(node);
+      };
+      if (!field.is_block) add(field.number);
       WasmReader list(field.block);
-      while (!list.at_end()) metadata.wires.push_back(list.u32());
+      while (!list.at_end()) add(list.u32());
       has_valid_fields = has_valid_fields && !list.failed();
     } else if (field.id == kInput) {
       constexpr std::size_t kMaxNameBytes = 100;
       const Record entry(field.block), place(entry[2].block);
-      has_valid_fields = has_valid_fields && entry.is_valid && place.is_valid;
+      has_valid_fields = has_valid_fields && entry.is_valid && place.is_valid &&
+                         metadata.inputs.declared.size() < GraphBuilder::kMaxSlots;
+      if (!has_valid_fields) return;
       metadata.inputs.declared.push_back({.name_hash = hash_of_name(base::as_text(entry[1].block)),
                                           .size = place[2].number,
                                           .signal = place[1].number});

@@ -4,6 +4,7 @@
 //   buses   name and fields: name, a byte that says whether the index of a bus follows, offset,
 //           size of one element, dimensions
 #include <algorithm>
+#include <map>
 
 #include "prover/circom/witness/graphs/witnesscalc.h"
 #include "prover/circom/witness/inputs/name_hash.h"
@@ -11,7 +12,7 @@
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 namespace {
 
-constexpr std::size_t kMaxNames = 1 << 20, kMaxNameBytes = 1000;
+constexpr std::size_t kMaxNames = 1 << 20, kMaxNameBytes = 1000, kMaxDimensions = 64;
 
 // An input, or a field of a bus.
 struct Member {
@@ -62,7 +63,8 @@ class Expansion {
  private:
   bool add_elements(const std::string& name, const Member& member,
                     std::span<const std::uint32_t> dimensions) {
-    if (++visited_ > kMaxNames || name.size() > kMaxNameBytes) return false;
+    if (++visited_ > kMaxNames || name.size() > kMaxNameBytes || dimensions.size() > kMaxDimensions)
+      return false;
     if (!member.bus) {
       std::uint64_t count = 1;
       for (const std::uint32_t length : dimensions)
@@ -116,9 +118,11 @@ base::Result<GraphInputs> read_witnesscalc_signals(base::ByteView bytes) {
   // The inputs fill the slots from 1 on, in the order of their offsets.
   std::ranges::sort(inputs, {}, [](const auto& input) { return input.first.offset; });
   Expansion expansion(buses, 1);
+  std::map<std::string_view, std::size_t> bus_named;
+  for (std::size_t i = 0; i < buses.size(); ++i) bus_named.emplace(buses[i].name, i);
   GraphInputs found;
   for (auto& [input, bus] : inputs) {
-    if (bus) input.bus = std::ranges::find(buses, *bus, &Bus::name) - buses.begin();
+    if (bus) input.bus = bus_named.emplace(*bus, buses.size()).first->second;
     const std::size_t index = expansion.declared.size();
     if (!expansion.add(std::string(input.name), input))
       return invalid_module("the graph's inputs are too many, or their buses are malformed");

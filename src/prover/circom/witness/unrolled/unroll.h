@@ -30,8 +30,10 @@ struct Unrolled {
 };
 
 struct UnrollLimits {
+  static constexpr std::size_t kMaxNodes = 20'000'000;
+
   std::uint64_t instructions = 2'000'000'000;  // The limit of executed instructions.
-  std::size_t nodes = 20'000'000;  // The limit of graph nodes, which take about 50 bytes each.
+  std::size_t nodes = kMaxNodes;  // The limit of graph nodes, which take about 50 bytes each.
   std::stop_token stop = {};
 
   // Returns the limits with which a graph and its conversion into steps fit into this memory.

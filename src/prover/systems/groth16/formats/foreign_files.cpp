@@ -139,6 +139,17 @@ std::optional<ForeignFile> find_signals(ByteView file) {
                               "write the result of its method Public() instead")};
 }
 
+// Such a key cannot prove as it is, but it begins with its verification key.
+std::optional<ForeignFile> find_key_without_matrices(ByteView file) {
+  if (!is_arkworks_key_of_this_curve(file)) return std::nullopt;
+  const auto stored = open_arkworks_key(file);
+  if (stored.ok() || stored.error().reason != base::Reason::wrong_file) return std::nullopt;
+  const auto key = read_head_of_arkworks_key(file);
+  return ForeignFile{
+      Subject::verification_key, "a proving key of arkworks",
+      key.ok() ? base::Result<std::string>(write_verification_key_json(*key)) : key.error()};
+}
+
 std::optional<ForeignFile> find_binary(ByteView file) {
   if (auto signals = find_signals(file)) return signals;
   for (const auto find : {find_verification_key, find_proof}) {
@@ -146,7 +157,7 @@ std::optional<ForeignFile> find_binary(ByteView file) {
       if (auto found = find(file, is_compressed)) return found;
     }
   }
-  return std::nullopt;
+  return find_key_without_matrices(file);
 }
 
 std::optional<base::Bytes> bytes_of_hexadecimal(std::string_view text) {
@@ -184,12 +195,23 @@ nlohmann::json point_of(const nlohmann::json& point) {
   return nlohmann::json::array({parts(x), parts(y), nlohmann::json::array({"1", "0"})});
 }
 
+// A file with further members could be read as another key or proof by other programs.
+bool has_only_members_of_gnark(const nlohmann::json& document) {
+  static constexpr auto kMembers = std::to_array<std::string_view>(
+      {"Ar", "Bs", "Krs", "Commitments", "CommitmentPok", "G1", "G2", "CommitmentKey",
+       "CommitmentKeys", "PublicAndCommitmentCommitted"});
+  for (const auto& item : document.items()) {
+    if (std::ranges::count(kMembers, item.key()) == 0) return false;
+  }
+  return true;
+}
+
 std::optional<ForeignFile> find_json_of_gnark(std::string_view text) {
   if (text.find("\"Krs\"") == std::string_view::npos &&
       text.find("\"Gamma\"") == std::string_view::npos)
     return std::nullopt;
   const auto document = base::parse_json(text);
-  if (!document.ok()) return std::nullopt;
+  if (!document.ok() || !has_only_members_of_gnark(*document)) return std::nullopt;
   const auto &g1 = member(*document, "G1"), &g2 = member(*document, "G2");
   const bool is_proof = document->contains("Krs");
   if (!is_proof && !member(g1, "K").is_array()) return std::nullopt;

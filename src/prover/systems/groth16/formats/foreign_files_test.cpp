@@ -2,6 +2,7 @@
 #include "prover/systems/groth16/formats/foreign_files.h"
 
 #include <gmock/gmock.h>
+#include <nlohmann/json.hpp>
 
 #include "prover/circom/formats/test_files.h"
 #include "prover/math/points/testing_points.h"
@@ -42,6 +43,15 @@ TEST(ForeignFiles, HaveTheEndsOfOlderVersionsOfGnark) {
   with_unused_points.resize(with_unused_points.size() + 128, 0x40);
   EXPECT_EQ(text_of(with_unused_points), text_of(key));
   EXPECT_EQ(text_of(std::span(proof).first(256)), text_of(proof));
+}
+
+TEST(ForeignFiles, DoNotHideTheMembersOfSnarkjs) {
+  for (const auto& [ours, theirs] : {std::pair("proof.json", "gnark/product.proof.json"),
+                                     std::pair("verification_key.json", "gnark/product.vk.json")}) {
+    auto both = nlohmann::json::parse(test_file(ours));
+    both.update(nlohmann::json::parse(test_file(theirs)));
+    EXPECT_EQ(text_of(base::as_bytes(both.dump())), "unknown") << ours;
+  }
 }
 
 // A second encoding of a proof would let anyone change its bytes and keep it valid.

@@ -25,7 +25,8 @@ base::Result<ZkeyLayout> ZkeyLayout::parse(base::ByteView bytes) {
   if (is_arkworks_key(bytes)) {
     return fault_in(base::Subject::zkey, base::Reason::wrong_file,
                     "this is a key of arkworks, which proves but has no record of a ceremony: use "
-                    "the .zkey that it was made from, or `zkp zkey import arkworks`");
+                    "the .zkey that it was made from. `zkp zkey import arkworks` makes one for "
+                    "proofs and exports, but not for a ceremony");
   }
   ZKP_TRY(circom::Container container, circom::Container::parse(bytes, circom::kZkeyFile));
   ZkeyLayout layout(std::move(container));

@@ -71,19 +71,31 @@ base::Result<CeremonyRecord> inspect_verification_key(const VerifyingKey& key,
   return record;
 }
 
+// A key of arkworks has no record. But ceremonies leave gamma at 1, and arkworks' setup does not.
+void check_origin_in_arkworks(const VerifyingKey& key, Findings& findings) {
+  if (key.gamma2 != math::g2_generator()) findings.check_record(Phase::key, {});
+}
+
 base::Status inspect_key(const Evidence& evidence, Findings& findings) {
   if (evidence.zkey.empty()) {
     ZKP_TRY(const auto key, read_verification_key_json(evidence.verification_key_json));
     ZKP_TRY(const auto record, inspect_verification_key(key, evidence.contributions, findings));
-    if (!evidence.contributions.empty() && !has_mark_of_arkworks(evidence.contributions))
+    if (has_mark_of_arkworks(evidence.contributions)) {
+      check_origin_in_arkworks(key, findings);
+    } else if (!evidence.contributions.empty()) {
       findings.check_record(Phase::key, record);
+    }
     return {};
   }
   ZKP_TRY(const auto key, StoredKey::open(evidence.zkey));
   ZKP_TRY(const auto header, key->read_header());
   ZKP_TRY(const auto record,
           inspect_verification_key(header.verifying, key->contributions, findings));
-  if (!key->is_from_arkworks) findings.check_record_of_key(record, header.delta1, header.beta1);
+  if (key->is_from_arkworks) {
+    check_origin_in_arkworks(header.verifying, findings);
+  } else {
+    findings.check_record_of_key(record, header.delta1, header.beta1);
+  }
   // H holds polynomials at tau, which are zero if tau is a point of the domain.
   const std::size_t size = key->point_bytes<G1Affine>();
   for (const base::ByteView end : {key->h.first(size), key->h.last(size)}) {

@@ -18,7 +18,7 @@ base::Status check_delta(const Delta& delta, const KeyContributions& past) {
   if (!past.list.empty()) return invalid_key("delta does not match the last contribution");
   return invalid_key(
       "delta is not the generator, but there is no contribution: this is a development key, or "
-      "damaged");
+      "damaged, or imported from arkworks");
 }
 
 KeyContribution make_contribution(const KeyContributions& past, const Delta& delta,

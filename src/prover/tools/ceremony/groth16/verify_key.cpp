@@ -183,7 +183,7 @@ base::Result<KeyContributions> check_chain(const ZkeyLayout& key, ByteView zkey,
   if (is_first) return read_key_contributions(key);
   return invalid_key(
       "there is no contribution, but delta is not the generator: this is a development key, or "
-      "damaged");
+      "damaged, or imported from arkworks");
 }
 
 base::Status check_points(const ZkeyLayout& key, const Initial& initial, ByteView ptau,
