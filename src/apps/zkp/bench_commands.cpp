@@ -95,6 +95,7 @@ base::Result<cli::Json> bench_msm(const BenchOptions& options, const prover::Job
 }
 
 base::Result<cli::Json> bench_witness(const BenchOptions& options, const prover::Job& job) {
+  base::keep_memory_for_proofs();  // Workers call this too.
   ZKP_TRY(const auto source, UserFile::open(options.input, Kind::json));
   ZKP_TRY(const auto wasm, UserFile::open(options.wasm, Kind::wasm));
   ZKP_TRY_FILE(const auto program, options.wasm, prover::engine::read_program(wasm.bytes()));

@@ -7,6 +7,7 @@
 #include "apps/zkp/timing.h"
 #include "apps/zkp/witness_files.h"
 #include "apps/zkp/witness_sources.h"
+#include "base/os/proof_memory.h"
 
 namespace zkp::apps {
 namespace {
@@ -47,6 +48,7 @@ base::Status save_witness(cli::OutputFiles& out, const prover::engine::WitnessPr
 }
 
 base::Status calculate(const CalculateArguments& arguments, const cli::Environment& environment) {
+  base::keep_memory_for_one_proof();
   ZKP_TRY(auto out,
           cli::OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
                                  {arguments.files.wasm, arguments.files.input}, environment.stop));

@@ -12,7 +12,7 @@ zkp_module(prover/circom/witness/inputs PER_CURVE DEPS prover/circom/constraints
   TEST_DEPS prover/circom/formats)
 zkp_module(prover/circom/witness/wasm DEPS prover/circom/witness/inputs)
 zkp_module(prover/circom/witness/machine PER_CURVE DEPS prover/circom/witness/wasm)
-zkp_module(prover/circom/witness/unrolled PER_CURVE DEPS prover/circom/witness/machine)
+zkp_module(prover/circom/witness/unrolled PER_CURVE DEPS prover/circom/witness/machine prover/math/kernels)
 zkp_module(prover/circom/witness/graphs PER_CURVE DEPS prover/circom/witness/unrolled prover/math/ntt
   TEST_DEPS prover/circom/formats)
 zkp_module(prover/circom/witness PER_CURVE DEPS prover/circom/witness/unrolled TEST_DEPS prover/circom/formats)

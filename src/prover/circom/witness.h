@@ -69,6 +69,7 @@ struct CalculateOptions {
   bool is_uniform = false;
   // Whether unrolled steps use their uniform operators even without that.
   bool prefers_uniform_steps = false;
+  const math::Kernels* kernels = nullptr;  // Unrolled steps multiply faster with these.
 };
 
 }  // namespace zkp::prover::circom

@@ -28,7 +28,8 @@ class GraphProgram final : public WitnessProgram {
   base::Result<circom::Witness> calculate(const circom::Inputs& inputs,
                                           const circom::CalculateOptions& options) const override {
     if (options.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
-    auto witness = graph_.calculate(inputs, options.is_uniform || options.prefers_uniform_steps);
+    auto witness = graph_.calculate(inputs, options.is_uniform || options.prefers_uniform_steps,
+                                    options.kernels);
     if (witness.ok()) return witness;
     return witness.error().with(base::Reason::wrong_input, base::Subject::inputs);
   }

@@ -18,6 +18,7 @@ Result<circom::Witness> calculate(const WitnessProgram& program, const circom::I
   ZKP_CHECK(job.enter(Stage::witness));
   options.limits.time = job.witness_time;
   options.stop = job.stop;
+  options.kernels = &job.kernels;
   options.is_uniform = job.timing == Timing::uniform;
   if (!options.is_uniform) options.log = job.log;
   return program.calculate(inputs, options);

@@ -104,7 +104,8 @@ bool is_well_formed(const Witness& witness) {
 
 // Runs the steps. They take the values in the order of the inputs that were passed to unroll().
 std::optional<Witness> run_steps(const Steps& steps, const DeclaredInputs& declared,
-                                 std::span<const Uint256> arranged, bool is_uniform) {
+                                 std::span<const Uint256> arranged, bool is_uniform,
+                                 const math::Kernels* kernels) {
   base::SecretVector<Uint256> values(arranged.size());
   std::span<Uint256> rest = values.reveal_mutable();
   for (const Signal& signal : steps.inputs) {
@@ -115,7 +116,7 @@ std::optional<Witness> run_steps(const Steps& steps, const DeclaredInputs& decla
     rest = rest.subspan(input->size);
   }
   if (!rest.empty()) return std::nullopt;
-  return run(steps, values.reveal(), is_uniform);
+  return run(steps, values.reveal(), is_uniform, kernels);
 }
 
 base::Result<Witness> run_machine(const Image& image, const Inputs& inputs,
@@ -208,7 +209,7 @@ base::Result<Witness> calculate(const Program& program, const Inputs& inputs,
       options.prefers_uniform_steps || (is_foreign && steps->guesses_paths.has_value());
   const bool is_uniform =
       options.is_uniform || (has_uniform_sums && !steps->guesses_paths.value_or(false));
-  auto fast = run_steps(*steps, declared, arranged.reveal(), is_uniform);
+  auto fast = run_steps(*steps, declared, arranged.reveal(), is_uniform, options.kernels);
   if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
   // A uniform calculation cannot test the steps, because the interpreter's time shows the inputs.
   if (fast && (is_foreign || options.is_uniform)) {

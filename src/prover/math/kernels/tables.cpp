@@ -40,4 +40,15 @@ const KernelTables& tables_of(const Kernels& kernels) {
   return kTablesOfBackends[0].second;
 }
 
+const kernels::FieldKernels<Fr>* kernels_for_single_scalars(
+    [[maybe_unused]] const Kernels& kernels) {
+#if defined(__x86_64__)
+  // The first CPUs with AVX2 have no ADX.
+  if (kernels.backend != Backend::portable && __builtin_cpu_supports("bmi2") &&
+      __builtin_cpu_supports("adx"))
+    return &kernels::kAdxFr;
+#endif
+  return nullptr;
+}
+
 }  // namespace zkp::prover::math::inline ZKP_CURVE

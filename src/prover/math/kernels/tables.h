@@ -21,6 +21,8 @@ struct KernelTables {
 };
 
 const KernelTables& tables_of(const Kernels& kernels);
+// Returns kernels that are fast for one element at a time, or null if plain C++ is as fast.
+const kernels::FieldKernels<Fr>* kernels_for_single_scalars(const Kernels& kernels);
 
 template <class Field>
 const kernels::FieldKernels<Field>& kernels_for(const Kernels& kernels) {

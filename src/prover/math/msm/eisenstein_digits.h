@@ -29,7 +29,7 @@ class EisensteinDigits {
   struct Table {
     explicit Table(std::size_t width);
 
-    std::size_t bits;
+    std::size_t bits = 0;
     std::uint32_t bucket_count = 0;
     // For the residue a + b 2^bits: four times its digit, plus 1 and 2 for the carries of a and b.
     std::vector<std::int32_t> digits;

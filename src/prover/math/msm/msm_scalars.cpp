@@ -130,7 +130,7 @@ SignedScalar signed_of(const Uint256& scalar) {
 }
 
 MsmScalars::MsmScalars(std::span<const Uint256> scalars,
-                       const std::function<bool(std::size_t)>& skip, DigitChoice choice)
+                       const std::function<bool(std::size_t)>& skip, const DigitChoice& choice)
     : scalars_(scalars) {
   ZKP_ASSERT(scalars.size() < kNegative);
   base::SecretVector<Length> lengths(scalars.size());
@@ -170,7 +170,7 @@ MsmScalars::MsmScalars(std::span<const Uint256> scalars,
   choose_windows(choice, half_bits);
 }
 
-void MsmScalars::choose_windows(DigitChoice choice, std::size_t half_bits) {
+void MsmScalars::choose_windows(const DigitChoice& choice, std::size_t half_bits) {
   auto [bits, count, max_terms] = choice;
   ZKP_ASSERT(bits == 0 || (bits >= 2 && bits <= kMaxWindowBits));
   windows_ = bits == 0 ? cheapest_windows(max_bits_, long_count_, total_bits_)

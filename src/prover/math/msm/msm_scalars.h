@@ -91,7 +91,7 @@ class MsmScalars {
   // Omits the scalars that are 0 or for which skip(i) is true. `skip` must be thread-safe.
   // REQUIRES: `scalars` outlives this object.
   MsmScalars(std::span<const Uint256> scalars, const std::function<bool(std::size_t)>& skip,
-             DigitChoice choice = {});
+             const DigitChoice& choice = {});
 
   // These return the cost and the windows of signed digits for this many scalars of kMaxScalarBits bits.
   static MsmCost cost_for(std::size_t count);
@@ -122,7 +122,7 @@ class MsmScalars {
   void sort(std::size_t first_window, std::size_t window_count, SortedEntries& sorted) const;
 
  private:
-  void choose_windows(DigitChoice choice, std::size_t total_half_bits);
+  void choose_windows(const DigitChoice& choice, std::size_t total_half_bits);
 
   std::span<const Uint256> scalars_;
   base::SecretVector<Entry> terms_;

@@ -124,7 +124,7 @@ base::Result<Report> measure_msm(const Affine& generator, const Options& options
 }
 
 base::Result<Report> measure_graph(base::ByteView file, const circom::Inputs& inputs,
-                                   const Options& options) {
+                                   const Options& options, const Job& job) {
   ZKP_TRY(const auto graph, circom::witness::GraphFile::read(file));
   ZKP_CHECK(about(base::Subject::inputs, graph.calculate(inputs, false)));
   Report report;
@@ -132,8 +132,9 @@ base::Result<Report> measure_graph(base::ByteView file, const circom::Inputs& in
   report["wires"] = graph.steps().witness_size;
   report["read_ms"] =
       1e3 * measure(options.runs, [&] { (void)circom::witness::GraphFile::read(file); }).seconds;
-  report["unrolled_ms"] =
-      1e3 * measure(options.runs, [&] { (void)graph.calculate(inputs, false); }).seconds;
+  report["unrolled_ms"] = 1e3 * measure(options.runs, [&] {
+                                  (void)graph.calculate(inputs, false, &job.kernels);
+                                }).seconds;
   report["peak_memory_mb"] = peak_memory_mb();
   return report;
 }
@@ -181,7 +182,8 @@ base::Result<Report> ThisCurveBenchmarks::msm(const Options& options, const Job&
 
 base::Result<Report> ThisCurveBenchmarks::witness(base::ByteView wasm, const circom::Inputs& inputs,
                                                   const Options& options, const Job& job) const {
-  if (circom::witness::GraphFile::recognizes(wasm)) return measure_graph(wasm, inputs, options);
+  if (circom::witness::GraphFile::recognizes(wasm))
+    return measure_graph(wasm, inputs, options, job);
   base::Status status;
   std::optional<circom::witness::Program> program;
   const auto reading = measure(options.runs, [&] {
@@ -192,7 +194,8 @@ base::Result<Report> ThisCurveBenchmarks::witness(base::ByteView wasm, const cir
   if (!status.ok()) return status.error();
   const auto calculate = [&] {
     return measure(options.runs, [&] {
-      const auto values = circom::witness::calculate(*program, inputs, {.stop = job.stop});
+      const auto values =
+          circom::witness::calculate(*program, inputs, {.stop = job.stop, .kernels = &job.kernels});
       if (!values.ok()) status = values.error();
     });
   };

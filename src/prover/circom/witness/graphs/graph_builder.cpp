@@ -32,6 +32,7 @@ base::Result<GraphBuilder> GraphBuilder::start(std::uint64_t node_count, std::si
     return module_over_limit("the number of the graph's nodes", node_count, max_nodes);
   GraphBuilder builder(max_nodes);
   builder.nodes_.reserve(static_cast<std::size_t>(node_count));
+  builder.graph().expect_distinct(static_cast<std::size_t>(node_count));
   return builder;
 }
 

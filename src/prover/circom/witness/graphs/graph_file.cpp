@@ -33,7 +33,8 @@ base::Result<GraphFile> GraphFile::read(base::ByteView file, const Limits& limit
                                     : read_witness_rs_graph(file, limits);
 }
 
-base::Result<Witness> GraphFile::calculate(const Inputs& inputs, bool is_uniform) const {
+base::Result<Witness> GraphFile::calculate(const Inputs& inputs, bool is_uniform,
+                                           const math::Kernels* kernels) const {
   ZKP_CHECK(check_inputs(inputs));
   const auto arranged = inputs_.arrange(inputs);
   if (!arranged.ok()) {
@@ -43,7 +44,7 @@ base::Result<Witness> GraphFile::calculate(const Inputs& inputs, bool is_uniform
   }
   base::SecretVector<Uint256> slots(first_slot_ + arranged->size());
   std::ranges::copy(arranged->reveal(), slots.reveal_mutable().begin() + first_slot_);
-  auto witness = run(steps_, slots.reveal(), is_uniform);
+  auto witness = run(steps_, slots.reveal(), is_uniform, kernels);
   ZKP_ASSERT(witness.has_value());  // A graph has no checks.
   return *std::move(witness);
 }

@@ -23,8 +23,9 @@ class GraphFile {
   [[nodiscard]] const Steps& steps() const { return steps_; }
 
   // Calculates a witness, which violates the constraints if the circuit rejects these inputs. Fails
-  // with invalid_argument if their names or sizes are wrong. See run() for `is_uniform`.
-  [[nodiscard]] base::Result<Witness> calculate(const Inputs& inputs, bool is_uniform) const;
+  // with invalid_argument if their names or sizes are wrong. See run() for the options.
+  [[nodiscard]] base::Result<Witness> calculate(const Inputs& inputs, bool is_uniform,
+                                                const math::Kernels* kernels = nullptr) const;
 
  private:
   friend class GraphBuilder;

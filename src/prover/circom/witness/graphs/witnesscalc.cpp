@@ -114,6 +114,24 @@ NodeId read_node(base::ByteView message, GraphBuilder& builder) {
   return builder.refuse("is of an unknown kind");
 }
 
+// Almost all nodes are binary operations, with their fields in order. Returns nothing for others.
+std::optional<NodeId> read_usual_node(base::ByteView message, GraphBuilder& builder) {
+  constexpr std::uint8_t kBinaryBlock = 4 << 3 | 2;
+  if (message.size() < 2 || message.size() > 0x80 || message[0] != kBinaryBlock ||
+      message[1] != message.size() - 2)
+    return std::nullopt;
+  WasmReader reader(message.subspan(2));
+  const auto field = [&](unsigned id) {
+    if (reader.at_end() || reader.rest().front() != id << 3) return 0U;
+    reader.byte();
+    return reader.u32();
+  };
+  const std::uint32_t op = field(1), a = field(2), b = field(3);
+  if (reader.failed() || !reader.at_end()) return std::nullopt;
+  const NodeId first = builder.earlier(a);
+  return binary(op, first, builder.earlier(b), builder);
+}
+
 struct Metadata {
   std::vector<std::uint32_t> wires;
   GraphInputs inputs;      // Only version 1 has these.
@@ -182,8 +200,11 @@ base::Result<GraphFile> read_witnesscalc_graph(base::ByteView file, const Limits
   WasmReader nodes(body.first(end_of_nodes).subspan(kHeadBytes));
   const auto count = base::load_le<std::uint64_t>(&file[kHeadBytes - 8]);
   ZKP_TRY(GraphBuilder builder, GraphBuilder::start(count, nodes.rest().size(), limits));
-  for (std::uint64_t i = 0; i < count; ++i)
-    ZKP_CHECK(builder.add(read_node(nodes.block(), builder)));
+  for (std::uint64_t i = 0; i < count; ++i) {
+    const base::ByteView node = nodes.block();
+    const std::optional<NodeId> usual = read_usual_node(node, builder);
+    ZKP_CHECK(builder.add(usual ? *usual : read_node(node, builder)));
+  }
   if (!nodes.at_end()) return invalid_module("the graph has more nodes than it claims");
   return std::move(builder).finish(metadata.wires, std::move(metadata.inputs));
 }

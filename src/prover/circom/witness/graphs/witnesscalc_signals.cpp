@@ -96,11 +96,12 @@ base::Result<GraphInputs> read_witnesscalc_signals(base::ByteView bytes) {
   ListReader reader(bytes);
   std::vector<std::pair<Member, std::optional<std::string_view>>> inputs;
   reader.list([&] {
-    auto& [input, bus] = inputs.emplace_back();
+    Member input;
     input.name = reader.text();
     input.offset = reader.number();
     reader.list([&] { input.dimensions.push_back(reader.number()); });
-    if (reader.byte() != 0) bus = reader.text();
+    inputs.emplace_back(std::move(input),
+                        reader.byte() != 0 ? std::optional(reader.text()) : std::nullopt);
   });
   std::vector<Bus> buses;
   reader.list([&] {

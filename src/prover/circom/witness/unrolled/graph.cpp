@@ -80,8 +80,27 @@ constexpr bool is_comparison(FieldOperator op) {
 
 }  // namespace
 
+void Graph::expect_distinct(std::size_t count) {
+  expects_distinct_ = true;
+  nodes_.reserve(count + count / 8);
+  ranges_.reserve(nodes_.capacity());
+}
+
+bool Graph::is_hashed(const Node& node) const {
+  using enum FieldOperator;
+  return !expects_distinct_ || node.kind != Node::Kind::operation ||
+         (node.op != add && node.op != subtract && node.op != multiply);
+}
+
+NodeId Graph::append(const Node& node, const std::optional<Range>& range) {
+  nodes_.push_back(node);
+  ranges_.push_back(range.value_or(kNotSmall));
+  return static_cast<NodeId>(nodes_.size() - 1);
+}
+
 NodeId Graph::intern(const Node& node, const std::optional<Range>& range) {
-  if (2 * (nodes_.size() + 1) > buckets_.size()) grow();
+  if (!is_hashed(node)) return append(node, range);
+  if (2 * (hashed_count_ + 1) > buckets_.size()) grow();
   const bool is_constant = node.kind == Node::Kind::constant;
   const std::uint64_t hash = is_constant ? hash_of(constants_[node.a]) : hash_of(node);
   const std::size_t mask = buckets_.size() - 1;
@@ -94,10 +113,9 @@ NodeId Graph::intern(const Node& node, const std::optional<Range>& range) {
     if (same) return buckets_[bucket] - 1;
     bucket = (bucket + 1) & mask;
   }
-  const auto id = static_cast<NodeId>(nodes_.size());
+  const NodeId id = append(node, range);
   buckets_[bucket] = id + 1;
-  nodes_.push_back(node);
-  ranges_.push_back(range.value_or(kNotSmall));
+  ++hashed_count_;
   return id;
 }
 
@@ -106,6 +124,7 @@ void Graph::grow() {
   const std::size_t mask = buckets_.size() - 1;
   for (NodeId id = 0; id < nodes_.size(); ++id) {
     const Node& node = nodes_[id];
+    if (!is_hashed(node)) continue;
     std::size_t bucket =
         (node.kind == Node::Kind::constant ? hash_of(constants_[node.a]) : hash_of(node)) & mask;
     while (buckets_[bucket] != 0) bucket = (bucket + 1) & mask;

@@ -40,6 +40,10 @@ struct Range {
 
 class Graph {
  public:
+  // Makes room for this many nodes of a graph in which another tool has already merged equal ones.
+  // Equal sums, differences and products then stay apart, because the search for them is slow.
+  void expect_distinct(std::size_t count);
+
   // REQUIRES: `value` is less than r.
   NodeId constant(const Uint256& value);
   NodeId constant(std::uint64_t value) { return constant(Uint256{value, 0, 0, 0}); }
@@ -57,6 +61,8 @@ class Graph {
   [[nodiscard]] std::optional<Range> range_of(NodeId node) const;
 
  private:
+  [[nodiscard]] bool is_hashed(const Node& node) const;
+  NodeId append(const Node& node, const std::optional<Range>& range);
   NodeId intern(const Node& node, const std::optional<Range>& range);
   void grow();
   std::optional<NodeId> simplify(FieldOperator op, NodeId a, NodeId b);
@@ -70,6 +76,8 @@ class Graph {
   std::vector<Range> ranges_;  // The range of each node. A node that is not small has min > max.
   std::vector<Uint256> constants_;
   std::vector<NodeId> buckets_;  // A hash table of the nodes. A bucket holds a node + 1, or 0.
+  std::size_t hashed_count_ = 0;
+  bool expects_distinct_ = false;
 };
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

@@ -4,6 +4,7 @@
 #include "prover/circom/witness/unrolled/steps.h"
 #include "prover/circom/witness/unrolled/uniform_operators.h"
 #include "prover/math/field/constant_time_inverse.h"
+#include "prover/math/kernels/tables.h"
 
 // Implements run() of steps.h, which executes the steps of an unrolled program.
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
@@ -51,9 +52,42 @@ std::uint64_t bits(const Uint256& value, unsigned count, unsigned shift) {
   return result & ((std::uint64_t{1} << (count & kShiftMask)) - 1);
 }
 
+// Multiplies and converts with a kernel, if there is one.
+class Multiplier {
+ public:
+  explicit Multiplier(const math::Kernels* kernels) {
+    if (const auto* table =
+            kernels != nullptr ? math::kernels_for_single_scalars(*kernels) : nullptr)
+      kernel_ = table->multiply;
+  }
+
+  [[gnu::always_inline]] void multiply(Uint256& out, const Uint256& a, const Uint256& b) const {
+    if (kernel_ != nullptr) return call(out, a, b);
+    out = inline_product(Fr{a}, Fr{b}).limb;
+  }
+  void to_montgomery(Uint256& out, const Uint256& a) const {
+    if (kernel_ != nullptr) return call(out, Fr::kRSquared, a);
+    out = Fr::from_standard(a).limb;
+  }
+  void to_standard(Uint256& out, const Uint256& a) const {
+    static constexpr Uint256 kOne{1};
+    if (kernel_ != nullptr) return call(out, a, kOne);
+    out = Fr{a}.to_standard();
+  }
+
+ private:
+  void call(Uint256& out, const Uint256& a, const Uint256& b) const {
+    kernel_(reinterpret_cast<Fr*>(&out), reinterpret_cast<const Fr*>(&a),
+            reinterpret_cast<const Fr*>(&b), 1);
+  }
+
+  decltype(math::kernels::FieldKernels<Fr>::multiply) kernel_ = nullptr;
+};
+
 }  // namespace
 
-std::optional<Witness> run(const Steps& program, std::span<const Uint256> values, bool is_uniform) {
+std::optional<Witness> run(const Steps& program, std::span<const Uint256> values, bool is_uniform,
+                           const math::Kernels* kernels) {
   Witness witness(program.witness_size);
   base::SecretVector<std::int64_t> small_places(program.small_places);
   base::SecretVector<Uint256> wide_places(program.wide_places);
@@ -68,6 +102,7 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
     return place - values.size() < program.wide_constants.size();
   };
   const auto divided = is_uniform ? uniform_divide : divide_or_zero;
+  const Multiplier multiplier(kernels);
   for (const Step& step : program.steps) {
     const std::uint32_t a = step.a;
     const std::uint32_t b = step.b;
@@ -121,7 +156,7 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
         wide[step.to] = (fr(a) - fr(b)).limb;
         break;
       case StepKind::wide_multiply:
-        wide[step.to] = inline_product(fr(a), fr(b)).limb;
+        multiplier.multiply(wide[step.to], wide[a], wide[b]);
         break;
       case StepKind::wide_invert:
         wide[step.to] = (is_uniform ? math::constant_time_inverse(fr(a)) : fr(a).inverse()).limb;
@@ -170,16 +205,16 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
         small[step.to] = as_signed(bits(wide[a], b, step.c));
         break;
       case StepKind::to_montgomery:
-        wide[step.to] = Fr::from_standard(wide[a]).limb;
+        multiplier.to_montgomery(wide[step.to], wide[a]);
         break;
       case StepKind::to_standard:
-        wide[step.to] = fr(a).to_standard();
+        multiplier.to_standard(wide[step.to], wide[a]);
         break;
       case StepKind::small_to_standard:
         wide[step.to] = widened(small[a]);
         break;
       case StepKind::small_to_montgomery:
-        wide[step.to] = Fr::from_standard(widened(small[a])).limb;
+        multiplier.to_montgomery(wide[step.to], widened(small[a]));
         break;
       case StepKind::standard_to_small:
         small[step.to] = as_signed(wide[a][0]);
@@ -191,7 +226,7 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
         wires[step.to] = wide[a];
         break;
       case StepKind::write_montgomery:
-        wires[step.to] = fr(a).to_standard();
+        multiplier.to_standard(wires[step.to], wide[a]);
         break;
       case StepKind::check:
         if (small[a] == 0) return std::nullopt;

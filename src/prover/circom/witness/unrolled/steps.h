@@ -6,6 +6,7 @@
 
 #include "prover/circom/constraints/constraint_system.h"
 #include "prover/circom/witness/unrolled/unroll.h"
+#include "prover/math/kernels/kernels.h"
 
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 
@@ -103,6 +104,6 @@ base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> i
 // is set, no step branches on its values.
 // REQUIRES: steps.is_valid() is true.
 std::optional<Witness> run(const Steps& steps, std::span<const Uint256> values,
-                           bool is_uniform = false);
+                           bool is_uniform = false, const math::Kernels* kernels = nullptr);
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

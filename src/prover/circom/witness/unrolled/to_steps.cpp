@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <utility>
 
 #include "prover/circom/witness/unrolled/graph_ranges.h"
 #include "prover/circom/witness/unrolled/steps.h"
@@ -93,19 +94,23 @@ class Emitter {
 
   base::Result<Steps> run() {
     count_uses();
-    // Each pair is a node and the wire that takes its value, or kNone for a check.
-    std::vector<std::pair<NodeId, std::uint32_t>> ends;
-    for (std::uint32_t wire = 0; wire < unrolled_.wires.size(); ++wire) {
-      ends.emplace_back(unrolled_.wires[wire], wire);
+    // Most nodes take one step, and some need a conversion too.
+    const auto used = static_cast<std::size_t>(std::ranges::count_if(values_, &Value::uses));
+    steps_.steps.reserve(used + used / 4 + unrolled_.wires.size() + unrolled_.checks.size());
+    // The ends are the wires, and then the checks. Those of each node form a linked list.
+    const std::size_t wire_count = unrolled_.wires.size();
+    std::vector<std::uint32_t> first_end(nodes_.size(), kNone),
+        next_end(wire_count + unrolled_.checks.size());
+    for (auto end = static_cast<std::uint32_t>(next_end.size()); end-- > 0;) {
+      const NodeId id =
+          end < wire_count ? unrolled_.wires[end] : unrolled_.checks[end - wire_count];
+      next_end[end] = std::exchange(first_end[id], end);
     }
-    for (const NodeId checked : unrolled_.checks) ends.emplace_back(checked, kNone);
-    std::ranges::sort(ends);
-    auto end = ends.begin();
     for (NodeId id = 0; id < nodes_.size(); ++id) {
       if (values_[id].uses == 0) continue;
       emit(id);
-      for (; end != ends.end() && end->first == id; ++end) {
-        finish(id, end->second);
+      for (std::uint32_t end = first_end[id]; end != kNone; end = next_end[end]) {
+        finish(id, end < wire_count ? end : kNone);
         release(id);
       }
       if (small_.count() > kMaxPlaces || wide_.count() > kMaxPlaces ||
@@ -181,6 +186,9 @@ class Emitter {
   [[nodiscard]] bool is_not_negative(NodeId id) const {
     const auto range = graph_.range_of(id);
     return range && range->min >= 0;
+  }
+  [[nodiscard]] bool is_bit(NodeId id) const {
+    return is_small(id) && graph_.range_of(id)->is_bool();
   }
   [[nodiscard]] bool is_constant(NodeId id) const {
     return nodes_[id].kind == Node::Kind::constant;
@@ -343,6 +351,8 @@ class Emitter {
         return produce_montgomery(id, StepKind::wide_subtract, {wide_constant({}), montgomery(a)});
       case FieldOperator::multiply:
         if (fits) return produce_small(id, StepKind::multiply, {small(a), small(b)});
+        if (is_bit(a)) return emit_product_with_bit(id, a, b);
+        if (is_bit(b)) return emit_product_with_bit(id, b, a);
         return produce_montgomery(id, StepKind::wide_multiply, {montgomery(a), montgomery(b)});
       case FieldOperator::invert:
         return produce_montgomery(id, StepKind::wide_invert, {montgomery(a)});
@@ -377,6 +387,13 @@ class Emitter {
       default:
         return emit_comparison(id, node, both_small);
     }
+  }
+
+  void emit_product_with_bit(NodeId id, NodeId bit, NodeId other) {
+    const std::uint32_t condition = small(bit), zero = wide_constant({});
+    if (prefer_standard(other, other))
+      return produce_standard(id, StepKind::wide_select, {standard(other), zero, condition});
+    produce_montgomery(id, StepKind::wide_select, {montgomery(other), zero, condition});
   }
 
   void emit_sum(NodeId id, StepKind kind, NodeId a, NodeId b) {
