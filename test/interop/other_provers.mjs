@@ -70,7 +70,9 @@ async function checkProofs(curve) {
   ].map((names) => names.map(data));
   await check(`${curve}: the proofs of arkworks and gnark are verified, audited and exported`, () => {
     const [key, signals, proof] = sets[2].map((path) => readFileSync(path));
-    const packed = [saved("key.gz", gzipSync(key)), saved("signals.hex", signals.toString("hex"))];
+    const packed = [saved("key.gz", gzipSync(key)), saved("signals.hex", signals.toString("hex").replace(/.{60}/g, "$&\n"))];
+    const cut = saved("cut.hex", proof.subarray(1).toString("hex"));
+    assertRefused(/cut\.hex: this hexadecimal text .* incomplete/, "groth16", "verify", ...sets[2].with(2, cut));
     for (const set of [...sets, [...packed, saved("proof.hex", `0x${proof.toString("hex")}\r\n`)]]) {
       zkpOk("groth16", "verify", ...set);
       assert.notEqual(zkp("groth16", "verify", ...set.with(1, saved("wrong.json", ["179"]))).status, 0);

@@ -30,6 +30,7 @@ for (const [prover, needs, env] of [
     assert.deepEqual(outputOf(script, env).split("\n"), Array(cases.length).fill("178 true"));
   });
 
+  if (env.ZKP_PROGRAM) continue; // The program only proves.
   test(`${prover} calculates a witness with a graph, and names a missing input`, needs, () => {
     const script = `const witness = { type: "mem" };
       await zkp.wtns.calculate({ x: 5, y: 7 }, ${graph}, witness);

@@ -18,6 +18,15 @@ std::optional<ForeignFile> find_foreign(base::ByteView file) {
   return std::nullopt;
 }
 
+// JSON cannot begin with so many digits and letters.
+bool begins_in_hexadecimal(std::string_view text) {
+  constexpr std::size_t kLength = 40;
+  const std::string_view head = text.substr(0, kLength);
+  return head.size() == kLength &&
+         head.find_first_not_of("0123456789abcdefABCDEFx \r\n") == std::string_view::npos &&
+         head.find_first_not_of("0123456789 \r\n") != std::string_view::npos;
+}
+
 base::Result<std::string> json_of(ForeignFile file, base::Subject wanted) {
   if (wanted != base::Subject::none && wanted != file.subject) {
     return base::Error{base::ErrorCode::invalid_argument,
@@ -44,6 +53,12 @@ base::Result<std::string> read_as_json(const std::string& path, base::Subject su
     if (files::kind_of(file.bytes()) == Kind::unknown)
       error.message += ". If it is of arkworks or gnark, it is incomplete or for another curve";
     return error;
+  }
+  if (!foreign && begins_in_hexadecimal(file.text())) {
+    return about_file(name, base::Error{base::ErrorCode::invalid_argument,
+                                        "this hexadecimal text is no file of arkworks or gnark: it "
+                                        "is incomplete, has a wrong digit, or is for another curve",
+                                        base::Reason::malformed, subject});
   }
   // Text that has the size of a binary proof is left to the reader of JSON.
   const bool is_malformed =

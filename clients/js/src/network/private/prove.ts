@@ -7,7 +7,7 @@ import type { CircuitInputs, ProofResult, TimingOptions, UploadProgress, Verific
 import { bytesOf, jsonOf } from "../../formats/artifact.js";
 import { Reader } from "../../formats/sections.js";
 import { flawsOfVerificationKey, warnOfKey } from "../../provers/flaws.js";
-import { calculateWitness, toWtns, type Witness } from "../../provers/witness/calculate.js";
+import { calculateWitness, isGraph, toWtns, type Witness } from "../../provers/witness/calculate.js";
 import { uniformWitness } from "../../provers/witness/uniform.js";
 import { Client } from "../client.js";
 import { sealShare, type SealedShare } from "./envelope.js";
@@ -105,14 +105,15 @@ export async function provePrivately(
   inputs: CircuitInputs,
   options: PrivateOptions = {},
 ): Promise<ProofResult> {
-  // The shares are random, so only the work for the witness depends on the inputs.
-  const calculate = chosenTiming(options.timing) === "uniform" ? uniformWitness : calculateWitness;
+  const timing = chosenTiming(options.timing);
   const [operators, files] = await readConfig(config, circuit);
   const [program, constraints, key] = await Promise.all([
     reading("wasm", bytesOf(files.wasm)),
     reading("r1cs", bytesOf(files.r1cs)),
     reading("verification_key", jsonOf<VerificationKey>(files.verification_key)),
   ]);
+  // The shares are random, so only the work for the witness depends on the inputs. Only the library runs graphs.
+  const calculate = timing === "uniform" || isGraph(program) ? uniformWitness : calculateWitness;
   const system = titleOf(key.protocol) ?? "Groth16";
   if (system !== "Groth16") {
     throw new ZkpError(

@@ -74,7 +74,7 @@ export async function calculateWitness(
   options: ProgramOptions & { warn?: Warn } = {},
 ): Promise<Witness> {
   if (code instanceof Uint8Array && isGraph(code)) {
-    const message = "a witness graph cannot be traced, and needs this package's addon or its WebAssembly: use the circuit's .wasm";
+    const message = "a witness graph cannot be traced, and needs this package's addon or its WebAssembly as the prover: use the circuit's .wasm";
     throw faultIn("wasm", "wrong_file", message);
   }
   const module = code instanceof WebAssembly.Module ? code : await compile(code);

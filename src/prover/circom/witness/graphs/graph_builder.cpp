@@ -74,7 +74,7 @@ NodeId GraphBuilder::operation(FieldOperator op, NodeId a, NodeId b) {
 // This is the algorithm of Tonelli and Shanks without branches (RFC 9380, appendix I.4).
 NodeId GraphBuilder::square_root(NodeId value) {
   constexpr unsigned kTwoAdicity = math::curve_constants::FrParams::kTwoAdicity;
-  slow_steps_ += 20;
+  slow_steps_ += 200;
   Graph& nodes = graph();
   const auto product = [&](NodeId a, NodeId b) {
     return nodes.operation(FieldOperator::multiply, a, b);
@@ -93,8 +93,6 @@ NodeId GraphBuilder::square_root(NodeId value) {
     unity = product(unity, unity);
     excess = nodes.select(is_done, excess, product(excess, unity));
   }
-  root = nodes.select(nodes.operation(FieldOperator::less, root, zero),
-                      nodes.operation(FieldOperator::negate, root, root), root);
   return nodes.select(nodes.operation(FieldOperator::equal, product(root, root), value), root,
                       zero);
 }

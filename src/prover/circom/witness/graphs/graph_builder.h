@@ -36,7 +36,7 @@ class GraphBuilder {
   NodeId slot(std::uint32_t index);
   NodeId constant(base::ByteView little_endian);
   NodeId operation(FieldOperator op, NodeId a, NodeId b);
-  // Returns the square root that is at most r / 2, or 0 if there is none.
+  // Returns the square root that Tonelli and Shanks find, or 0 if there is none.
   NodeId square_root(NodeId value);
   NodeId refuse(std::string what);
 

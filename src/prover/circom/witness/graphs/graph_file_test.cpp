@@ -134,7 +134,7 @@ TEST(Graphs, KeepToTheLimits) {
   EXPECT_THAT(refusal_of(RustGraph().bytes(1, 2000), {.memory_bytes = 100'000}),
               HasSubstr("the graph's wires"));
   RustGraph roots;
-  for (int i = 0; i < 50'001; ++i) roots.call("bbf_sqrt_unchecked", {1});
+  for (int i = 0; i < 5001; ++i) roots.call("bbf_sqrt_unchecked", {0});
   EXPECT_THAT(refusal_of(roots.bytes()), HasSubstr("the graph's roots"));
 }
 
@@ -155,12 +155,17 @@ TEST(Graphs, HaveTheFunctionsThatProjectsSupply) {
                   second_bit = RustGraph().call("bbf_bit_1", {1, 0});
   EXPECT_EQ(inverse(Fr::zero()), Fr::zero());
   EXPECT_EQ(root(Fr::zero()), Fr::zero());
+  // These are the roots of arkworks, which TACEO calls.
+  for (const int number : {1, -2, -3, -4, -5, 6, -7, 8, 9, -10, 11, 12}) {
+    const Fr wanted = Fr::from_standard(from_signed(number));
+    EXPECT_EQ(root(wanted.squared()), wanted) << number;
+  }
   for (int i = 0; i < 10; ++i) {
     const Fr x = Fr::random(random), no_square = x.squared() * Fr::from_u64(5);
     EXPECT_EQ(inverse(x) * x, Fr::one());
     EXPECT_EQ(symbol(x.squared()), Fr::one());
     EXPECT_EQ(symbol(no_square), -Fr::one());
-    EXPECT_EQ(root(x.squared()), math::less_than(x.to_standard(), (-x).to_standard()) ? x : -x);
+    EXPECT_EQ(root(x.squared()).squared(), x.squared());
     EXPECT_EQ(root(no_square), Fr::zero());
     EXPECT_EQ(second_bit(x), Fr::from_u64(x.to_standard()[0] >> 1 & 1));
   }

@@ -64,8 +64,13 @@ NodeId unary(std::uint32_t op, NodeId a, GraphBuilder& builder) {
       return builder.graph().opposite(a);
     case kBitNot:
       return builder.operation(FieldOperator::bit_not, a, a);
-    case kSquareRoot:
-      return builder.square_root(a);
+    case kSquareRoot: {  // This is the root that is at most r / 2.
+      const NodeId root = builder.square_root(a);
+      const NodeId is_large =
+          builder.operation(FieldOperator::less, root, builder.graph().constant(0));
+      return builder.graph().select(is_large, builder.operation(FieldOperator::negate, root, root),
+                                    root);
+    }
     default:
       return builder.refuse(fmt::format("has the unknown operator {}", op));
   }

@@ -160,14 +160,16 @@ std::optional<ForeignFile> find_binary(ByteView file) {
   return find_key_without_matrices(file);
 }
 
-std::optional<base::Bytes> bytes_of_hexadecimal(std::string_view text) {
+// Programs such as xxd and od put spaces and line breaks between the digits.
+std::optional<base::Bytes> bytes_of_hexadecimal(std::string_view spaced) {
   constexpr std::string_view kSpace = " \t\r\n";
-  text.remove_prefix(std::min(text.find_first_not_of(kSpace), text.size()));
-  text = text.substr(0, text.find_last_not_of(kSpace) + 1);
-  if (text.starts_with("0x")) text.remove_prefix(2);
-  if (text.empty() || text.size() % 2 != 0 ||
-      text.find_first_not_of("0123456789abcdefABCDEF") != std::string_view::npos)
+  spaced.remove_prefix(std::min(spaced.find_first_not_of(kSpace), spaced.size()));
+  if (spaced.starts_with("0x")) spaced.remove_prefix(2);
+  if (spaced.find_first_not_of("0123456789abcdefABCDEF \t\r\n") != std::string_view::npos)
     return std::nullopt;
+  std::string text(spaced);
+  std::erase_if(text, [](char c) { return c <= ' '; });
+  if (text.empty() || text.size() % 2 != 0) return std::nullopt;
   const auto digit = [&](std::size_t i) { return (text[i] & 0xf) + (text[i] > '9' ? 9 : 0); };
   base::Bytes bytes(text.size() / 2);
   for (std::size_t i = 0; i < bytes.size(); ++i)
