@@ -721,8 +721,8 @@ paths:
               type: object
               description: Needs wasm and zkey, each as a file or as an upload
               properties:
-                wasm: {type: string, format: binary, description: circom's witness program}
-                zkey: {type: string, format: binary, description: The proving key}
+                wasm: {type: string, format: binary, description: "circom's witness program, or a witness graph"}
+                zkey: {type: string, format: binary, description: "The proving key, or an .arkzkey"}
                 r1cs: {type: string, format: binary, description: "The constraint system, if it is published"}
                 sym:
                   type: string

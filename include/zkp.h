@@ -125,7 +125,8 @@ ZKP_API void zkp_job_free(zkp_job* job);
 
 /* --- circuits -------------------------------------------------------------------------------- */
 
-/* A proving key (.zkey). Loading checks it, which takes time, so load it once for many proofs. */
+/* A proving key: a .zkey or an .arkzkey. Loading checks it, which takes time, so load it once for
+ * many proofs. */
 typedef struct zkp_key zkp_key;
 
 /* Reads the key into memory, and its cache if PATH.prepared is valid: see "prepared keys". Both
@@ -149,7 +150,8 @@ ZKP_API uint64_t zkp_key_memory_bytes(const zkp_key* key);
 ZKP_API void zkp_key_free(zkp_key* key);
 
 /* The witness program that circom writes (.wasm). It runs in a sandbox. Starting with its second
- * witness, a low-priority thread translates it into a form that is many times faster. */
+ * witness, a low-priority thread translates it into a form that is many times faster. It can
+ * also be a witness graph, which is translated when it is loaded, and checks no assertions. */
 typedef struct zkp_program zkp_program;
 
 ZKP_API ZKP_CHECKED zkp_error* zkp_program_open(const char* path, const zkp_job* job,

@@ -19,6 +19,7 @@ mod native;
 #[path = "arkworks/probe.rs"]
 mod probe;
 #[cfg(feature = "local")]
+#[allow(clippy::duplicate_mod)]
 #[path = "arkworks/prover.rs"]
 mod prover;
 #[cfg(feature = "local")]

@@ -18,13 +18,13 @@ std::optional<ForeignFile> find_foreign(base::ByteView file) {
   return std::nullopt;
 }
 
-// JSON cannot begin with so many digits and letters.
+// JSON cannot begin with so many digits and letters, nor a number with 0.
 bool begins_in_hexadecimal(std::string_view text) {
   constexpr std::size_t kLength = 40;
   const std::string_view head = text.substr(0, kLength);
   return head.size() == kLength &&
          head.find_first_not_of("0123456789abcdefABCDEFx \r\n") == std::string_view::npos &&
-         head.find_first_not_of("0123456789 \r\n") != std::string_view::npos;
+         (head[0] == '0' || head.find_first_not_of("0123456789 \r\n") != std::string_view::npos);
 }
 
 base::Result<std::string> json_of(ForeignFile file, base::Subject wanted) {

@@ -60,8 +60,8 @@ base::Status calculate(const CalculateArguments& arguments, const cli::Environme
           calculate_witness(read, arguments.files, environment, arguments.timing));
   if (read.program->mode() == prover::engine::WitnessProgram::Mode::graph) {
     cli::warn({arguments.files.wasm,
-               "a witness graph checks no assertions, so only a proof or `zkp wtns check` shows "
-               "that the inputs are valid"});
+               "a witness graph checks nothing. A proof or `zkp wtns check` finds a broken "
+               "constraint, but only the .wasm runs the circuit's assert()"});
   }
   return save_witness(out, *read.program, witness);
 }

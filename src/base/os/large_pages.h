@@ -8,8 +8,8 @@
 
 namespace zkp::base {
 
-inline constexpr std::size_t kLargeBlockBytes = 4
-                                                << 20;  // These surely contain a whole large page.
+// A block of this size surely contains a whole large page.
+inline constexpr std::size_t kLargeBlockBytes = 4 << 20;
 
 // Asks the system for large pages if the block is large. In a virtual machine, page faults of small
 // pages can take a third of the time of a proof. This is only a hint: an error has no consequences.

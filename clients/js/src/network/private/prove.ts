@@ -1,6 +1,7 @@
 import type { Connection } from "../../base/connection.js";
 import { curveOf } from "../../base/curves.js";
 import { faultIn, reading, ZkpError } from "../../base/errors.js";
+import { platform } from "../../base/platform.js";
 import { titleOf } from "../../base/systems.js";
 import { chosenTiming } from "../../base/timing.js";
 import type { CircuitInputs, ProofResult, TimingOptions, UploadProgress, VerificationKey } from "../../base/types.js";
@@ -112,8 +113,9 @@ export async function provePrivately(
     reading("r1cs", bytesOf(files.r1cs)),
     reading("verification_key", jsonOf<VerificationKey>(files.verification_key)),
   ]);
-  // The shares are random, so only the work for the witness depends on the inputs. Only the library runs graphs.
-  const calculate = timing === "uniform" || isGraph(program) ? uniformWitness : calculateWitness;
+  const runsGraph = isGraph(program) && (await platform().findNative())?.calculateWitness !== undefined;
+  // The shares are random, so only the work for the witness depends on the inputs.
+  const calculate = timing === "uniform" || runsGraph ? uniformWitness : calculateWitness;
   const system = titleOf(key.protocol) ?? "Groth16";
   if (system !== "Groth16") {
     throw new ZkpError(

@@ -64,10 +64,10 @@ NodeId GraphBuilder::constant(base::ByteView little_endian) {
 
 NodeId GraphBuilder::operation(FieldOperator op, NodeId a, NodeId b) {
   using enum FieldOperator;
-  const bool is_slow = op == power || op == integer_divide || op == modulo || op == invert;
-  if (op == divide ? graph().constant_of(b).has_value()
-                   : is_slow && graph().constant_of(a).has_value())
-    ++slow_steps_;
+  const std::optional<Uint256> right = graph().constant_of(b);
+  const bool is_short = right && math::less_than(*right, Uint256{256});
+  const bool inverts_constant = (op == divide && right) || (op == invert && graph().constant_of(a));
+  if (inverts_constant || (op == power && !is_short)) ++slow_steps_;
   return graph().operation(op, a, b);
 }
 
@@ -103,8 +103,11 @@ base::Status GraphBuilder::add(NodeId expression) {
   if (const std::size_t count = graph().nodes().size(); count > max_nodes_)
     return module_over_limit("the number of the graph's nodes", count, max_nodes_);
   if (constexpr std::size_t kMaxSlowSteps = 1'000'000; slow_steps_ > kMaxSlowSteps)
-    return module_over_limit("the work for the graph's roots and constant divisions", slow_steps_,
+    return module_over_limit("the work for the graph's roots, powers and divisions", slow_steps_,
                              kMaxSlowSteps);
+  // Only nodes that were chosen to have equal hashes need so many.
+  if (graph().collisions() > 1'000'000 + 100 * std::uint64_t{graph().nodes().size()})
+    return invalid_module("the graph's nodes are made to be slow to read");
   nodes_.push_back(expression);
   return {};
 }

@@ -38,6 +38,12 @@ class RustGraph {
     ++count_;
     return numbers(content);
   }
+  RustGraph& constant(const Uint256& value) {
+    node({2, sizeof value});
+    const auto bytes = std::bit_cast<std::array<std::uint8_t, sizeof value>>(value);
+    nodes_.insert(nodes_.end(), bytes.begin(), bytes.end());
+    return *this;
+  }
   RustGraph& call(std::string_view name, std::initializer_list<std::uint64_t> arguments) {
     node({4, name.size()});
     nodes_.insert(nodes_.end(), name.begin(), name.end());
@@ -136,6 +142,16 @@ TEST(Graphs, KeepToTheLimits) {
   RustGraph roots;
   for (int i = 0; i < 5001; ++i) roots.call("bbf_sqrt_unchecked", {0});
   EXPECT_THAT(refusal_of(roots.bytes()), HasSubstr("the graph's roots"));
+}
+
+TEST(Graphs, AreRefusedIfTheirConstantsHaveOneHash) {
+  RustGraph colliding, ordinary;
+  for (std::uint64_t i = 0; i < 3000; ++i) {
+    colliding.constant({i, i * 0x9e3779b97f4a7c15, 0, 0});
+    ordinary.constant({0, 0, 0, i << 40});
+  }
+  EXPECT_THAT(refusal_of(colliding.bytes()), HasSubstr("slow to read"));
+  EXPECT_EQ(refusal_of(ordinary.bytes()), "it is accepted");
 }
 
 TEST(Graphs, NameANodeThatCannotRun) {

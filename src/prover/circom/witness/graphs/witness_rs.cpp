@@ -68,8 +68,10 @@ NodeId read_node(WasmReader& reader, GraphBuilder& builder) {
     case kRsCall: {
       const std::string_view name = base::as_text(reader.block());
       std::vector<NodeId> arguments;
-      for (std::uint32_t left = reader.u32(); left > 0 && !reader.failed(); --left)
-        arguments.push_back(builder.earlier(reader.u32()));
+      for (std::uint32_t left = reader.u32(); left > 0 && !reader.failed(); --left) {
+        const NodeId argument = builder.earlier(reader.u32());
+        if (arguments.size() < 3) arguments.push_back(argument);  // No function reads more.
+      }
       return call(name, arguments, builder);
     }
     default:

@@ -37,8 +37,14 @@ class ListReader : public WasmReader {
   std::string_view text() { return base::as_text(bytes(number())); }
   template <class ReadItem>
   void list(const ReadItem& read_item) {
-    for (std::uint32_t left = number(); left > 0 && !failed(); --left) read_item();
+    std::uint32_t left = number();
+    if (left > items_left_) bytes(SIZE_MAX);  // This makes the reader fail.
+    items_left_ -= left;
+    for (; left > 0 && !failed(); --left) read_item();
   }
+
+ private:
+  std::size_t items_left_ = kMaxNames;  // The limit is for all lists together.
 };
 
 // Lists the names by which circom accepts values, such as "p", "p[1].x" and "p[1].line.y".
@@ -114,7 +120,7 @@ base::Result<GraphInputs> read_witnesscalc_signals(base::ByteView bytes) {
       reader.list([&] { field.dimensions.push_back(reader.number()); });
     });
   });
-  if (reader.failed()) return invalid_module("the graph's list of inputs is malformed");
+  if (reader.failed()) return invalid_module("the graph's list of inputs is malformed or too long");
 
   // The inputs fill the slots from 1 on, in the order of their offsets.
   std::ranges::sort(inputs, {}, [](const auto& input) { return input.first.offset; });

@@ -43,18 +43,24 @@ std::optional<unsigned> power_of_two(const Uint256& value) {
   return power;
 }
 
+// Makes the low bits, which choose the bucket, depend on all bits.
+std::uint64_t mixed(std::uint64_t hash) {
+  hash = (hash ^ hash >> 32) * 0x9e3779b97f4a7c15;
+  return hash ^ hash >> 32;
+}
+
 std::uint64_t hash_of(const Node& node) {
   std::uint64_t hash = std::uint64_t{node.a} << 32 | node.b;
   hash ^= std::uint64_t{node.c} << 16 ^ std::uint64_t{static_cast<std::uint8_t>(node.kind)} << 60 ^
           std::uint64_t{static_cast<std::uint8_t>(node.op)} << 52;
   hash *= 0x9e3779b97f4a7c15;  // The factor is 2^64 / golden ratio (Knuth's multiplicative hash).
-  return hash ^ hash >> 29;
+  return mixed(hash);
 }
 
 std::uint64_t hash_of(const Uint256& value) {
   std::uint64_t hash = 0;
   for (const std::uint64_t limb : value) hash = (hash ^ limb) * 0x9e3779b97f4a7c15;
-  return hash ^ hash >> 29;
+  return mixed(hash);
 }
 
 constexpr bool is_commutative(FieldOperator op) {
@@ -111,6 +117,7 @@ NodeId Graph::intern(const Node& node, const std::optional<Range>& range) {
                                         constants_[other.a] == constants_[node.a]
                                   : other == node;
     if (same) return buckets_[bucket] - 1;
+    ++collisions_;
     bucket = (bucket + 1) & mask;
   }
   const NodeId id = append(node, range);

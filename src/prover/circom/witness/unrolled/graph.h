@@ -13,7 +13,7 @@ namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 
 using NodeId = std::uint32_t;
 
-// One expression. Equal expressions are the same node. Operands come before the nodes that use
+// One expression. Equal expressions are usually the same node. Operands come before the nodes that use
 // them. The comments give the node's value in terms of its members.
 struct Node {
   enum class Kind : std::uint8_t {
@@ -59,6 +59,8 @@ class Graph {
   [[nodiscard]] std::span<const Node> nodes() const { return nodes_; }
   [[nodiscard]] std::optional<Uint256> constant_of(NodeId node) const;
   [[nodiscard]] std::optional<Range> range_of(NodeId node) const;
+  // Returns how often the search for a node has met another one.
+  [[nodiscard]] std::uint64_t collisions() const { return collisions_; }
 
  private:
   [[nodiscard]] bool is_hashed(const Node& node) const;
@@ -77,6 +79,7 @@ class Graph {
   std::vector<Uint256> constants_;
   std::vector<NodeId> buckets_;  // A hash table of the nodes. A bucket holds a node + 1, or 0.
   std::size_t hashed_count_ = 0;
+  std::uint64_t collisions_ = 0;
   bool expects_distinct_ = false;
 };
 
