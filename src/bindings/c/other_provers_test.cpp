@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "bindings/c/test_calls.h"
+#include "prover/engine/systems.h"
 
 namespace zkp::bindings::calls {
 namespace {
@@ -15,21 +16,28 @@ TEST(OtherProvers, AGraphProvesWithAKeyOfArkworks) {
   EXPECT_TRUE(proves_product(full_prove(key_from(key), program_from(packed), kProductInputs)));
 }
 
-TEST(OtherProvers, BothReductionsProveWithAndWithoutPreparation) {
-  for (const std::string folder : {"", "bls12381/"}) {
-    for (const char* name : {"arkworks/own.arkzkey", "arkworks/circom.arkzkey"}) {
-      const auto key = open_key(kProduct + folder + name);
-      const auto verifier = verifier_from(export_verification_key(key).bytes);
-      std::string wtns = read(kProduct + folder + "product.wtns"), wrong = wtns;
-      wrong[wrong.size() - 32] ^= 1;
-      for (int round = 0; round < 2; ++round) {
-        const Proof made = prove(key, wtns);
-        EXPECT_EQ(verify(verifier, made.proof, R"(["178"])"), ZKP_OK) << folder << name << made;
-        EXPECT_EQ(prove(key, wrong), ZKP_UNSATISFIED);
-        EXPECT_EQ(finish(zkp_key_prepare(key, nullptr, 0, nullptr, nullptr)), ZKP_OK);
-      }
+void check_both_reductions(const std::string& folder) {
+  for (const char* name : {"arkworks/own.arkzkey", "arkworks/circom.arkzkey"}) {
+    const auto key = open_key(folder + name);
+    const auto verifier = verifier_from(export_verification_key(key).bytes);
+    std::string wtns = read(folder + "product.wtns"), wrong = wtns;
+    wrong[wrong.size() - 32] ^= 1;
+    for (int round = 0; round < 2; ++round) {
+      const Proof made = prove(key, wtns);
+      EXPECT_EQ(verify(verifier, made.proof, R"(["178"])"), ZKP_OK) << name << made;
+      EXPECT_EQ(prove(key, wrong), ZKP_UNSATISFIED);
+      EXPECT_EQ(finish(zkp_key_prepare(key, nullptr, 0, nullptr, nullptr)), ZKP_OK);
     }
   }
+}
+
+TEST(OtherProvers, BothReductionsProveWithAndWithoutPreparation) {
+  check_both_reductions(kProduct);
+}
+
+TEST(OtherProvers, BothReductionsProveOverTheSecondCurve) {
+  if (prover::engine::curves().size() < 2) GTEST_SKIP() << "this build has only one curve";
+  check_both_reductions(kProduct + "bls12381/");
 }
 
 TEST(OtherProvers, AKeyWithoutMatricesSaysHowToAddThem) {

@@ -141,7 +141,7 @@ TEST(Contribute, RefusesDevelopmentKeys) {
   put(changed, at::kDelta1, -math::g1_generator());
   EXPECT_EQ(error_of(changed),
             "zkey: delta is not the generator, but there is no contribution: this is a development "
-            "key, or damaged");
+            "key, or damaged, or imported from arkworks");
   changed = test_file("product.zkey");
   put(changed, at::kDelta1, -math::g1_generator());
   EXPECT_EQ(error_of(changed), "zkey: delta does not match the last contribution");
