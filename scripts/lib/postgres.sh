@@ -32,7 +32,8 @@ start_postgres() { # NODE
       fail "$1 has no data; see $(log_of "$1"). PostgreSQL's user must be able to reach $dir: see ZKP_CLUSTER_DIR"
   fi
   spawn "$1" "${as_postgres[@]}" "$tools/postgres" -D "$folder/data" -c listen_addresses= -c "unix_socket_directories=$folder"
-  wait_until 30 "PostgreSQL" "$tools/pg_isready" -q -h "$folder"
+  # A standby starts by writing each of its files to the disk, which takes long while other programs write too.
+  wait_until 180 "PostgreSQL" "$tools/pg_isready" -q -h "$folder"
   if [[ -n $is_new && $1 == "$(primary)" ]]; then
     "$tools/createuser" -h "$folder" -U postgres zkp_user
     "$tools/createdb" -h "$folder" -U postgres --owner=zkp_user zkp_network

@@ -53,7 +53,7 @@ class GraphBuilder {
   std::size_t max_nodes_;
   Unrolled unrolled_;
   std::vector<NodeId> nodes_;
-  std::size_t slow_steps_ = 0;  // Their limit bounds the time to read and to run a graph.
+  std::size_t slow_steps_ = 0;  // These cost far more than other nodes, so they have a limit.
   std::uint32_t min_slot_ = UINT32_MAX, max_slot_ = 0;
   std::string fault_;
 };

@@ -13,8 +13,8 @@ namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 
 using NodeId = std::uint32_t;
 
-// One expression. Equal expressions are usually the same node. Operands come before the nodes that use
-// them. The comments give the node's value in terms of its members.
+// One expression. Equal expressions are usually the same node. Operands come before the nodes that
+// use them. The comments give the node's value in terms of its members.
 struct Node {
   enum class Kind : std::uint8_t {
     constant,   // the constant with index a
