@@ -26,7 +26,7 @@ namespace {
 using circom::R1csLayout;
 using explain::Symbols;
 
-// Of a graph, the tools know only the number of wires.
+// A graph tells the tools only how many wires it has.
 class ImageOfProgram {
  public:
   explicit ImageOfProgram(const engine::WitnessProgram& program) {
