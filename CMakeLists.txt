@@ -11,8 +11,9 @@ option(ZKP_FUZZ "Build the fuzz targets as programs, and instrument the code for
 set(ZKP_CURVES "bn254;bls12_381" CACHE STRING "The curves: headers in src/prover/math/curves. The first is the default")
 option(ZKP_EMULATE_IFMA "For tests: run the kernels for AVX-512 IFMA on any CPU, slowly" OFF)
 
-if(NOT CMAKE_SYSTEM_NAME MATCHES "^(Linux|Emscripten)$")
-  message(FATAL_ERROR "zkp-network builds only for Linux, and with scripts/wasm for WebAssembly")
+if(NOT CMAKE_SYSTEM_NAME MATCHES "^(Linux|Emscripten)$" AND NOT ZKP_STANDALONE)
+  message(FATAL_ERROR "zkp-network compiles only on Linux. For macOS and Windows, use a release's packages, or run "
+    "scripts/package --all-systems on Linux")
 endif()
 if(ZKP_NETWORK AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   message(FATAL_ERROR "The network needs Clang (decision 1 in docs/decisions): cmake --preset release")
@@ -29,9 +30,17 @@ if(NOT DEFINED CMAKE_UNITY_BUILD)
   set(CMAKE_UNITY_BUILD ON)  # see cmake/translation_units.cmake
 endif()
 
+# A build for another system has the commands of zkp for files, but nothing of the network.
+if(EMSCRIPTEN OR ZKP_STANDALONE)
+  set(ZKP_ONLY_FILES ON)
+endif()
+
 include(cmake/dependencies.cmake)
 include(cmake/compiler_cache.cmake)
 include(cmake/flags.cmake)
+if(ZKP_STANDALONE)
+  include(cmake/standalone_dependencies.cmake)  # after the flags, with which it compiles
+endif()
 include(cmake/translation_units.cmake)
 include(cmake/zkp_module.cmake)
 
@@ -41,6 +50,8 @@ endif()
 add_subdirectory(src)
 if(EMSCRIPTEN)
   include(cmake/wasm.cmake)
+elseif(ZKP_STANDALONE)
+  include(cmake/standalone_libraries.cmake)
 else()
   include(cmake/libraries.cmake)
 endif()

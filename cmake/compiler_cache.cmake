@@ -1,6 +1,6 @@
 # ccache, set up so that all checkouts of a machine share their results, and the rule that compiles again when the system's
 # files change. Decision 1 in docs/decisions explains both. A project that includes our libraries gets neither.
-if(NOT ZKP_NETWORK AND NOT EMSCRIPTEN)
+if(NOT ZKP_NETWORK AND NOT ZKP_ONLY_FILES)
   return()
 endif()
 
@@ -11,6 +11,9 @@ if(ZKP_CCACHE AND CMAKE_GENERATOR STREQUAL Ninja)
   file(REAL_PATH ${PROJECT_SOURCE_DIR} to_checkout)
   cmake_path(RELATIVE_PATH to_checkout BASE_DIRECTORY ${real_build})
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_CURRENT_LIST_DIR}/compile ${CMAKE_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${to_checkout})
+  if(ZKP_STANDALONE)
+    set(CMAKE_C_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})
+  endif()
   # Assertions, sanitizers and debuggers then name a file as src/base/hex.cpp.
   add_compile_options(-ffile-prefix-map=${to_checkout}/= -fdebug-compilation-dir=. "SHELL:-Xclang -fno-pch-timestamp")
   if(ZKP_COVERAGE)

@@ -1,7 +1,31 @@
 # Every library that the project uses, found once. scripts/setup installs them.
 
+# zkp_link_headers(HEADER ...): gives a build for another system those of this machine's libraries that consist of headers. They get a
+# folder of their own, because the headers of this machine's C library stand beside them.
+macro(zkp_link_headers)
+  set(folder ${PROJECT_BINARY_DIR}/headers)
+  file(MAKE_DIRECTORY ${folder})
+  foreach(header ${ARGN})
+    string(REGEX MATCH "^[^/]+" name ${header})
+    find_path(ZKP_HEADERS_${name} ${header} PATHS /usr/local/include /usr/include NO_CMAKE_FIND_ROOT_PATH)
+    if(NOT ZKP_HEADERS_${name})
+      message(FATAL_ERROR "The header ${header} is missing. On Debian and Ubuntu: scripts/setup wasm")
+    endif()
+    file(CREATE_LINK ${ZKP_HEADERS_${name}}/${name} ${folder}/${name} SYMBOLIC)
+    list(APPEND ZKP_SYSTEM_PATHS ${ZKP_HEADERS_${name}}/${name})  # see compiler_cache.cmake
+  endforeach()
+  include_directories(SYSTEM ${folder})
+  set(ZKP_XXHASH ${folder})
+endmacro()
+
 if(EMSCRIPTEN)
   include(${CMAKE_CURRENT_LIST_DIR}/wasm_dependencies.cmake)
+  return()
+endif()
+
+find_path(ZKP_NODE_API_INCLUDE node_api.h  # without it, the addon for Node is left out
+  PATHS ${PROJECT_SOURCE_DIR}/clients/js/node_modules/node-api-headers/include NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
+if(ZKP_STANDALONE)  # see standalone_dependencies.cmake
   return()
 endif()
 
@@ -35,8 +59,6 @@ foreach(found fmt_FOUND nlohmann_json_FOUND TBB_FOUND Boost_FOUND ZLIB_FOUND Lib
   endif()
 endforeach()
 zkp_want_versions(WARNING fmt 9.1 nlohmann_json 3.11 TBB 2021.8 Boost 1.74)
-find_path(ZKP_NODE_API_INCLUDE node_api.h  # without it, the addon for Node is left out
-  PATHS ${PROJECT_SOURCE_DIR}/clients/js/node_modules/node-api-headers/include NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
 
 if(ZKP_TESTS)  # scripts/setup test
   find_package(GTest REQUIRED)

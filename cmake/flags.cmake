@@ -33,6 +33,15 @@ set(ZKP_QUICK -O1)
 set(ZKP_QUICK_MODULES prover/tools prover/tools/audit prover/tools/chains prover/tools/explain/sources prover/tools/per_curve
   prover/tools/solidity)
 
+if(ZKP_STANDALONE)
+  # No build type adds options. Each function has its own section, so that a linker can leave out what is never called.
+  set(ZKP_FAST -O3 -fno-slp-vectorize)
+  add_compile_options(-fvisibility=hidden -ffunction-sections -fdata-sections -fno-addrsig -Wall -Wshorten-64-to-32)
+  if(WIN32)
+    add_compile_definitions(NOMINMAX)
+  endif()
+  return()
+endif()
 if(ZKP_NETWORK)
   set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
   set(CMAKE_CXX_FLAGS_RELEASE "-O3")

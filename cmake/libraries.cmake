@@ -1,32 +1,10 @@
 # What other programs link: libzkp, librapidsnark and the addon for Node; and how they are installed.
-include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
 
 set(output ${PROJECT_BINARY_DIR}/lib)
 set(third_party TBB::tbb fmt::fmt ZLIB::ZLIB LibLZMA::LibLZMA BZip2::BZip2 ${ZKP_ZSTD} Threads::Threads)
 set(third_party_names tbb fmt z lzma bz2 zstd pthread)  # an installed library finds them without their CMake packages
 add_custom_target(zkp_libraries DEPENDS zkp-prover)
-
-# zkp_archives(OUT TARGET): the static libraries of a module and of all modules below it.
-function(zkp_archives out)
-  set(waiting ${ARGN})
-  set(seen)
-  set(archives)
-  while(waiting)
-    list(POP_FRONT waiting target)
-    if(NOT target MATCHES "^zkp_" OR target IN_LIST seen)
-      continue()
-    endif()
-    list(APPEND seen ${target})
-    get_target_property(type ${target} TYPE)
-    if(type STREQUAL STATIC_LIBRARY)
-      list(APPEND archives $<TARGET_FILE:${target}>)
-    endif()
-    get_target_property(below ${target} INTERFACE_LINK_LIBRARIES)
-    list(APPEND waiting ${below})
-  endwhile()
-  set(${out} ${archives} PARENT_SCOPE)
-endfunction()
 
 # zkp_object(OUT NAME MODULES PATTERN): libNAME.o, with the modules and what they use of others. Only the symbols that match
 # the pattern remain global, so none can collide with a program's own, or with its versions of templates.
@@ -78,6 +56,7 @@ function(zkp_library name modules pattern headers shared static)
   target_link_libraries(zkp_lib${name}_static PRIVATE stdc++ m)
 
   list(JOIN third_party_names " -l" private_libraries)
+  set(private_libraries "-l${private_libraries} -lstdc++ -lm")
   cmake_path(RELATIVE_PATH CMAKE_INSTALL_FULL_INCLUDEDIR BASE_DIRECTORY ${CMAKE_INSTALL_FULL_LIBDIR} OUTPUT_VARIABLE to_headers)
   configure_file(cmake/library.pc.in ${name}.pc @ONLY)
   install(FILES ${PROJECT_BINARY_DIR}/${name}.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
@@ -95,22 +74,14 @@ zkp_library(zkp "bindings/c;bindings/arithmetic" zkp_* "" zkp static)
 set_target_properties(zkp_libzkp_shared PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION 0)
 zkp_library(rapidsnark bindings/rapidsnark groth16_* /rapidsnark rapidsnark rapidsnark_static)
 
-# The crate rust-rapidsnark links four archives and then a shared library, all from the folder RAPIDSNARK_LIB_DIR.
-# Ours needs only the last, so the archives are empty.
-set(for_rust ${PROJECT_BINARY_DIR}/rust-rapidsnark)
-foreach(name rapidsnark fr fq gmp)
-  file(CONFIGURE OUTPUT ${for_rust}/lib${name}.a CONTENT "!<arch>\n")
-endforeach()
-file(CREATE_LINK ../librapidsnark.so ${for_rust}/librapidsnark.so SYMBOLIC)
-install(DIRECTORY ${for_rust} DESTINATION ${CMAKE_INSTALL_LIBDIR})
-
 if(ZKP_NODE_API_INCLUDE)
   file(GLOB sources CONFIGURE_DEPENDS src/bindings/node/*.cpp)
+  zkp_for_platform(sources)
   add_library(zkp_node MODULE ${sources})
   target_include_directories(zkp_node PRIVATE src)
   target_include_directories(zkp_node SYSTEM PRIVATE ${ZKP_NODE_API_INCLUDE})
   target_compile_options(zkp_node PRIVATE ${ZKP_QUICK})
-  target_link_libraries(zkp_node PRIVATE zkp::static)
+  target_link_libraries(zkp_node PRIVATE zkp_bindings_c)
   zkp_export_only(zkp_node napi_register_module_v1 node_api_module_get_api_version_v1)
   set_target_properties(zkp_node PROPERTIES PREFIX "" OUTPUT_NAME zkp SUFFIX .node LIBRARY_OUTPUT_DIRECTORY ${output}
     BUILD_RPATH $ORIGIN)
@@ -121,7 +92,5 @@ cmake_path(RELATIVE_PATH CMAKE_INSTALL_FULL_LIBDIR BASE_DIRECTORY ${CMAKE_INSTAL
 # Without the last property, CMake reserves room for that path with empty entries, which mean the current folder.
 set_target_properties(zkp-prover PROPERTIES INSTALL_RPATH $ORIGIN/${to_libraries}/zkp BUILD_WITH_INSTALL_RPATH ON)
 install(TARGETS zkp-prover)
-install(DIRECTORY include/ TYPE INCLUDE)
 install(EXPORT zkp NAMESPACE zkp:: FILE zkpConfig.cmake DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/zkp)
-write_basic_package_version_file(zkpConfigVersion.cmake COMPATIBILITY SameMajorVersion)
-install(FILES ${PROJECT_BINARY_DIR}/zkpConfigVersion.cmake DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/zkp)
+include(cmake/install_headers.cmake)

@@ -4,7 +4,7 @@
 # zkp_precompile(TARGET [TEST]): precompiled headers, shared by all targets that have the same ones and the same options.
 # A source with options of its own needs SKIP_PRECOMPILE_HEADERS.
 function(zkp_precompile target)
-  if(NOT ZKP_NETWORK AND NOT EMSCRIPTEN)
+  if(NOT ZKP_NETWORK AND NOT ZKP_ONLY_FILES)
     return()
   endif()
   # What most files include, directly or not.

@@ -83,9 +83,7 @@ foreach(curve ${ZKP_CURVES})
 endforeach()
 
 # The commands for Node: zkp-commands.wasm, and emscripten's code for its threads in zkp-commands.cjs.
-file(GLOB sources CONFIGURE_DEPENDS src/apps/zkp/*.cpp)
-list(FILTER sources INCLUDE REGEX "/(main_wasm|audit_|calldata|ceremony|curve_|export_|file|key_|powersoftau_|prepare_|\
-proof_system_|r1cs_|references|setup_|timing|witness_|wtns_|zkey_)[a-z_]*\\.cpp$")
+zkp_sources_of_program(sources zkp)
 add_executable(zkp-commands ${sources})
 set_target_properties(zkp-commands PROPERTIES SUFFIX .cjs RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 target_compile_options(zkp-commands PRIVATE ${ZKP_QUICK})

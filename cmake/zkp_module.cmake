@@ -1,9 +1,9 @@
-# zkp_module(NAME [PER_CURVE | FIRST_CURVE] [EACH_CURVE names ...] [WASM names ...] [DEPS modules and libraries ...] [TEST_DEPS libraries ...])
+# zkp_module(NAME [PER_CURVE | FIRST_CURVE] [EACH_CURVE names ...] [ONLY_FILES names ...] [DEPS modules and libraries ...] [TEST_DEPS libraries ...])
 #
 # NAME is a folder below src/, such as prover/math/field, and becomes the static library zkp_prover_math_field.
 # Files of the folder are picked up by suffix:
 #   x.cpp        the library
-#   x_wasm.cpp   replaces x.cpp in WebAssembly
+#   x_wasm.cpp   replaces x.cpp in WebAssembly; likewise x_windows.cpp, and x_standalone.cpp in the builds of standalone.cmake
 #   x_test.cpp   one test program, prover_math_field_test
 #   x_bench.cpp  one benchmark program, prover_math_field_x_bench
 #   x_fuzz.cpp   a fuzz target each, prover_math_field_x_fuzz; the test program runs it on each file of x_fuzz.seeds/
@@ -13,7 +13,7 @@
 # FIRST_CURVE: the module can use the types of the first curve, and is compiled only for that one.
 # EACH_CURVE: the tests and fuzz targets with these names, such as msm_test, are also built for each further curve. The names of
 # their programs begin with the curve's.
-# WASM: only the sources with these names are compiled to WebAssembly.
+# ONLY_FILES: a build without the network compiles only the sources with these names, or their replacements.
 # TEST_DEPS: libraries of the tests and benchmarks alone.
 # In a release build, modules that calculate are compiled with -O3, and other modules with -O1. Tests and debug builds are compiled with -O1
 # in those that calculate, and with -O0 elsewhere.
@@ -67,16 +67,52 @@ function(zkp_targets out)
   set(${out} ${targets} PARENT_SCOPE)
 endfunction()
 
+# zkp_archives(OUT TARGET): the static libraries of a module and of all modules below it.
+function(zkp_archives out)
+  set(waiting ${ARGN})
+  set(seen)
+  set(archives)
+  while(waiting)
+    list(POP_FRONT waiting target)
+    string(REGEX REPLACE "^\\$<LINK_ONLY:(.*)>$" "\\1" target ${target})
+    if(TARGET ${target})
+      get_target_property(aliased ${target} ALIASED_TARGET)
+      if(aliased)
+        set(target ${aliased})
+      endif()
+    endif()
+    if(NOT target MATCHES "^zkp_" OR target IN_LIST seen)
+      continue()
+    endif()
+    list(APPEND seen ${target})
+    get_target_property(type ${target} TYPE)
+    if(type STREQUAL STATIC_LIBRARY)
+      list(APPEND archives $<TARGET_FILE:${target}>)
+    endif()
+    get_target_property(below ${target} INTERFACE_LINK_LIBRARIES)
+    if(below)
+      list(APPEND waiting ${below})
+    endif()
+  endwhile()
+  set(${out} ${archives} PARENT_SCOPE)
+endfunction()
+
 # zkp_for_platform(LIST): removes the sources that are for another platform.
 function(zkp_for_platform list)
+  set(suffixes _wasm _windows _standalone)
+  set(are_wanted "${EMSCRIPTEN}" "${WIN32}" "${ZKP_STANDALONE}")
+  foreach(suffix is_wanted IN ZIP_LISTS suffixes are_wanted)
+    set(removed ${${list}})
+    list(FILTER removed INCLUDE REGEX "${suffix}\\.cpp$")
+    if(is_wanted)
+      list(TRANSFORM removed REPLACE "${suffix}\\.cpp$" ".cpp")
+    endif()
+    list(REMOVE_ITEM ${list} ${removed} "")
+  endforeach()
   if(EMSCRIPTEN)
-    set(replaced ${${list}})
-    list(FILTER replaced INCLUDE REGEX "_wasm\\.cpp$")
-    list(TRANSFORM replaced REPLACE "_wasm\\.cpp$" ".cpp")
-    list(REMOVE_ITEM ${list} ${replaced} "")
     list(FILTER ${list} EXCLUDE REGEX "/kernels/((avx[a-z0-9]+|simd128|relaxed)/[a-z]+|kernels|tables)\\.cpp$")  # see wasm.cmake
   else()
-    list(FILTER ${list} EXCLUDE REGEX "(_wasm|/kernels/(simd128|relaxed)/[a-z]+)\\.cpp$")
+    list(FILTER ${list} EXCLUDE REGEX "/kernels/(simd128|relaxed)/[a-z]+\\.cpp$")
   endif()
   set(${list} ${${list}} PARENT_SCOPE)
 endfunction()
@@ -114,7 +150,7 @@ function(zkp_compile_per_curve library module)
 endfunction()
 
 function(zkp_module module)
-  cmake_parse_arguments(ARG "PER_CURVE;FIRST_CURVE" "" "EACH_CURVE;WASM;DEPS;TEST_DEPS" ${ARGN})
+  cmake_parse_arguments(ARG "PER_CURVE;FIRST_CURVE" "" "EACH_CURVE;ONLY_FILES;DEPS;TEST_DEPS" ${ARGN})
   set(folder ${PROJECT_SOURCE_DIR}/src/${module})
   zkp_targets(library ${module})
   string(REPLACE "/" "_" name ${module})
@@ -128,11 +164,14 @@ function(zkp_module module)
   file(GLOB fuzzers CONFIGURE_DEPENDS ${folder}/*_fuzz.cpp)
   list(REMOVE_ITEM sources ${tests} ${benchmarks} ${fuzzers} "")
   zkp_for_platform(sources)
-  if(EMSCRIPTEN AND ARG_WASM)
-    list(JOIN ARG_WASM "|" names)
-    list(FILTER sources INCLUDE REGEX "/(${names})\\.cpp$")
+  if(ZKP_ONLY_FILES AND ARG_ONLY_FILES)
+    list(JOIN ARG_ONLY_FILES "|" names)
+    list(FILTER sources INCLUDE REGEX "/(${names})(_wasm|_windows|_standalone)?\\.cpp$")
   endif()
-  if(NOT ZKP_TESTS OR (ARG_TEST_DEPS AND NOT ZKP_NETWORK))
+  if(ZKP_STANDALONE)
+    set(benchmarks)
+  endif()
+  if(NOT ZKP_TESTS OR (ARG_TEST_DEPS AND NOT ZKP_NETWORK) OR (ARG_ONLY_FILES AND ZKP_ONLY_FILES))
     set(tests)
     set(fuzzers)
     set(benchmarks)
@@ -222,11 +261,21 @@ function(zkp_module module)
   endforeach()
 endfunction()
 
+# zkp_sources_of_program(OUT NAME): in a build without the network, zkp has only the sources of the commands for files.
+function(zkp_sources_of_program out program)
+  file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/apps/${program}/*.cpp)
+  zkp_for_platform(sources)
+  if(ZKP_ONLY_FILES)
+    list(FILTER sources INCLUDE REGEX "/(main|audit_|calldata|ceremony|curve_|export_|file|key_|only_files|powersoftau_|prepare_|\
+proof_system_|r1cs_|references|setup_|timing|witness_|wtns_|zkey_)[a-z_]*\\.cpp$")
+  endif()
+  set(${out} ${sources} PARENT_SCOPE)
+endfunction()
+
 # zkp_program(NAME DEPS modules ...): the program of src/apps/NAME. The name of its target begins with zkp.
 function(zkp_program program)
   cmake_parse_arguments(ARG "" "" "DEPS" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/apps/${program}/*.cpp)
-  zkp_for_platform(sources)
+  zkp_sources_of_program(sources ${program})
   zkp_targets(dependencies ${ARG_DEPS})
   if(NOT program MATCHES "^zkp")
     set(program zkp-${program})
@@ -235,6 +284,9 @@ function(zkp_program program)
   set_target_properties(${program} PROPERTIES OUTPUT_NAME ${ARGV0})
   target_link_libraries(${program} PRIVATE ${dependencies})
   target_compile_options(${program} PRIVATE ${ZKP_QUICK})
+  if(WIN32)
+    target_link_options(${program} PRIVATE ${PROJECT_SOURCE_DIR}/cmake/runtime/program.manifest)
+  endif()
   zkp_precompile(${program})
   if("${ARGN}" MATCHES "services/(gateway|coordinator|worker)")
     target_compile_options(${program} PRIVATE ${ZKP_SERVICE_OPTIONS})

@@ -14,6 +14,8 @@
  * Forks. The child of a fork() can use its parent's handles, and starts threads of its own. Do not
  * fork while another thread is in a call, unless the child makes no calls.
  *
+ * Paths. On Windows, they are UTF-8, whatever the code page of the program.
+ *
  * Files may be compressed with gzip, zstd, xz or bzip2, on disk and in memory. JSON needs no
  * terminating zero. */
 #ifndef ZKP_H

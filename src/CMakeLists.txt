@@ -11,8 +11,8 @@ target_link_libraries(zkp_files PRIVATE Boost::headers ZLIB::ZLIB LibLZMA::LibLZ
 # What a proof is about: the prover and the network both use these types.
 zkp_module(statement DEPS base nlohmann_json::nlohmann_json)
 
-if(ZKP_NETWORK OR EMSCRIPTEN)  # libzkp needs no OpenSSL
-  zkp_module(base/crypto WASM blake2b_wasm sha256_wasm DEPS base/os OpenSSL::Crypto)
+if(ZKP_NETWORK OR ZKP_ONLY_FILES)  # libzkp needs no OpenSSL
+  zkp_module(base/crypto ONLY_FILES blake2b sha256 DEPS base/os OpenSSL::Crypto)
 endif()
 
 add_subdirectory(prover)
@@ -28,16 +28,16 @@ if(NOT EMSCRIPTEN)
   zkp_program(prover DEPS bindings/rapidsnark cli/output_files)
 endif()
 
-if(NOT ZKP_NETWORK AND NOT EMSCRIPTEN)
+if(NOT ZKP_NETWORK AND NOT ZKP_ONLY_FILES)
   return()
 endif()
 
-zkp_module(base/log WASM none DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
+zkp_module(base/log ONLY_FILES none DEPS base spdlog::spdlog nlohmann_json::nlohmann_json)
 
 # What the programs share.
-zkp_module(cli/output WASM answer progress_line report table voice
+zkp_module(cli/output ONLY_FILES answer compatibility progress_line report table voice
   DEPS base/os nlohmann_json::nlohmann_json CLI11::CLI11)
-zkp_module(cli/program WASM command_line released_spellings report_error signal_stop_wasm timing_setting version
+zkp_module(cli/program ONLY_FILES command_line released_spellings report_error signal_stop timing_setting version
   DEPS cli/output base/crypto base/log files prover/math/kernels statement CLI11::CLI11)
 target_compile_definitions(zkp_cli_program PRIVATE ZKP_VERSION="${PROJECT_VERSION}")
 add_custom_target(revision
@@ -52,6 +52,8 @@ zkp_module(cli/command DEPS cli/output_files cli/program)
 
 if(EMSCRIPTEN)  # cmake/wasm.cmake makes the programs
   zkp_module(cli/node DEPS base/os)
+  return()
+elseif(ZKP_STANDALONE)  # cmake/standalone_libraries.cmake makes zkp
   return()
 endif()
 

@@ -1,4 +1,4 @@
-# A tag v0.1.0 publishes the version 0.1.0. docs/CI_CD_PIPELINE.md explains it.
+# A tag v0.1.0 publishes the version 0.1.0. docs/RELEASING.md explains it.
 name: Release
 
 on:
@@ -18,45 +18,106 @@ jobs:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git zstd
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - uses: ./.github/actions/prepare
-        with: {groups: test package deployments arm64 wasm, cache: packages}
-      - run: scripts/ci images release "$GITHUB_REF_NAME"
-        timeout-minutes: 120
+        with: {groups: test package deployments arm64 systems wasm, cache: packages}
+      - run: scripts/ci images release "$GITHUB_REF_NAME" && scripts/ci images systems files musl wine
+        timeout-minutes: 240
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
-        with:
-          name: packages
-          path: build/packages
-          retention-days: 1
+        with: {name: packages, path: build/packages, retention-days: 7}
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
+        with: {name: wasm, path: build/wasm/zkp*.*, retention-days: 1}
       - uses: ./.github/actions/finish
         if: always()
         with:
           logs: logs-packages
 
-  publish:
+  # The shared cases, and one command for each language, on the real systems.
+  systems:
     needs: packages
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-15, macos-15-intel, windows-2025, ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    defaults:
+      run: {shell: bash}
+    steps:
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
+        with: {name: packages, path: build/packages}
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97  # v7.0.0
+        with: {python-version: "3.12"}
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
+        with: {node-version: 22}
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e  # v7.0.0
+        with: {go-version: stable, cache: false}
+      - run: python -m pip install pytest pytest-timeout pytest-xdist && npm ci --prefix test/interop --ignore-scripts
+      - run: python test/systems/run
+      - name: The same on Alpine, which has musl
+        if: runner.os == 'Linux'
+        run: |
+          docker run --rm --volume "$PWD:/src" --workdir /src rust:alpine sh -ec '
+            apk add go musl-dev nodejs npm py3-pip py3-pytest py3-pytest-timeout py3-pytest-xdist
+            python3 test/systems/run'
+
+  # Without a cache, so that the images get today's security updates.
+  images:
+    needs: packages
+    if: vars.ZKP_REGISTRY != ''
+    strategy:
+      matrix:
+        include:
+          - {runner: ubuntu-24.04, cpu: amd64}
+          - {runner: ubuntu-24.04-arm, cpu: arm64}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
+        with: {name: wasm, path: build/wasm}
+      - run: scripts/setup package && docs/site/add-prover --only-files && scripts/ci images --save build/${{ matrix.cpu }}.tar
+        env:
+          ZKP_WASM_DIR: ${{ github.workspace }}/build/wasm
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
+        with: {name: "images-${{ matrix.cpu }}", path: "build/${{ matrix.cpu }}.tar", retention-days: 7}
+
+  publish:
+    needs: [packages, systems, images]
+    # Only the images may be skipped.
+    if: ${{ !cancelled() && needs.systems.result == 'success' && contains(fromJSON('["success", "skipped"]'), needs.images.result) }}
     runs-on: ubuntu-24.04
     environment: release
     permissions:
+      attestations: write
       contents: write
-      id-token: write  # for trusted publishing on npm, and for the login to AWS
+      id-token: write  # for trusted publishing, for provenance, and for the login to AWS
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: packages, path: build/packages}
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
+        if: vars.ZKP_REGISTRY != ''
+        with: {pattern: images-*, merge-multiple: true, path: build/images}
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
         with: {node-version: ^24.5}  # trusted publishing needs npm 11.5.1
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476  # v3.0.0
-        with: {init-shell: none}
-      # Without a cache, so that the images get today's security updates.
-      - run: scripts/setup package wasm && docs/site/add-prover --only-files && scripts/ci images
-        if: vars.ZKP_REGISTRY != ''
+      - run: scripts/ci deploy publish "$GITHUB_REF_NAME" chart && install -D -t build/python build/packages/zkp_network-*
+      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6  # v4.2.2
+        with: {subject-checksums: build/packages/SHA256SUMS}
+      # All logins come before the first upload.
       - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c  # v6.2.3
         if: vars.ZKP_AWS_ROLE != ''
         with:
           role-to-assume: ${{ vars.ZKP_AWS_ROLE }}
           aws-region: ${{ vars.ZKP_AWS_REGION }}
-      - run: scripts/ci deploy publish "$GITHUB_REF_NAME"
+      - uses: rust-lang/crates-io-auth-action@c6f97d42243bad5fab37ca0427f495c86d5b1a18  # v1.0.5
+        id: crates
+      - uses: pypa/gh-action-pypi-publish@dc37677b2e1c63e2034f94d8a5b11f265b73ba33  # v1.14.2
+        with: {packages-dir: build/python, skip-existing: true}
+      - run: scripts/ci deploy publish "$GITHUB_REF_NAME" crates npm go images github
         env:
+          CARGO_REGISTRY_TOKEN: ${{ steps.crates.outputs.token }}
           GH_TOKEN: ${{ github.token }}
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
           ZKP_REGISTRY: ${{ vars.ZKP_REGISTRY }}

@@ -1,20 +1,24 @@
-//go:build cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+//go:build cgo && !nolibzkp && (systemlibzkp || (linux && !android && (amd64 || arm64)))
+
+// A release adds the static libraries of more systems, and changes the lines for the build: see packaging/go.
 
 package zkpgnark
 
-// #cgo pkg-config: zkp
-// #include <stdlib.h>
-// #include <zkp.h>
-//
-// // For a void*, cgo checks the whole allocation around a slice, and panics if that has a pointer.
-// static zkp_error* msm(int group, const char* curve, char* points, char* scalars, size_t count,
-//                       zkp_job* job, void* sum) {
-//   return (group == 1 ? zkp_msm_g1 : zkp_msm_g2)(curve, points, scalars, count, job, sum);
-// }
-// static zkp_error* quotient(const char* curve, char* a, char* b, size_t count, void* root,
-//                            size_t size, zkp_job* job, char* h) {
-//   return zkp_quotient(curve, a, b, count, root, size, job, h);
-// }
+/*
+#cgo pkg-config: zkp
+#include <stdlib.h>
+#include <zkp.h>
+
+// For a void*, cgo checks the whole allocation around a slice, and panics if that has a pointer.
+static zkp_error* msm(int group, const char* curve, char* points, char* scalars, size_t count,
+                      zkp_job* job, void* sum) {
+  return (group == 1 ? zkp_msm_g1 : zkp_msm_g2)(curve, points, scalars, count, job, sum);
+}
+static zkp_error* quotient(const char* curve, char* a, char* b, size_t count, void* root,
+                           size_t size, zkp_job* job, char* h) {
+  return zkp_quotient(curve, a, b, count, root, size, job, h);
+}
+*/
 import "C"
 
 import (

@@ -22,7 +22,7 @@ var (
 	// ErrUnsupportedCurve means that the key is not gnark's plain key for BN254 or BLS12-381.
 	ErrUnsupportedCurve = errors.New("zkpgnark: the key must be for BN254 or BLS12-381")
 	// ErrNoLibrary means that the program was built without libzkp.
-	ErrNoLibrary = errors.New("zkpgnark: libzkp needs cgo and Linux on amd64 or arm64, and no build tag nolibzkp")
+	ErrNoLibrary = errors.New("zkpgnark: libzkp needs cgo with a C compiler, a system that it supports, and no build tag nolibzkp")
 	// ErrOldGnark means that the circuit uses an extension of Groth16 that gnark has changed since.
 	ErrOldGnark = errors.New("zkpgnark: for commitments and GKR, libzkp needs gnark 0.11 or later")
 	// ErrNoHook means that this version of gnark takes no accelerators.

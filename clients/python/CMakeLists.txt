@@ -1,17 +1,27 @@
-# Puts libzkp and the licences into the wheel. It compiles the library, unless ZKP_PREFIX names an installation whose library
-# is self-contained, as packaging/build does.
+# Puts libzkp and the licences into the wheel. It compiles the library, unless ZKP_PREFIX names an installation that has one.
 cmake_minimum_required(VERSION 3.25)
 project(zkp-network-python LANGUAGES NONE)
 
 add_custom_target(zkp_python)
 if(ZKP_PREFIX)
-  file(REAL_PATH ${ZKP_PREFIX}/lib/libzkp.so library)
-  install(DIRECTORY ${ZKP_PREFIX}/share/doc/zkp/ DESTINATION ${SKBUILD_METADATA_DIR}/licenses)
-else()
-  enable_language(C CXX)
-  add_subdirectory(../.. zkp EXCLUDE_FROM_ALL)
-  add_dependencies(zkp_python zkp_libzkp_shared)
-  set(library $<TARGET_FILE:zkp::zkp>)
-  install(FILES ../../LICENSE DESTINATION ${SKBUILD_METADATA_DIR}/licenses)
+  find_file(installed NAMES libzkp.so libzkp.dylib zkp.dll PATHS ${ZKP_PREFIX} PATH_SUFFIXES lib lib64 bin NO_DEFAULT_PATH REQUIRED)
+  cmake_path(GET installed FILENAME name)
+  file(REAL_PATH ${installed} library)
+  install(FILES ${library} DESTINATION zkp_network RENAME ${name})
+  install(DIRECTORY ${ZKP_PREFIX}/share/doc/zkp/ DESTINATION ${SKBUILD_METADATA_DIR}/licenses OPTIONAL)
+  return()
 endif()
-install(FILES ${library} DESTINATION zkp_network RENAME libzkp.so)
+
+# A source distribution, which has PKG-INFO, is unpacked in a folder that others can write to. So nothing above it is read.
+set(sources ../..)
+if(EXISTS ${PROJECT_SOURCE_DIR}/PKG-INFO)
+  set(sources library)
+  if(NOT EXISTS ${PROJECT_SOURCE_DIR}/library)
+    message(FATAL_ERROR "This source distribution lacks the sources of libzkp. scripts/package writes one that has them")
+  endif()
+endif()
+enable_language(C CXX)
+add_subdirectory(${sources} zkp EXCLUDE_FROM_ALL)
+add_dependencies(zkp_python zkp_libzkp_shared)
+install(FILES $<TARGET_FILE:zkp::zkp> DESTINATION zkp_network RENAME libzkp.so)
+install(FILES ${sources}/LICENSE DESTINATION ${SKBUILD_METADATA_DIR}/licenses)

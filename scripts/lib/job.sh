@@ -73,14 +73,17 @@ build() {
 # with_progress COMMAND ...: for a command that runs Ninja. Shows the time that is left in place of each step.
 with_progress() { NINJA_STATUS='[%f/%t] ' "$@" | scripts/lib/progress; }
 
-# build_for_user PROGRAM ...: in build/release, with no more than `scripts/setup build` has installed. Shows its progress.
+# build_for_user [--preset PRESET] PROGRAM ...: by default in build/release, with no more than `scripts/setup build` has installed.
+# Shows its progress.
 build_for_user() (
+  local preset=release tests=OFF
+  if [[ $1 == --preset ]]; then preset=$2 && shift 2; fi
+  exec 9>"build/$preset.lock"
   flock 9
-  local tests=OFF
-  if has_tests release && [[ -e build/release/build.ninja ]]; then tests=ON; fi
-  quietly configure-release cmake --preset release "-DZKP_TESTS=$tests" || exit
-  with_progress cmake --build --preset release --target "$@"
-) 9>build/release.lock
+  if has_tests "$preset" && [[ -e build/$preset/build.ninja ]]; then tests=ON; fi
+  quietly "configure-$preset" cmake --preset "$preset" "-DZKP_TESTS=$tests" || exit
+  with_progress cmake --build --preset "$preset" --target "$@"
+)
 
 # Builds the WebAssembly modules in build/wasm, unless ZKP_WASM_DIR names a folder that has them.
 build_wasm() {

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # The registry of container images that ZKP_REGISTRY, ZKP_REGISTRY_USER and ZKP_REGISTRY_PASSWORD name. Sourced.
+image_names=(zkp zkp-coordinator zkp-worker zkp-api-gateway)
 
 # log_in FOLDER: keeps the password in this folder. Without a password, Amazon's ECR gives one for the credentials that the
 # program aws finds. For other registries, Docker's own configuration then stays in use, with the logins that it has.
@@ -23,8 +24,23 @@ log_in() {
 # push_images TAG: those that `scripts/ci images` has built.
 push_images() {
   local program
-  for program in zkp zkp-coordinator zkp-worker zkp-api-gateway; do
+  for program in "${image_names[@]}"; do
     docker tag "$program:latest" "$ZKP_REGISTRY/$program:$1"
     quietly "push-$program" docker push "$ZKP_REGISTRY/$program:$1"
+  done
+}
+
+# push_images_for_cpus TAG FILE ...: `scripts/ci images --save` has written each file, such as arm64.tar, on a machine with that CPU.
+# The tag then names a list, from which each machine takes its own image.
+push_images_for_cpus() {
+  local file program tags=()
+  for file in "${@:2}"; do
+    tags+=("$1-$(basename "$file" .tar)")
+    quietly push-load docker load --input "$file"
+    push_images "${tags[-1]}"
+  done
+  for program in "${image_names[@]}"; do
+    quietly "push-$program" docker manifest create --amend "$ZKP_REGISTRY/$program:$1" "${tags[@]/#/$ZKP_REGISTRY/$program:}"
+    quietly "push-$program" docker manifest push --purge "$ZKP_REGISTRY/$program:$1"
   done
 }

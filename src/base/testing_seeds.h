@@ -20,7 +20,7 @@ inline void run_seeds(const char* folder, int (*target)(const std::uint8_t*, std
     // The buffer has no spare bytes, so AddressSanitizer sees each read behind its end.
     std::vector<char> bytes(seed.file_size());
     ASSERT_TRUE(std::ifstream(seed.path(), std::ios::binary).read(bytes.data(), std::ssize(bytes)));
-    std::cout << "Seed " << folder << '/' << seed.path().filename().native() << std::endl;
+    std::cout << "Seed " << folder << '/' << seed.path().filename().string() << std::endl;
     target(reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size());
   }
 }

@@ -1,9 +1,8 @@
 #include "bindings/host_boundary.h"
 
-#include <cstdlib>
-
 #include <fmt/format.h>
 
+#include "base/os/process.h"
 #include "base/os/system_random.h"
 #include "files/about_file.h"
 
@@ -17,10 +16,7 @@ base::Status require(const void* pointer, const char* name) {
 
 base::Result<std::optional<prover::Timing>> timing_of_environment() {
   // The variable is read once, because getenv() is not safe while another thread sets any variable.
-  static const std::string& name = *[] {
-    const char* const value = std::getenv("ZKP_TIMING");
-    return new std::string(value == nullptr ? "" : value);
-  }();
+  static const std::string& name = *new std::string(base::environment_variable("ZKP_TIMING"));
   if (name.empty()) return {std::nullopt};
   const auto timing = statement::timing_named(name);
   if (timing.ok()) return {*timing};

@@ -37,11 +37,11 @@ base::Status HeldFile::unpack_as(Kind wanted) {
 base::Result<HeldFile> HeldFile::read(const std::filesystem::path& path, Kind wanted) {
   ZKP_TRY(const base::File file, about(subject_of(wanted), base::File::open(path)));
   HeldFile held;
-  ZKP_TRY_FILE(const auto room, path, held.allocate(file.size_bytes()));
+  ZKP_TRY_FILE(const auto room, path.string(), held.allocate(file.size_bytes()));
   ZKP_TRY(const std::size_t size_bytes, about(subject_of(wanted), file.read(0, room)));
   held.bytes_ = room.first(size_bytes);
   const base::Status unpacked = held.unpack_as(wanted);
-  if (!unpacked.ok()) return about_file(path, unpacked.error());
+  if (!unpacked.ok()) return about_file(path.string(), unpacked.error());
   return held;
 }
 

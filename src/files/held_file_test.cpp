@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "files/test_packing.h"
+#include "base/os/test_files.h"
 
 namespace zkp::files {
 namespace {
@@ -15,11 +15,11 @@ TEST(HeldFile, OutlivesTheTruncationOfItsFile) {
   const HeldFile file = HeldFile::read(path, Kind::zkey).value();
   std::filesystem::resize_file(path, 0);
   EXPECT_EQ(file.text(), content);
-  EXPECT_EQ(HeldFile::read(path, Kind::zkey).error().message.find(path.native()), 0U);
+  EXPECT_EQ(HeldFile::read(path, Kind::zkey).error().message.find(path.string()), 0U);
 }
 
 TEST(HeldFile, UnpacksAKeyWithoutADisk) {
-  const std::string packed = piped_through("xz", piped_through("gzip", "zkey 1"));
+  const std::string packed = base::piped_through("xz", base::piped_through("gzip", "zkey 1"));
   const base::InjectedFault full(base::file_faults().front());
   EXPECT_EQ(HeldFile::borrow(base::as_bytes(packed), Kind::zkey).value().text(), "zkey 1");
   EXPECT_EQ(HeldFile::copy(base::as_bytes(packed), Kind::zkey).value().text(), "zkey 1");

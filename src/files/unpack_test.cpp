@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "files/test_packing.h"
+#include "base/os/test_files.h"
 
 namespace zkp::files::unpack_test {
 namespace {
@@ -40,19 +40,20 @@ INSTANTIATE_TEST_SUITE_P(By, Compressed, testing::Values("gzip", "zstd", "xz", "
 
 TEST_P(Compressed, GivesTheContentOfAnySize) {
   for (const std::size_t size : {std::size_t{4}, kPieceBytes, 3 * kPieceBytes + 1}) {
-    const std::string key = key_of_size(size), file = piped_through(GetParam(), key);
+    const std::string key = key_of_size(size), file = base::piped_through(GetParam(), key);
     EXPECT_TRUE(unpacked(file, Kind::zkey) == key) << size;
     EXPECT_EQ(kind_of_content(base::as_bytes(file)), Kind::zkey);
   }
 }
 
 TEST_P(Compressed, JoinsSeveralStreams) {
-  const std::string file = piped_through(GetParam(), "zk") + piped_through(GetParam(), "ey 2");
+  const std::string file =
+      base::piped_through(GetParam(), "zk") + base::piped_through(GetParam(), "ey 2");
   EXPECT_EQ(unpacked(file + "\0\0\0\0"s, Kind::zkey), "zkey 2");
 }
 
 TEST_P(Compressed, NoticesEveryTruncationAndDamage) {
-  std::string file = piped_through(GetParam(), key_of_size(200));
+  std::string file = base::piped_through(GetParam(), key_of_size(200));
   for (std::size_t size = 6; size < file.size(); ++size) {
     EXPECT_THAT(unpacked(file.substr(0, size), Kind::zkey), HasSubstr("incomplete")) << size;
   }
@@ -61,27 +62,29 @@ TEST_P(Compressed, NoticesEveryTruncationAndDamage) {
 }
 
 TEST_P(Compressed, StopsAtTheLimit) {
-  const std::string key = "zkey" + std::string(99'996, '\0'), file = piped_through(GetParam(), key);
+  const std::string key = "zkey" + std::string(99'996, '\0'),
+                    file = base::piped_through(GetParam(), key);
   EXPECT_TRUE(unpacked(file, Kind::zkey, 100'000) == key);
   EXPECT_THAT(unpacked(file, Kind::zkey, 99'999), HasSubstr("exceeds the limit of 99999 bytes"));
 }
 
 TEST(Unpack, RefusesTheWrongContentAtItsFirstPiece) {
-  const std::string zeros = piped_through("gzip", std::string(2 << 20, '\0'));
+  const std::string zeros = base::piped_through("gzip", std::string(2 << 20, '\0'));
   EXPECT_THAT(unpacked(zeros, Kind::zkey), HasSubstr("got a file of an unknown kind"));
 }
 
 TEST(Unpack, RemovesThreeWrappings) {
-  const std::string file = piped_through("iconv -t UTF-16 | xz | gzip", "{}");
+  const std::string file = base::piped_through("iconv -t UTF-16 | xz | gzip", "{}");
   EXPECT_EQ(unpacked(file, Kind::json), "{}");
-  EXPECT_THAT(unpacked(piped_through("gzip", file), Kind::json), HasSubstr("more than 3 times"));
+  EXPECT_THAT(unpacked(base::piped_through("gzip", file), Kind::json),
+              HasSubstr("more than 3 times"));
 }
 
 TEST(Unpack, ConvertsUnicodeWithAndWithoutAMark) {
   const std::string text = "[\"" + std::string(kPieceBytes - 3, 'a') + "\U0001F511 é 鍵\"]\r\n";
   for (const char* encoding : {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"}) {
     for (const char* mark : {"", "\ufeff"}) {
-      const std::string file = piped_through("iconv -f UTF-8 -t "s + encoding, mark + text);
+      const std::string file = base::piped_through("iconv -f UTF-8 -t "s + encoding, mark + text);
       EXPECT_TRUE(unpacked(file, Kind::json) == text) << encoding;
     }
   }
@@ -96,8 +99,8 @@ TEST(Unpack, SaysWhatAnotherFileIsAndWhatToDo) {
            {"\n\n<!DOCTYPE html>", "a web page"},
            {"<?xml version=\"1.0\"?><Error>", "the download has failed"},
            {"PK\x03\x04", "`unzip`"},
-           {piped_through("cp in zkey && tar -cz zkey", "zkey"), "`tar -xf`"},
-           {piped_through("base64", "zkey\1"), "`base64 -d`"},
+           {base::piped_through("cp in zkey && tar -cz zkey", "zkey"), "`tar -xf`"},
+           {base::piped_through("base64", "zkey\1"), "`base64 -d`"},
            {"zkyb\1", "one chunk"},
            {"// a vote\npragma circom 2.0.0;", "compile it"},
            {"\177ELF", "a native program"},

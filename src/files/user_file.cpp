@@ -1,13 +1,11 @@
 #include "files/user_file.h"
 
 #include <cerrno>
-#include <cstdlib>
-#include <fcntl.h>
-#include <unistd.h>
 
 #include <fmt/format.h>
 
 #include "base/os/file_calls.h"
+#include "base/os/folder.h"
 #include "base/os/new_file.h"
 #include "files/about_file.h"
 
@@ -18,24 +16,19 @@ namespace fs = std::filesystem;
 
 bool may_be_secret(Kind kind) { return kind == Kind::json || kind == Kind::wtns; }
 
-fs::path temporary_folder() {
-  const char* folder = std::getenv("TMPDIR");
-  return folder != nullptr && *folder != '\0' ? folder : "/tmp";
-}
-
 std::string name_of_file(const fs::path& path) {
-  return path == "-" ? "standard input" : path.native();
+  return path == "-" ? "standard input" : path.string();
 }
 
 base::Status read_stream(const fs::path& path, std::uint64_t max_bytes, const Sink& sink) {
   // Node gives its children a socket as standard input, which cannot be opened by its name.
   const bool is_stdin = path == "-" || path == "/dev/stdin";
-  const base::Descriptor stream(is_stdin ? ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0)
-                                         : ::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  const base::Descriptor stream = is_stdin ? base::duplicate(base::kStandardInput)
+                                           : base::open_file(path, base::Opening::read_stream);
   if (stream.get() < 0) return base::file_error(name_of_file(path), "open", errno);
   base::SecretBytes piece(kPieceBytes);
   for (std::uint64_t size_bytes = 0; size_bytes <= max_bytes;) {
-    const ssize_t got = ::read(stream.get(), piece.reveal_mutable().data(), piece.size());
+    const ssize_t got = base::read_some(stream, piece.reveal_mutable());
     if (got == 0) return {};
     if (got < 0 && errno == EINTR) continue;
     if (got < 0) return base::file_error(name_of_file(path), "read", errno);
@@ -48,7 +41,8 @@ base::Status read_stream(const fs::path& path, std::uint64_t max_bytes, const Si
 }
 
 base::Error about_temporary_file(base::Error error) {
-  error.message += " (set TMPDIR to a folder with room for the unpacked file)";
+  error.message += fmt::format(" (set {} to a folder with room for the unpacked file)",
+                               base::temporary_place().variable);
   return error;
 }
 
@@ -59,7 +53,7 @@ base::Result<UserFile> UserFile::collect(Kind kind, const Producer& produce) {
     ZKP_TRY(auto content, collect_in_memory(produce));
     return UserFile(std::move(content));
   }
-  auto file = base::NewFile::create_unnamed(temporary_folder());
+  auto file = base::NewFile::create_unnamed(base::temporary_place().folder);
   if (!file.ok()) return about_temporary_file(file.error());
   ZKP_CHECK(produce([&](base::ByteView piece) {
     const base::Status written = file->append(piece);
@@ -77,9 +71,9 @@ base::Result<UserFile> UserFile::open_packed(const fs::path& path, Kind kind) {
                    [&](const Sink& sink) { return read_stream(path, max_bytes_of(kind), sink); });
   }
   if (fs::is_directory(status)) {
-    return about_file(
-        path, {base::ErrorCode::invalid_argument,
-               fmt::format("want {}, got a folder", describe(kind)), base::Reason::wrong_file});
+    return about_file(path.string(), {base::ErrorCode::invalid_argument,
+                                      fmt::format("want {}, got a folder", describe(kind)),
+                                      base::Reason::wrong_file});
   }
   ZKP_TRY(base::MappedFile content, base::MappedFile::open(path));
   return UserFile(std::move(content));

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "files/test_packing.h"
+#include "base/os/test_files.h"
 
 namespace zkp::files {
 namespace {
@@ -19,7 +19,7 @@ class UserFileTest : public testing::Test {
 };
 
 TEST_F(UserFileTest, AnUnpackedKeyCanBeEvictedAndReadAgain) {
-  save(piped_through("gzip", "zkey 1"));
+  save(base::piped_through("gzip", "zkey 1"));
   const UserFile file = UserFile::open(path_, Kind::zkey).value();
   base::MappedFile::evict(file.bytes());
   EXPECT_EQ(file.text(), "zkey 1");
@@ -28,29 +28,31 @@ TEST_F(UserFileTest, AnUnpackedKeyCanBeEvictedAndReadAgain) {
 
 TEST_F(UserFileTest, UnpacksSecretsWithoutADisk) {
   for (const auto& [kind, content] : {std::pair(Kind::json, "{}"), {Kind::wtns, "wtns"}}) {
-    save(piped_through("gzip", content));
+    save(base::piped_through("gzip", content));
     const base::InjectedFault full(base::file_faults().front());
     EXPECT_EQ(UserFile::open(path_, kind).value().text(), content);
   }
-  save(piped_through("gzip", "zkey"));
+  save(base::piped_through("gzip", "zkey"));
   const base::InjectedFault full(base::file_faults().front());
-  EXPECT_THAT(UserFile::open(path_, Kind::zkey).error().message, testing::HasSubstr("TMPDIR"));
+  EXPECT_THAT(UserFile::open(path_, Kind::zkey).error().message, testing::HasSubstr("set TMP"));
 }
 
+#if !defined(_WIN32)
 TEST_F(UserFileTest, ReadsAPipe) {
   FILE* pipe = ::popen("printf r1cs | gzip", "r");
   const auto file = UserFile::open(fmt::format("/dev/fd/{}", ::fileno(pipe)), Kind::r1cs);
   ::pclose(pipe);
   EXPECT_EQ(file.value().text(), "r1cs");
 }
+#endif
 
 TEST_F(UserFileTest, ErrorsNameTheFile) {
   EXPECT_EQ(UserFile::open(path_, Kind::json).error().code, base::ErrorCode::not_found);
   EXPECT_EQ(UserFile::open(folder_.path(), Kind::json).error().message,
-            folder_.path().native() + ": want JSON, got a folder");
+            folder_.path().string() + ": want JSON, got a folder");
   save("");
   EXPECT_EQ(UserFile::open(path_, Kind::json).error().message,
-            path_.native() + ": want JSON, got an empty file: make or download it again");
+            path_.string() + ": want JSON, got an empty file: make or download it again");
 }
 
 }  // namespace

@@ -38,7 +38,7 @@ def run(*command, **options):
 
 
 def snarkjs(*arguments):
-    return run(TOP / "test/interop/node_modules/.bin/snarkjs", *arguments)
+    return run("node", TOP / "test/interop/node_modules/snarkjs/build/cli.cjs", *arguments)
 
 
 def wait_until(what, find, timeout_s=TIMEOUT_S, pause_s=None):

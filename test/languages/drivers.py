@@ -1,9 +1,12 @@
 """Runs the drivers that scripts/jobs/clients/languages has built, and names the files that the cases use."""
 
 import json
+import os
+from pathlib import Path
 
+import c_driver
 import pytest
-from harness import TOP, run
+from harness import TOP, program, run
 
 BUILT = TOP / "build/languages"
 PYTHON = BUILT / "python/bin/python"
@@ -14,7 +17,12 @@ COMMANDS = {
     "go": [BUILT / "go-driver"],
     "rust": [BUILT / "rust-driver", "--drive"],
 }
-DATA = TOP / "test/data"
+# C has no client for networks.
+LOCAL_COMMANDS = {**COMMANDS, "c": [BUILT / "c-driver"]}
+ZKP, DATA = [program("zkp")], TOP / "test/data"
+# test/systems/run names what it has installed from a release's packages.
+if INSTALLED := json.loads(os.environ.get("ZKP_INSTALLED", "null")):
+    LOCAL_COMMANDS, ZKP, DATA = INSTALLED["commands"], INSTALLED["zkp"], Path(INSTALLED["data"])
 PRODUCT = {"wasm": DATA / "product.wasm", "zkey": DATA / "product.zkey"}
 WITNESS = DATA / "product.wtns"
 INPUTS = '{"x": 5, "y": "7"}'
@@ -26,15 +34,21 @@ UNSATISFIED = '{"n": 1, "index": 2}'
 WITH_LOOP = TOP / "src/bindings/c/testdata/skip.wasm"
 
 
+def has_driver(language):
+    return language in LOCAL_COMMANDS and (INSTALLED is not None or LOCAL_COMMANDS[language][0].exists())
+
+
 class Driver:
     def __init__(self, language, **defaults):
-        if not COMMANDS[language][0].exists():
-            pytest.skip(f"scripts/ci clients languages has not built the driver for {language}")
+        if not has_driver(language):
+            pytest.skip(f"the driver for {language} has not been built")
         self.language, self.defaults = language, defaults
 
     def __call__(self, action, variables=None, **request):
-        text = json.dumps({"action": action, **self.defaults, **request}, default=str)
-        return json.loads(run(*COMMANDS[self.language], input=text, settings={"GORACE": "atexit_sleep_ms=0", **(variables or {})}))
+        request, is_c = {"action": action, **self.defaults, **request}, self.language == "c"
+        text = c_driver.encode(request) if is_c else json.dumps(request, default=str)
+        output = run(*LOCAL_COMMANDS[self.language], input=text, settings={"GORACE": "atexit_sleep_ms=0", **(variables or {})})
+        return c_driver.decode(request, output) if is_c else json.loads(output)
 
     def result(self, action, **request):
         answer = self(action, **request)

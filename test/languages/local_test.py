@@ -5,16 +5,17 @@ import json
 import re
 
 import pytest
-from drivers import COMMANDS, COUNT, DATA, ENDLESS, INPUTS, PRODUCT, UNSATISFIED, WITH_LOOP, Driver, blame, stages
-from harness import program, run
+from drivers import COUNT, DATA, ENDLESS, INPUTS, LOCAL_COMMANDS, PRODUCT, UNSATISFIED, WITH_LOOP, ZKP, Driver, blame, has_driver, stages
+from harness import run
 from harness.verifier import snarkjs_accepts
 
 R = 21888242871839275222246405745257275088548364400416034343698204186575808495617
 KEY = DATA / "verification_key.json"
+EMPTY = DATA / "empty"
 PROOF = json.loads((DATA / "proof.json").read_text())
 
 
-@pytest.fixture(params=COMMANDS)
+@pytest.fixture(params=LOCAL_COMMANDS)
 def drive(request):
     return Driver(request.param, **PRODUCT, inputs=INPUTS)
 
@@ -31,7 +32,7 @@ def drive(request):
 )
 def test_snarkjs_accepts_the_proofs(wasm, zkey, key):
     expected_key, results = json.loads((DATA / key).read_text()), []
-    for language in [name for name, command in COMMANDS.items() if command[0].exists()]:
+    for language in filter(has_driver, LOCAL_COMMANDS):
         drive = Driver(language, zkey=DATA / zkey)
         results.append(drive.result("full_prove", wasm=DATA / wasm, inputs=INPUTS))
         results.append(drive.result("prove", witness=(DATA / key).with_name("product.wtns")))
@@ -74,17 +75,19 @@ def test_inputs_keep_their_values(drive, inputs, z):
         ({"values": {"x": 1, "y": [987654321.5]}}, "invalid_argument wrong_input inputs"),
         ({"values": {"x": 987654321, "y": None}}, "invalid_argument wrong_input inputs"),
         ({"inputs": '{"x": 987654321,'}, "invalid_argument wrong_input inputs"),
-        ({"inputs_file": "/dev/null"}, "invalid_argument wrong_file inputs"),
+        ({"inputs_file": EMPTY}, "invalid_argument wrong_file inputs"),
         ({**COUNT, "inputs": UNSATISFIED}, "unsatisfied unsatisfied inputs"),
         ({"wasm": None}, "invalid_argument missing_file wasm"),
         ({"wasm": "absent.wasm"}, "not_found missing_file wasm"),
         ({"zkey": "absent.zkey"}, "not_found missing_file zkey"),
         ({"zkey": DATA / "product.ptau"}, "invalid_argument wrong_file zkey"),
-        ({"zkey": "/dev/null", "in_memory": True}, "invalid_argument wrong_file zkey"),
+        ({"zkey": EMPTY, "in_memory": True}, "invalid_argument wrong_file zkey"),
         ({"zkey": DATA / "bls12381/product.zkey"}, "invalid_argument unsupported_curve wasm"),
     ],
 )
 def test_errors_have_reasons_and_no_secrets(drive, arguments, expected):
+    if drive.language == "c" and ("inputs_file" in arguments or arguments == {"wasm": None}):
+        pytest.skip("C takes inputs only as text, and has no circuit without a program")
     error = drive.error("full_prove", **arguments)
     assert blame(error) == expected
     assert "98765" not in error["message"]
@@ -133,7 +136,7 @@ def test_calldata_has_the_words_of_snarkjs(drive, system, selector):
 def test_exports_what_the_command_does(drive):
     proof, files = {"proof": PROOF, "public_signals": ["178"]}, [DATA / "proof.json", DATA / "public.json"]
     for given, paths in (({"key": KEY}, [KEY]), (proof, files), ({"key": KEY, **proof}, [KEY, *files])):
-        assert drive.result("export", target="solana", **given) == json.loads(run(program("zkp"), "export", "--for", "solana", *paths))
+        assert drive.result("export", target="solana", **given) == json.loads(run(*ZKP, "export", "--for", "solana", *paths))
     assert drive.error("export", target="sui", key=KEY, proof=PROOF, public_signals=["179"])["code"] == "invalid_proof"
     assert drive.error("export", target="ethereum", key=KEY)["reason"] == "wrong_arguments"
 
@@ -171,6 +174,8 @@ def test_cancels_an_endless_witness(drive, when):
 
 
 def test_a_failure_of_the_callback_ends_the_call(drive):
+    if drive.language == "c":
+        pytest.skip("a callback of C cannot fail")
     assert drive.error("full_prove", **COUNT, inputs=ENDLESS, fail="witness")["code"] == "callback"
 
 
@@ -192,7 +197,7 @@ def test_a_uniform_cache_makes_the_witness_uniform_and_another_takes_nothing_awa
     files = {"wasm": WITH_LOOP, "zkey": tmp_path / "key.zkey"}
     files["zkey"].write_bytes(PRODUCT["zkey"].read_bytes())
     for timing in ("default", "fastest", "uniform"):
-        run(program("zkp"), "zkey", "prepare", files["zkey"], "--timing", timing)
+        run(*ZKP, "zkey", "prepare", files["zkey"], "--timing", timing)
         answer = drive("timing", **files)
         assert (answer["results"], len(answer["warnings"])) == ([timing], timing == "uniform")
         assert drive.result("timing", **files, is_uniform=True) == "uniform"

@@ -18,7 +18,8 @@ class PublishTest(MachineTest):
         self.write("CHANGELOG.md")
         self.write("build/packages/package/package.json", '{"name": "any"}')
         subprocess.run(
-            "tar -cz package | tee zkp-network-1.0.0.tgz >zkp-network-linux-x64-1.0.0.tgz; sha256sum *.tgz >SHA256SUMS",
+            "tar -cz package | tee zkp-network-1.0.0.tgz zkp-network-go-1.0.0.tar.gz >zkp-network-linux-x64-1.0.0.tgz; "
+            "sha256sum *.tgz >SHA256SUMS",
             shell=True,
             cwd=self.root / "build/packages",
             check=True,
@@ -33,6 +34,41 @@ class PublishTest(MachineTest):
         self.assertIn("//npm.example/:_authToken=secret", said)
         self.assertNotIn("secret", " ".join(self.calls("")))
         self.assertIn("docker push images.example/zkp:1.0.0", self.calls("docker"))
+
+    def test_one_tag_names_the_images_of_both_cpus(self):
+        for cpu in ("amd64", "arm64"):
+            self.write(f"build/images/{cpu}.tar")
+        self.run_script("scripts/jobs/deploy/publish v1.0.0 images", ZKP_REGISTRY="images.example")
+        image = "images.example/zkp:1.0.0"
+        self.assertEqual(
+            [call for call in self.calls("docker") if image in call or "load" in call],
+            [
+                *(
+                    call
+                    for cpu in ("amd64", "arm64")
+                    for call in (
+                        f"docker load --input build/images/{cpu}.tar",
+                        f"docker tag zkp:latest {image}-{cpu}",
+                        f"docker push {image}-{cpu}",
+                    )
+                ),
+                f"docker manifest create --amend {image} {image}-amd64 {image}-arm64",
+                f"docker manifest push --purge {image}",
+            ],
+        )
+
+    def test_the_crate_that_users_name_comes_last_and_none_is_published_twice(self):
+        for name in ("zkp-network", "zkp-network-linux-x64", "zkp-network-windows-x64"):
+            self.write(f"build/packages/{name}-1.0.0/Cargo.toml")
+            subprocess.run(["tar", "-czf", f"{name}-1.0.0.crate", f"{name}-1.0.0"], cwd=self.root / "build/packages", check=True)
+        self.program("cargo", 'if [[ $1 == info ]]; then [[ $3 == *linux* ]]; else echo "from ${PWD##*/}" >>"$HOME/calls"; fi')
+        self.run_script("scripts/jobs/deploy/publish v1.0.0 crates")
+        self.assertEqual(self.calls("from"), ["from zkp-network-windows-x64-1.0.0", "from zkp-network-1.0.0"])
+
+    def test_nothing_is_published_for_another_version_or_an_unknown_step(self):
+        self.assertIn("not those of 2.0.0", self.run_script("scripts/jobs/deploy/publish v2.0.0", 1))
+        self.assertIn("unknown step 'pypi'", self.run_script("scripts/jobs/deploy/publish v1.0.0 npm pypi", 1))
+        self.assertEqual(self.calls(("helm", "npm", "gh")), [])
 
     def test_deploying_is_skipped_without_a_cluster(self):
         self.assertIn("ZKP_KUBECONFIG is not set", self.run_script("scripts/jobs/deploy/staging", 77, ZKP_REGISTRY="images.example"))

@@ -1,4 +1,6 @@
-//go:build cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+//go:build cgo && !nolibzkp && (systemlibzkp || (linux && !android && (amd64 || arm64)))
+
+// A release adds the static libraries of more systems, and changes the lines for the build: see packaging/go.
 
 package prover
 

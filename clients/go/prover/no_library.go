@@ -1,4 +1,4 @@
-//go:build !cgo || !linux || android || !(amd64 || arm64) || nolibzkp
+//go:build !cgo || nolibzkp || !(systemlibzkp || (linux && !android && (amd64 || arm64)))
 
 package prover
 
@@ -14,7 +14,7 @@ import (
 
 var errNoLibrary = &zkp.Error{
 	Code:    zkp.CodeUnsupported,
-	Message: "this program was built without libzkp, which needs cgo and Linux on amd64 or arm64, and no build tag nolibzkp",
+	Message: "this program was built without libzkp, which needs cgo with a C compiler, a system that it supports, and no build tag nolibzkp",
 }
 
 type (

@@ -111,7 +111,7 @@ fn repeat(call: impl Fn() -> Result<Value> + Sync) -> Result<()> {
             let result = call()?;
             add("seconds", start.elapsed().as_secs_f64());
             add("results", result);
-            let pages = fs::read_to_string("/proc/self/statm").unwrap();
+            let pages = fs::read_to_string("/proc/self/statm").unwrap_or("0 0".into()); // Only Linux has it.
             add("resident_kib", 4 * pages.split(' ').nth(1).unwrap().parse::<u64>().unwrap());
             Ok(())
         })

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "base/os/core_dumps.h"
+#include "base/os/process.h"
 #include "base/os/proof_memory.h"
 #include "bindings/host_boundary.h"
 #include "bindings/rapidsnark/compact_proof.h"
@@ -50,6 +50,7 @@ base::Status prove(const Arguments& arguments) {
 }  // namespace zkp::apps
 
 int main(int argc, char** argv) {
+  zkp::base::prepare_standard_streams();
   if (argc != 5) {
     std::fputs("Usage: prover CIRCUIT.zkey WITNESS.wtns PROOF.json PUBLIC.json\n", stderr);
     return EXIT_FAILURE;

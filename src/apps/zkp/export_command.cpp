@@ -28,7 +28,7 @@ base::Status save_bytes(const nlohmann::ordered_json& exported,
                                    {"proof", "proof.bin"},
                                    {"public_signals", "public.bin"}}) {
     if (!exported.contains(part)) continue;
-    outputs.push_back({.path = std::filesystem::path(arguments.folder) / name});
+    outputs.push_back({.path = (std::filesystem::path(arguments.folder) / name).string()});
     ZKP_TRY(contents.emplace_back(), base::from_hex(exported[part]["bytes"].get<std::string>()));
   }
   ZKP_CHECK(base::make_folder(arguments.folder));

@@ -12,7 +12,7 @@ prover::Job watched_job(const cli::Environment& environment, cli::ProgressLine& 
 }
 
 std::string with_extension(const std::string& path, std::string_view extension) {
-  return std::filesystem::path(path).replace_extension(extension);
+  return std::filesystem::path(path).replace_extension(extension).string();
 }
 
 base::Append until_stopped(const base::Append& append, const std::stop_token& stop) {

@@ -10,7 +10,7 @@
 
 #include "apps/zkp/commands.h"
 #include "apps/zkp/network_names.h"
-#include "base/os/core_dumps.h"
+#include "base/os/process.h"
 #include "cli/command/network_commands.h"
 #include "cli/program/program.h"
 

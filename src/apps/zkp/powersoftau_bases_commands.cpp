@@ -19,14 +19,14 @@ base::Result<double> write_bases_to_file(const BasesWriter& writer,
                                          const std::filesystem::path& path,
                                          const std::string& input) {
   constexpr std::size_t kMaxNameBytes = 230;
-  const std::string name = path.filename().native().substr(0, kMaxNameBytes);
+  const std::string name = path.filename().string().substr(0, kMaxNameBytes);
   const std::filesystem::path part_path = path.parent_path() / (name + ".unfinished");
   const std::filesystem::path notes_path = path.parent_path() / (name + ".unfinished.notes");
   for (const std::filesystem::path& used : {part_path, notes_path}) {
     if (std::error_code missing; std::filesystem::equivalent(used, input, missing)) {
       return base::Error{base::ErrorCode::conflict,
                          fmt::format("{} is needed for the unfinished output. Choose another name",
-                                     used.native())};
+                                     used.string())};
     }
   }
   ZKP_TRY(auto part, WorkFile::open(part_path));
@@ -36,7 +36,7 @@ base::Result<double> write_bases_to_file(const BasesWriter& writer,
     base::Error error = found.error();
     const bool is_cancelled = error.code == base::ErrorCode::cancelled;
     error.message = fmt::format("{}. The same command continues from {}",
-                                is_cancelled ? "interrupted" : error.message, part_path.native());
+                                is_cancelled ? "interrupted" : error.message, part_path.string());
     return error;
   }
   ZKP_CHECK(part.save_as(path));

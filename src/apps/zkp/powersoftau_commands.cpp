@@ -111,7 +111,7 @@ base::Status truncate_powers(const TruncateArguments& arguments, const PowersRun
   ZKP_TRY_FILE(const auto header, arguments.ptau,
                powers.read_header(ptau.bytes(), /*needs_bases=*/true));
   const std::string prefix = arguments.prefix.value_or(
-      std::filesystem::path(arguments.ptau).replace_extension().native() + "_");
+      std::filesystem::path(arguments.ptau).replace_extension().string() + "_");
   std::vector<cli::Output> outputs;
   for (std::uint32_t power = 1; power < header.power; ++power) {
     outputs.push_back({fmt::format("{}{:02}.ptau", prefix, power), Kind::ptau});

@@ -7,7 +7,7 @@
 #include <system_error>
 #include <thread>
 
-#include <sys/resource.h>
+#include "base/os/this_thread.h"
 
 namespace zkp::base {
 
@@ -38,11 +38,7 @@ void BackgroundThread::add(Job job) {
 }
 
 void BackgroundThread::State::run(const std::stop_token& stop) {
-  // SCHED_IDLE is not used. On a busy machine, such a thread would delay the exit of a killed
-  // process, and the restarted process would find its addresses still in use.
-  constexpr int kLowest = 19;  // The nice value of the lowest priority.
-  constexpr id_t kThisThread = 0;
-  ::setpriority(PRIO_PROCESS, kThisThread, kLowest);  // On failure, the priority stays normal.
+  take_lowest_priority();
   std::unique_lock lock(mutex);
   while (changed.wait(lock, stop, [this] { return !jobs.empty(); }) && !stop.stop_requested()) {
     const Job job = std::move(jobs.front());

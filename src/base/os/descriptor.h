@@ -1,17 +1,16 @@
 #pragma once
 
-#include <unistd.h>
 #include <utility>
 
 namespace zkp::base {
+
+inline constexpr int kStandardInput = 0, kStandardOutput = 1, kStandardError = 2;
 
 // Owns a file descriptor and closes it. A negative number means that there is none.
 class Descriptor {
  public:
   explicit Descriptor(int number) : number_(number) {}
-  ~Descriptor() {
-    if (number_ >= 0) ::close(number_);
-  }
+  ~Descriptor();
   Descriptor(Descriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
   Descriptor& operator=(Descriptor&& other) noexcept {
     std::swap(number_, other.number_);

@@ -1,12 +1,10 @@
 #include "base/os/file.h"
 
 #include <cerrno>
-#include <fcntl.h>
 #include <system_error>
 #include <utility>
 
 #include <fmt/format.h>
-#include <sys/stat.h>
 
 #include "base/os/file_calls.h"
 #include "base/os/inline_json.h"
@@ -17,55 +15,46 @@ namespace zkp::base {
 std::atomic<const FileCalls*> injected_file_calls = nullptr;
 
 Error file_error(const std::filesystem::path& path, const char* step, int number) {
-  // EFBIG means that the process has reached its limit on the size of a file.
-  const bool full = number == ENOSPC || number == EDQUOT || number == EFBIG;
+  const bool full = is_out_of_room(number);
   Error error{full ? ErrorCode::resource_exhausted : ErrorCode::unavailable,
-              fmt::format("{}: cannot {}: {}", path.native(), step,
+              fmt::format("{}: cannot {}: {}", path.string(), step,
                           std::generic_category().message(number)),
               Reason::io_error};
   error.names_file = true;
   return error;
 }
 
-Status sync_folder(const std::filesystem::path& folder) {
-  const Descriptor descriptor(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (descriptor.get() < 0) return file_error(folder, "open", errno);
-  if (file_calls().fsync(descriptor.get()) != 0) return file_error(folder, "sync", errno);
-  return {};
-}
-
 Result<File> File::open(const std::filesystem::path& path) {
-  // Without O_NONBLOCK, opening a pipe would wait for a writer.
-  Descriptor descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
+  Descriptor descriptor = open_file(path, Opening::read);
   if (descriptor.get() < 0) {
-    const bool is_missing = errno == ENOENT || errno == ENOTDIR;
-    if (looks_like_json(path.native())) {
+    const int number = errno;
+    const bool is_missing = number == ENOENT || number == ENOTDIR;
+    if (looks_like_json(path.string())) {
       Error error{ErrorCode::not_found, kInlineJson, Reason::missing_file};
       error.names_file = true;
       return error;
     }
-    Error error = file_error(path, "open", errno);
+    Error error = file_error(path, "open", number);
     if (!is_missing) return error;
     error.code = ErrorCode::not_found;
     return error.with(Reason::missing_file);
   }
-  struct stat status{};
-  if (::fstat(descriptor.get(), &status) != 0) return file_error(path, "read", errno);
-  if (!S_ISREG(status.st_mode)) {
-    Error error{ErrorCode::invalid_argument, fmt::format("{}: want a regular file", path.native()),
+  const std::optional<FileStatus> status = status_of(descriptor.get());
+  if (!status) return file_error(path, "read", errno);
+  if (!status->is_regular) {
+    Error error{ErrorCode::invalid_argument, fmt::format("{}: want a regular file", path.string()),
                 Reason::wrong_file};
     error.names_file = true;
     return error;
   }
-  return File(path, std::move(descriptor), static_cast<std::uint64_t>(status.st_size),
-              status.st_mode & 07777);
+  return File(path, std::move(descriptor), status->size_bytes, status->mode);
 }
 
 Result<std::size_t> File::read(std::uint64_t offset, std::span<std::uint8_t> out) const {
   std::size_t done = 0;
   while (done < out.size()) {
     const ssize_t got = file_calls().pread(descriptor_.get(), out.data() + done, out.size() - done,
-                                           static_cast<off_t>(offset + done));
+                                           static_cast<std::int64_t>(offset + done));
     if (got < 0 && errno == EINTR) continue;
     if (got < 0) return file_error(path_, "read", errno);
     if (got == 0) break;
@@ -78,7 +67,7 @@ Result<std::string> read_file(const std::filesystem::path& path, std::uint64_t m
   ZKP_TRY(const File file, File::open(path));
   if (file.size_bytes() > max_bytes) {
     return Error{ErrorCode::too_large, fmt::format("{}: want at most {} bytes, got {}",
-                                                   path.native(), max_bytes, file.size_bytes())};
+                                                   path.string(), max_bytes, file.size_bytes())};
   }
   std::string content(to_size(file.size_bytes()), '\0');
   ZKP_TRY(const std::size_t size,

@@ -1,17 +1,17 @@
 #include "base/os/file_stamp.h"
 
 #include <fmt/format.h>
-#include <sys/stat.h>
+
+#include "base/os/file_calls.h"
 
 namespace zkp::base {
 
 std::string stamp_of(const std::vector<std::filesystem::path>& files) {
   std::string stamp;
   for (const std::filesystem::path& file : files) {
-    struct stat status{};
-    if (::stat(file.c_str(), &status) != 0) status = {};
-    stamp += fmt::format("{}.{}.{}.{}.{} ", status.st_dev, status.st_ino, status.st_size,
-                         status.st_mtim.tv_sec, status.st_mtim.tv_nsec);
+    const FileStatus status = status_of(file).value_or(FileStatus{});
+    stamp += fmt::format("{}.{}.{}.{} ", status.device, status.inode, status.size_bytes,
+                         status.modified.count());
   }
   return stamp;
 }

@@ -6,6 +6,7 @@
 
 #include "base/os/folder.h"
 #include "base/os/new_file.h"
+#include "base/os/process.h"
 #include "base/os/test_files.h"
 
 namespace zkp::base {
@@ -19,7 +20,6 @@ class FileTest : public testing::Test {
  protected:
   [[nodiscard]] fs::path path(const char* name) const { return folder_.path() / name; }
   [[nodiscard]] Files files() const { return files_in(folder_.path()); }
-  static unsigned mode_of(const fs::path& path) { return File::open(path)->mode(); }
 
   TemporaryFolder folder_;
 };
@@ -40,7 +40,7 @@ TEST_F(FileTest, IsReadAsAWholeIfItIsSmall) {
   EXPECT_EQ(read_file(path("a"), 7).value(), "content");
   const Error error = read_file(path("a"), 6).error();
   EXPECT_EQ(error.code, ErrorCode::too_large);
-  EXPECT_EQ(error.message, path("a").native() + ": want at most 6 bytes, got 7");
+  EXPECT_EQ(error.message, path("a").string() + ": want at most 6 bytes, got 7");
 }
 
 TEST_F(FileTest, AMissingFileIsNotFound) {
@@ -53,8 +53,10 @@ TEST_F(FileTest, AMissingFileIsNotFound) {
 
 TEST_F(FileTest, OnlyRegularFilesAreRead) {
   EXPECT_EQ(MappedFile::open(folder_.path()).error().code, ErrorCode::invalid_argument);
+#if !defined(_WIN32)
   ASSERT_EQ(::mkfifo(path("pipe").c_str(), 0600), 0);
   EXPECT_EQ(MappedFile::open(path("pipe")).error().code, ErrorCode::invalid_argument);
+#endif
 }
 
 TEST_F(FileTest, AnEmptyFileIsMapped) {
@@ -72,12 +74,18 @@ TEST_F(FileTest, AMovedMappingIsUnmappedOnce) {
 
 TEST_F(FileTest, WritingReplacesTheWholeFileAndItsMode) {
   ASSERT_TRUE(write_file(path("a"), as_bytes("long content")).ok());
-  EXPECT_EQ(mode_of(path("a")), 0644U);
-  const MappedFile before = MappedFile::open(path("a")).value();
+  EXPECT_TRUE(others_may_read(path("a")));
   ASSERT_TRUE(write_file(path("a"), as_bytes("short"), kPrivateFileMode).ok());
-  EXPECT_EQ(mode_of(path("a")), 0600U);
+  EXPECT_FALSE(others_may_read(path("a")));
   EXPECT_EQ(files(), (Files{{"a", "short"}}));
-  EXPECT_EQ(as_text(before.bytes()), "long content");  // A reader keeps the old file.
+}
+
+TEST_F(FileTest, AReaderKeepsAFileThatIsReplaced) {
+  ZKP_SKIP_ON_WINDOWS("Wine cannot replace a mapped file");
+  ASSERT_TRUE(write_file(path("a"), as_bytes("long content")).ok());
+  const MappedFile before = MappedFile::open(path("a")).value();
+  ASSERT_TRUE(write_file(path("a"), as_bytes("short")).ok());
+  EXPECT_EQ(as_text(before.bytes()), "long content");
 }
 
 TEST_F(FileTest, IsWrittenIntoTheWorkingFolder) {
@@ -103,6 +111,7 @@ TEST_F(FileTest, AFullDiskHasACodeOfItsOwn) {
 
 // The file's name may be lost in a crash, so the caller must be told.
 TEST_F(FileTest, AFailedSyncOfTheFolderIsAnError) {
+  ZKP_SKIP_ON_WINDOWS("Windows cannot sync a folder");
   const FileFault fault = {
       "the folder cannot be synced", "Input/output error", {.fsync = [](int file) {
         struct stat status{};
@@ -113,12 +122,12 @@ TEST_F(FileTest, AFailedSyncOfTheFolderIsAnError) {
   const InjectedFault injected(fault);
   const Status status = write_file(path("a"), as_bytes("content"));
   ASSERT_FALSE(status.ok());
-  EXPECT_EQ(status.error().message, folder_.path().native() + ": cannot sync: Input/output error");
+  EXPECT_EQ(status.error().message, folder_.path().string() + ": cannot sync: Input/output error");
 }
 
 TEST_F(FileTest, AMissingFolderIsAnError) {
   EXPECT_THAT(write_file(path("no") / "a", {}).error().message,
-              HasSubstr("no/a: cannot create: No such file"));
+              HasSubstr((fs::path("no") / "a").string() + ": cannot create: No such file"));
 }
 
 TEST_F(FileTest, ANewFileIsVisibleOnceItIsSaved) {
@@ -154,13 +163,19 @@ TEST_F(FileTest, ANewFileCanBeContinued) {
 }
 
 TEST_F(FileTest, AnUnnamedFileIsInNoFolder) {
-  NewFile file = NewFile::create_unnamed(folder_.path()).value();
-  ASSERT_TRUE(file.append(as_bytes("content")).ok());
+  {
+    NewFile file = NewFile::create_unnamed(folder_.path()).value();
+    ASSERT_TRUE(file.append(as_bytes("content")).ok());
+#if !defined(_WIN32)  // Some of its file systems keep the name until the file is closed.
+    EXPECT_TRUE(files().empty());
+#endif
+    EXPECT_EQ(as_text(file.map()->bytes()), "content");
+  }
   EXPECT_TRUE(files().empty());
-  EXPECT_EQ(as_text(file.map()->bytes()), "content");
 }
 
 TEST_F(FileTest, UnfinishedFilesAreRemoved) {
+  ZKP_SKIP_ON_WINDOWS("Wine keeps the name of a file that is still open");
   const NewFile unfinished = NewFile::create(path("a")).value();
   ASSERT_TRUE(write_file(path("b"), {}).ok());
   EXPECT_EQ(files().size(), 2U);
@@ -172,12 +187,12 @@ TEST_F(FileTest, AFolderIsLockedOnce) {
   const fs::path folder = path("data") / "node";
   {
     const FolderLock lock = FolderLock::take(folder).value();
-    EXPECT_EQ(fs::status(folder).permissions(), fs::perms::owner_all);
+    EXPECT_FALSE(others_may_read(folder));
     const auto second = FolderLock::take(folder);
     ASSERT_FALSE(second.ok());
     EXPECT_EQ(second.error().code, ErrorCode::unavailable);
     EXPECT_THAT(second.error().message,
-                HasSubstr(fmt::format("node: process {} uses this folder", ::getpid())));
+                HasSubstr(fmt::format("node: process {} uses this folder", process_id())));
   }
   EXPECT_TRUE(FolderLock::take(folder).ok());
 }

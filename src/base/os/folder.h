@@ -11,6 +11,13 @@ namespace zkp::base {
 // Creates a folder and its parents if they do not exist. Only the owner can open a new folder.
 Status make_folder(const std::filesystem::path& folder);
 
+// The folder for temporary files, and the environment variable that chooses it.
+struct TemporaryPlace {
+  std::filesystem::path folder;
+  const char* variable;
+};
+TemporaryPlace temporary_place();
+
 // The temporary names of NewFile end with this suffix.
 inline constexpr std::string_view kUnfinishedSuffix = ".unfinished";
 

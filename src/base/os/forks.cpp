@@ -1,6 +1,8 @@
 #include "base/os/forks.h"
 
+#if !defined(_WIN32)
 #include <pthread.h>
+#endif
 
 namespace zkp::base {
 namespace {
@@ -9,7 +11,7 @@ namespace {
 unsigned forks_so_far = 0;
 std::mutex fork_mutex;
 
-#if !defined(__wasm__)
+#if !defined(__wasm__) && !defined(_WIN32)
 [[gnu::constructor]] void count_forks() {
   ::pthread_atfork([] { fork_mutex.lock(); }, [] { fork_mutex.unlock(); },
                    [] {

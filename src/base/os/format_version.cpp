@@ -30,10 +30,10 @@ Status check_or_write_folder_format(const std::filesystem::path& folder, std::st
   const char* const end = text->data() + (text->find_last_not_of("\r\n") + 1);
   if (std::from_chars(text->data(), end, found).ptr != end || found == 0) {
     return Error{ErrorCode::failed_precondition,
-                 fmt::format("{}: want the number of a format, such as {}", file.native(), newest)};
+                 fmt::format("{}: want the number of a format, such as {}", file.string(), newest)};
   }
   if (found <= newest) return {};
-  return unknown_format(fmt::format("the {} folder {}", contents, folder.native()), found, newest);
+  return unknown_format(fmt::format("the {} folder {}", contents, folder.string()), found, newest);
 }
 
 }  // namespace zkp::base

@@ -19,7 +19,7 @@ Result<MappedFile> MappedFile::map(const Descriptor& file, std::uint64_t size_by
   void* memory = nullptr;
   if (size_bytes > SIZE_MAX || ::posix_memalign(&memory, kAlignment, to_size(size_bytes)) != 0) {
     return Error{ErrorCode::resource_exhausted,
-                 fmt::format("{}: cannot read its {} bytes: {}", path.native(), size_bytes,
+                 fmt::format("{}: cannot read its {} bytes: {}", path.string(), size_bytes,
                              host::kOutOfMemory)};
   }
   const std::span room(static_cast<std::uint8_t*>(memory), to_size(size_bytes));

@@ -2,11 +2,8 @@
 
 #include <array>
 #include <cerrno>
-#include <fcntl.h>
-#include <poll.h>
 
 #include <fmt/format.h>
-#include <sys/stat.h>
 
 #include "base/hex.h"
 #include "base/os/file_calls.h"
@@ -25,12 +22,12 @@ std::filesystem::path folder_of(const std::filesystem::path& path) {
 std::filesystem::path temporary_name_for(std::filesystem::path path) {
   std::array<std::uint8_t, 8> random{};
   SystemRandom().fill(random);
-  return path.replace_filename(fmt::format("{}.{}{}", path.filename().native().substr(0, 200),
-                                           to_hex(random), kUnfinishedSuffix));
-}
-
-std::string name_in_proc(const Descriptor& file) {
-  return fmt::format("/proc/self/fd/{}", file.get());
+  // The name must stay within 255 bytes, and macOS wants whole characters.
+  std::string name = path.filename().string();
+  std::size_t size = std::min<std::size_t>(name.size(), 200);
+  while (size > 0 && size < name.size() && (name[size] & 0xc0) == 0x80) --size;
+  name.resize(size);
+  return path.replace_filename(fmt::format("{}.{}{}", name, to_hex(random), kUnfinishedSuffix));
 }
 
 }  // namespace
@@ -41,8 +38,7 @@ Status write_all(const Descriptor& file, ByteView bytes, const std::filesystem::
     if (written >= 0) {
       bytes = bytes.subspan(static_cast<std::size_t>(written));
     } else if (errno == EAGAIN) {  // An inherited pipe can have O_NONBLOCK.
-      pollfd writable{.fd = file.get(), .events = POLLOUT, .revents = 0};
-      ::poll(&writable, 1, -1);
+      await_writable(file);
     } else if (errno != EINTR) {
       return file_error(path, "write", errno);
     }
@@ -57,56 +53,42 @@ Status write_file(const std::filesystem::path& path, ByteView bytes, unsigned mo
 }
 
 Status remove_file(const std::filesystem::path& path) {
-  if (::unlink(path.c_str()) != 0) return file_error(path, "remove", errno);
+  if (!remove_name(path)) return file_error(path, "remove", errno);
   return sync_folder(folder_of(path));
-}
-
-// This opens the file, because the process's sandbox can check open(), but not utimensat(path).
-void touch(const std::filesystem::path& path, std::chrono::nanoseconds age) {
-  const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  if (file.get() < 0) return;
-  const std::chrono::nanoseconds time = std::chrono::system_clock::now().time_since_epoch() - age;
-  const timespec both{time.count() / 1'000'000'000,
-                      static_cast<long>(time.count() % 1'000'000'000)};
-  // Only a file's owner may choose the time, whereas any writer may set it to the present.
-  if (age.count() == 0 || ::futimens(file.get(), std::array{both, both}.data()) != 0)
-    ::futimens(file.get(), nullptr);
 }
 
 Result<NewFile> NewFile::create(const std::filesystem::path& path, unsigned mode) {
   std::filesystem::path temporary = temporary_name_for(path);
-  Descriptor file(::open(temporary.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode));
+  Descriptor file = open_file(temporary, Opening::create, mode);
   if (file.get() < 0) return file_error(path, "create", errno);
   return NewFile(std::move(file), path, std::move(temporary));
 }
 
 Result<NewFile> NewFile::create_unlisted(const std::filesystem::path& path, unsigned mode) {
-  Descriptor file(::open(folder_of(path).c_str(), O_RDWR | O_TMPFILE | O_CLOEXEC, mode));
-  std::error_code unknown;
-  if (file.get() < 0 || !std::filesystem::exists(name_in_proc(file), unknown))
-    return create(path, mode);
+  Descriptor file = create_nameless_file(folder_of(path), mode);
+  if (file.get() < 0) return create(path, mode);
   return NewFile(std::move(file), path, {});
 }
 
 Result<NewFile> NewFile::resume(const std::filesystem::path& part) {
-  Descriptor file(::open(part.c_str(), O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, kPublicFileMode));
-  struct stat status{};
-  if (file.get() < 0 || ::fstat(file.get(), &status) != 0) return file_error(part, "open", errno);
+  Descriptor file = open_file(part, Opening::append, kPublicFileMode);
+  const std::optional<FileStatus> status = file.get() < 0 ? std::nullopt : status_of(file.get());
+  if (!status) return file_error(part, "open", errno);
   NewFile resumed(std::move(file), part, part);
-  resumed.size_bytes_ = static_cast<std::uint64_t>(status.st_size);
+  resumed.size_bytes_ = status->size_bytes;
   resumed.keeps_unsaved_file_ = true;
   return resumed;
 }
 
 Result<NewFile> NewFile::create_unnamed(const std::filesystem::path& folder) {
   ZKP_TRY(NewFile file, create(folder / "upload", kPrivateFileMode));
-  ::unlink(std::exchange(file.temporary_, {}).c_str());
+  remove_name(std::exchange(file.temporary_, {}));
   return file;
 }
 
 NewFile::~NewFile() {
   const bool is_moved_from = file_.get() < 0;
-  if (!is_moved_from && !temporary_.empty() && !keeps_unsaved_file_) ::unlink(temporary_.c_str());
+  if (!is_moved_from && !temporary_.empty() && !keeps_unsaved_file_) remove_name(temporary_);
 }
 
 Status NewFile::append(ByteView bytes) {
@@ -117,20 +99,17 @@ Status NewFile::append(ByteView bytes) {
 
 Result<MappedFile> NewFile::map() const { return MappedFile::map(file_, size_bytes_, path_); }
 
-// linkat() cannot replace a file, so a file from O_TMPFILE gets a temporary name before the rename.
+// name_file() cannot replace a file, so a nameless file gets a temporary name before the rename.
 Status NewFile::ensure_temporary_name() {
   if (!temporary_.empty()) return {};
   std::filesystem::path name = temporary_name_for(path_);
-  if (::linkat(AT_FDCWD, name_in_proc(file_).c_str(), AT_FDCWD, name.c_str(), AT_SYMLINK_FOLLOW) !=
-      0) {
-    return file_error(path_, "create", errno);
-  }
+  if (!name_file(file_, name)) return file_error(path_, "create", errno);
   temporary_ = std::move(name);
   return {};
 }
 
 Status NewFile::rename_to(const std::filesystem::path& path) {
-  if (file_calls().rename(temporary_.c_str(), path.c_str()) != 0) {
+  if (file_calls().rename(temporary_.string().c_str(), path.string().c_str()) != 0) {
     return file_error(path, "create", errno);
   }
   temporary_.clear();
@@ -152,7 +131,8 @@ Status NewFile::save_as(const std::filesystem::path& path, Existing existing) {
   ZKP_CHECK(ensure_temporary_name());
   if (existing == Existing::replace) {
     ZKP_CHECK(rename_to(path));
-  } else if (file_calls().link(temporary_.c_str(), path.c_str()) != 0 && errno != EEXIST) {
+  } else if (file_calls().link(temporary_.string().c_str(), path.string().c_str()) != 0 &&
+             errno != EEXIST) {
     return file_error(path, "create", errno);
   }
   return sync_folder(folder_of(path));

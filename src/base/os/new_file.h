@@ -44,8 +44,8 @@ class NewFile {
   // killed, a later call of remove_unfinished_files() (folder.h) removes it.
   static Result<NewFile> create(const std::filesystem::path& path, unsigned mode = kPublicFileMode);
   // Works like create(), for folders in which nobody calls remove_unfinished_files(). The file has
-  // no name until it is saved, so a killed process leaves nothing behind. Without O_TMPFILE or
-  // /proc, this falls back to create().
+  // no name until it is saved, so a killed process leaves nothing behind. Without Linux's
+  // O_TMPFILE or /proc, this falls back to create().
   static Result<NewFile> create_unlisted(const std::filesystem::path& path, unsigned mode);
   // Appends to the file `part`, which may already exist. Unless save_as() is called, the file stays
   // there, so that the next process can continue it.

@@ -1,7 +1,9 @@
 #include "base/os/proof_memory.h"
 
 #include <cstdlib>
+#if defined(__GLIBC__)
 #include <malloc.h>
+#endif
 
 #include "base/os/large_pages.h"
 

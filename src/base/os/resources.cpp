@@ -30,11 +30,17 @@ void apply_cgroup(const std::filesystem::path& group, Resources& resources) {
       std::min<std::uint64_t>(resources.cores, (quota + period - 1) / period));
 }
 
-Resources machine_resources() {
+unsigned allowed_cores() {
+#if defined(__linux__)
   cpu_set_t allowed;
-  const bool is_known = sched_getaffinity(0, sizeof allowed, &allowed) == 0;
-  return {.cores = is_known ? static_cast<unsigned>(CPU_COUNT(&allowed))
-                            : std::max(1U, std::thread::hardware_concurrency()),
+  if (sched_getaffinity(0, sizeof allowed, &allowed) == 0)
+    return static_cast<unsigned>(CPU_COUNT(&allowed));
+#endif
+  return std::max(1U, std::thread::hardware_concurrency());
+}
+
+Resources machine_resources() {
+  return {.cores = allowed_cores(),
           .memory_bytes = static_cast<std::uint64_t>(sysconf(_SC_PHYS_PAGES)) *
                           static_cast<std::uint64_t>(sysconf(_SC_PAGE_SIZE))};
 }

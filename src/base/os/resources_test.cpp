@@ -10,6 +10,7 @@
 namespace zkp::base {
 namespace {
 
+#if !defined(_WIN32)
 Resources limit_16_cores(const char* groups, std::map<std::string, std::string> files) {
   const TemporaryFolder root;
   files["../../../proc/self/cgroup"] = groups;
@@ -44,6 +45,7 @@ TEST(Resources, Version1InAContainer) {
                                     {"memory/memory.limit_in_bytes", "9223372036854771712"}}),
             (Resources{16, 9000}));
 }
+#endif
 
 }  // namespace
 }  // namespace zkp::base

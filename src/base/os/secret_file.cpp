@@ -19,11 +19,11 @@ Result<SecretBytes> read_secret_file(const std::filesystem::path& path) {
     return Error{ErrorCode::failed_precondition,
                  fmt::format("{}: only its owner may have access to this file: want mode 0600, got "
                              "{:04o}",
-                             path.native(), file.mode())};
+                             path.string(), file.mode())};
   }
   if (file.size_bytes() > kMaxSecretBytes) {
     return Error{ErrorCode::too_large,
-                 fmt::format("{}: want at most {} bytes, got {}", path.native(), kMaxSecretBytes,
+                 fmt::format("{}: want at most {} bytes, got {}", path.string(), kMaxSecretBytes,
                              file.size_bytes())};
   }
   SecretBytes secret(to_size(file.size_bytes()));

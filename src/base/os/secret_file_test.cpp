@@ -30,16 +30,15 @@ TEST_F(SecretFileTest, OnlyTheOwnerCanReadANewFile) {
   EXPECT_EQ(made.size(), 32U);
   EXPECT_EQ(to_string(read_or_make().value().reveal()), made);
   EXPECT_EQ(to_string(read_secret_file(file()).value().reveal()), made);
-  struct ::stat facts{};
-  ASSERT_EQ(::stat(file().c_str(), &facts), 0);
-  EXPECT_EQ(facts.st_mode & 07777, 0600U);
+  EXPECT_FALSE(others_may_read(file()));
   EXPECT_EQ(files_in(folder_.path()).size(), 1U) << "a temporary file is left";
 }
 
 TEST_F(SecretFileTest, RejectsAFileWithAccessForOthers) {
+  ZKP_SKIP_ON_WINDOWS("only the services, which need Linux, check this");
   ASSERT_TRUE(read_or_make().ok());
-  for (const ::mode_t mode : {0640U, 0604U, 0620U, 0601U}) {
-    ASSERT_EQ(::chmod(file().c_str(), mode), 0);
+  for (const unsigned mode : {0640U, 0604U, 0620U, 0601U}) {
+    ASSERT_EQ(::chmod(file().string().c_str(), mode), 0);
     const auto secret = read_secret_file(file());
     ASSERT_FALSE(secret.ok()) << mode;
     EXPECT_EQ(secret.error().code, ErrorCode::failed_precondition);
@@ -48,7 +47,7 @@ TEST_F(SecretFileTest, RejectsAFileWithAccessForOthers) {
 
 TEST_F(SecretFileTest, RejectsLargeFilesAndFolders) {
   std::ofstream(file()) << std::string((64 << 10) + 1, 'k');
-  ASSERT_EQ(::chmod(file().c_str(), 0600), 0);
+  ASSERT_EQ(::chmod(file().string().c_str(), 0600), 0);
   EXPECT_EQ(read_secret_file(file()).error().code, ErrorCode::too_large);
   EXPECT_FALSE(read_secret_file(folder_.path()).ok());
   EXPECT_EQ(read_secret_file(folder_.path() / "absent").error().code, ErrorCode::not_found);

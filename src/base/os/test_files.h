@@ -1,18 +1,23 @@
 #pragma once
 
+#include <array>
 #include <cerrno>
 #include <cstdlib>
 #include <filesystem>
 #include <functional>
 #include <map>
 #include <string>
+#include <unistd.h>
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
 
+#include "base/hex.h"
 #include "base/os/file.h"
 #include "base/os/file_calls.h"
 #include "base/os/new_file.h"
+#include "base/os/system_random.h"
+#include "base/os/test_system.h"
 
 // Gives tests temporary folders, and simulates disks that fail.
 namespace zkp::base {
@@ -21,9 +26,16 @@ namespace zkp::base {
 class TemporaryFolder {
  public:
   TemporaryFolder() {
-    std::string name = (std::filesystem::temp_directory_path() / "zkp-test-XXXXXX").native();
-    ZKP_ASSERT(::mkdtemp(name.data()) != nullptr);
-    path_ = name;
+#if defined(_WIN32)  // There, other alphabets need care.
+    constexpr const char* kPrefix = "zkp ключ 証明 ";
+#else
+    constexpr const char* kPrefix = "zkp-test-";
+#endif
+    std::array<std::uint8_t, 4> random{};
+    do {
+      SystemRandom().fill(random);
+      path_ = std::filesystem::temp_directory_path() / (kPrefix + to_hex(random));
+    } while (!create_private_folder(path_) && errno == EEXIST);
   }
   ~TemporaryFolder() {
     std::error_code ignored;
@@ -37,6 +49,20 @@ class TemporaryFolder {
  private:
   std::filesystem::path path_;
 };
+
+// Returns the output of a shell command, such as "gzip" or "iconv -t UTF-16", for this input.
+inline std::string piped_through(const std::string& command, std::string_view content) {
+  const TemporaryFolder folder;
+  ZKP_ASSERT(write_file(folder.path() / "in", as_bytes(content)).ok());
+  ZKP_ASSERT(run_in_shell(folder.path(), "(" + command + ") <in >out"));
+  return read_file(folder.path() / "out").value();
+}
+
+// Returns whether other users may read a file or a folder. Wine turns access lists into modes.
+inline bool others_may_read(const std::filesystem::path& path) {
+  return run_in_shell(path.parent_path(),
+                      "find '" + path.filename().string() + "' -prune -perm /044 | grep -q .");
+}
 
 inline MappedFile mapped_file(ByteView content) {
   NewFile file = NewFile::create_unnamed(std::filesystem::temp_directory_path()).value();
@@ -52,7 +78,7 @@ inline std::map<std::string, std::string> files_in(const std::filesystem::path& 
     if (!entry.is_regular_file()) continue;
     auto content = read_file(entry.path());
     if (!content.ok() && content.error().code == ErrorCode::not_found) continue;
-    files[entry.path().filename()] = std::move(content).value();
+    files[entry.path().filename().string()] = std::move(content).value();
   }
   return files;
 }
@@ -76,7 +102,7 @@ inline const std::vector<FileFault>& file_faults() {
       {"the disk fills up in the middle of a write",
        "No space left on device",
        {.write = [](int file, const void* bytes, std::size_t size) -> ssize_t {
-         if (size > 1) return ::write(file, bytes, size - 1);
+         if (size > 1) return posix::write(file, bytes, size - 1);
          errno = ENOSPC;
          return -1;
        }}},
@@ -129,7 +155,7 @@ inline void expect_harmless_faults(const std::filesystem::path& folder,
     }
     EXPECT_EQ(files_in(folder), before);
     ASSERT_FALSE(status.ok());
-    EXPECT_NE(status.error().message.find(folder.native()), std::string::npos)
+    EXPECT_NE(status.error().message.find(folder.string()), std::string::npos)
         << status.error().message;
     EXPECT_NE(status.error().message.find(fault.reason), std::string::npos)
         << status.error().message;

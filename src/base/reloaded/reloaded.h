@@ -38,7 +38,7 @@ class Reloaded {
     Result<T> changed = read_();
     if (changed.ok()) {
       value_ = std::make_shared<const T>(std::move(changed).value());
-      log_info("Using the new content of {}", files_.front().native());
+      log_info("Using the new content of {}", files_.front().string());
     } else {
       log_warning("Files have changed, but the previous content stays in use: {}",
                   changed.error().message);

@@ -9,14 +9,14 @@
 #include <ostream>
 #include <string>
 #include <string_view>
-#include <unistd.h>
 #include <zkp.h>
 
 #include <gtest/gtest.h>
 
+#include "base/os/test_files.h"
 #include "base/test_source_path.h"
 
-// Wraps the functions of zkp.h with C++ values for tests. Like a user's code, it needs only the
+// Wraps the functions of zkp.h with C++ values for tests. Like a user's code, it calls only the
 // public header. Each wrapper also checks the rules that hold for all calls: see finish().
 namespace zkp::bindings::calls {
 
@@ -29,46 +29,37 @@ inline const std::string kWeigh = base::source_path("test/data/programs/weigh");
 inline const std::string kCount = base::source_path("src/bindings/c/testdata/count");
 
 inline std::string read(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
+  std::ifstream file{std::filesystem::path(path), std::ios::binary};
   EXPECT_TRUE(file.is_open()) << path;
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
 class TemporaryFile {
  public:
-  explicit TemporaryFile(std::string_view content) {
-    ::close(::mkstemp(path_.data()));
-    write(content);
-  }
-  ~TemporaryFile() { ::unlink(path()); }
-  TemporaryFile(const TemporaryFile&) = delete;
-  TemporaryFile& operator=(const TemporaryFile&) = delete;
+  explicit TemporaryFile(std::string_view content) { write(content); }
 
   // Overwrites the file in place, so that a mapping of it would change too.
-  void write(std::string_view content) const { std::ofstream(path_, std::ios::binary) << content; }
+  void write(std::string_view content) const {
+    std::ofstream(std::filesystem::path(path_), std::ios::binary) << content;
+  }
   [[nodiscard]] const char* path() const { return path_.c_str(); }
 
  private:
-  std::string path_ = std::filesystem::temp_directory_path() / "zkp-test-XXXXXX";
+  base::TemporaryFolder folder_;
+  std::string path_ = (folder_.path() / "file").string();
 };
 
 // A temporary key file with a cache file beside it.
 struct KeyWithCache {
   KeyWithCache(std::string_view zkey, std::string_view cache) : key(zkey) {
-    std::ofstream(cache_path, std::ios::binary) << cache;
+    std::ofstream(std::filesystem::path(cache_path), std::ios::binary) << cache;
   }
-  ~KeyWithCache() { ::unlink(cache_path.c_str()); }
 
   const TemporaryFile key;
   const std::string cache_path = std::string(key.path()) + ".prepared";
 };
 
-// Returns the output of a shell command, such as "gzip", for this input.
-inline std::string piped_through(const std::string& command, std::string_view content) {
-  const TemporaryFile in(content), out("");
-  EXPECT_EQ(std::system((command + " <" + in.path() + " >" + out.path()).c_str()), 0) << command;
-  return read(out.path());
-}
+using base::piped_through;
 
 struct Free {
   void operator()(zkp_error* error) const { zkp_error_free(error); }

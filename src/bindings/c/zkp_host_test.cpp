@@ -5,14 +5,18 @@
 #include <csignal>
 #include <locale>
 #include <map>
-#include <sched.h>
 
 #include <gmock/gmock.h>
-#include <sys/resource.h>
 #include <tbb/global_control.h>
 #include <tbb/parallel_for.h>
 
 #include "bindings/c/test_calls.h"
+
+#if !defined(_WIN32)
+#include <sched.h>
+
+#include <sys/resource.h>
+#endif
 
 namespace zkp::bindings::calls {
 namespace {
@@ -40,6 +44,7 @@ std::map<std::string, std::string> state_of_host() {
   const auto add = [&](const std::string& name, auto... values) {
     ((state[name] += testing::PrintToString(values) + " "), ...);
   };
+#if !defined(_WIN32)
   sigset_t blocked;
   ::pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
   for (int signal = 1; signal < NSIG; ++signal) {
@@ -54,8 +59,10 @@ std::map<std::string, std::string> state_of_host() {
   add("limits", read("/proc/self/limits"));
   add("thread name", read("/proc/thread-self/comm"));
   add("open files", std::distance(std::filesystem::directory_iterator("/proc/self/fd"), {}));
+  add("floating-point traps", ::fegetexcept());
+#endif
   add("locale", std::string(std::setlocale(LC_ALL, nullptr)), std::locale().name());
-  add("floating point", std::fegetround(), ::fegetexcept());
+  add("rounding", std::fegetround());
   add("terminate handler", reinterpret_cast<std::uintptr_t>(std::get_terminate()));
   add("new handler", reinterpret_cast<std::uintptr_t>(std::get_new_handler()));
   return state;

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include <gmock/gmock.h>
-#include <sys/mman.h>
 
+#include "base/os/pages.h"
 #include "bindings/c/test_calls.h"
 
 namespace zkp::bindings::calls {
@@ -33,14 +33,10 @@ class Library : public testing::Test {
 class GuardedCopy {
  public:
   explicit GuardedCopy(std::string_view content) : size_(content.size()) {
-    void* const pages =
-        ::mmap(nullptr, 2 * kHalf, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    pages_ = static_cast<char*>(pages);
     std::ranges::copy(content, pages_ + kHalf - size_);
-    EXPECT_EQ(::mprotect(pages_, kHalf, PROT_READ), 0);
-    EXPECT_EQ(::mprotect(pages_ + kHalf, kHalf, PROT_NONE), 0);
+    EXPECT_TRUE(base::protect_pages(pages_, kHalf, /*is_readable=*/true));
+    EXPECT_TRUE(base::protect_pages(pages_ + kHalf, kHalf, /*is_readable=*/false));
   }
-  ~GuardedCopy() { ::munmap(pages_, 2 * kHalf); }
   GuardedCopy(const GuardedCopy&) = delete;
   GuardedCopy& operator=(const GuardedCopy&) = delete;
 
@@ -48,7 +44,8 @@ class GuardedCopy {
 
  private:
   static constexpr std::size_t kHalf = 1 << 16;
-  char* pages_;
+  base::Pages memory_ = base::Pages::reserve(2 * kHalf, "a test").value();
+  char* pages_ = reinterpret_cast<char*>(memory_.data());
   std::size_t size_;
 };
 

@@ -133,7 +133,7 @@ TEST_F(TimingOfCalls, AUniformKeyTakesNoReferences) {
 TEST_F(TimingOfCalls, TheVariableAppliesWhereNoTimingIsChosen) {
   GTEST_FLAG_SET(death_test_style, "threadsafe");
   const auto exit_with = [](const char* timing, const auto& check) {
-    ::setenv("ZKP_TIMING", timing, 1);
+    base::set_variable("ZKP_TIMING", timing);
     std::_Exit(check() ? 0 : 1);
   };
   const auto is_uniform = [this] {

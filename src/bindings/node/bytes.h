@@ -5,6 +5,8 @@
 #include <memory>
 #include <string_view>
 
+#include "base/secret.h"
+
 namespace zkp::bindings::node {
 
 // A buffer that JavaScript cannot change, move or free. It may hold secrets, so it is wiped.
@@ -15,7 +17,7 @@ class Bytes {
   explicit Bytes(std::string_view text) : Bytes(text.size()) { std::ranges::copy(text, data()); }
   Bytes(const Bytes&) = delete;
   Bytes& operator=(const Bytes&) = delete;
-  ~Bytes() { explicit_bzero(data(), size_); }
+  ~Bytes() { base::wipe(data(), size_); }
 
   // The buffer has one extra byte for the terminating zero that Node-API writes.
   char* data() const { return data_.get(); }

@@ -2,8 +2,6 @@
 
 #include <atomic>
 
-#include <sys/resource.h>
-
 namespace zkp::bindings::node {
 namespace {
 
@@ -28,12 +26,6 @@ void await_idle_time(const std::stop_token& stop) {
   for (unsigned seen = wake_count; busy_count > 0 && !stop.stop_requested(); seen = wake_count) {
     wake_count.wait(seen);
   }
-}
-
-void take_lowest_priority() {
-  constexpr int kLowestNice = 19;
-  constexpr id_t kThisThread = 0;
-  ::setpriority(PRIO_PROCESS, kThisThread, kLowestNice);  // A failure is harmless.
 }
 
 }  // namespace zkp::bindings::node

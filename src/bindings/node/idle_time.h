@@ -18,7 +18,4 @@ class BusyScope {
 // Blocks until the process is idle or a stop is requested.
 void await_idle_time(const std::stop_token& stop);
 
-// Permanently gives the calling thread the lowest scheduling priority.
-void take_lowest_priority();
-
 }  // namespace zkp::bindings::node

@@ -8,6 +8,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/os/this_thread.h"
 #include "bindings/node/idle_time.h"
 
 namespace zkp::bindings::node {
@@ -111,7 +112,7 @@ class Runner::Thread {
   }
 
   void serve() {
-    if (is_for_idle_time) take_lowest_priority();
+    if (is_for_idle_time) base::take_lowest_priority();
     while (Work work = next_work()) {
       try {
         outcome_ = call(work);

@@ -10,7 +10,7 @@
 #include <vector>
 #include <zkp.h>
 
-#include "bindings/node/exit.h"
+#include "base/os/exit.h"
 #include "bindings/node/values.h"
 
 namespace zkp::bindings::node {
@@ -61,7 +61,7 @@ class Runner {
   // The number of calls that keep the event loop alive.
   std::size_t awaited_ = 0;
   bool stopped_ = false;
-  BeforeExit before_exit_{[this] { stop(); }};
+  base::BeforeExit before_exit_{[this] { stop(); }};
 };
 
 }  // namespace zkp::bindings::node

@@ -4,7 +4,7 @@
 #include <tuple>
 #include <utility>
 
-#include "bindings/node/exit.h"
+#include "base/os/exit.h"
 
 namespace zkp::bindings::node {
 namespace {
@@ -14,7 +14,7 @@ struct Handle {
 
   Resource resource;
   // The resource is freed before exit(), because that stops a program's background thread.
-  BeforeExit before_exit{[this] { resource = {}; }};
+  base::BeforeExit before_exit{[this] { resource = {}; }};
 };
 
 // Marks our handles. It contains an address, to distinguish two copies of the addon in one process.

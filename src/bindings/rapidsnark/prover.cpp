@@ -1,13 +1,17 @@
 // Implements rapidsnark's C interface, include/rapidsnark, with our engine.
 
 #include <fmt/format.h>
-#include <rapidsnark/prover.h>
-#include <rapidsnark/verifier.h>
 
 #include "base/os/file.h"
 #include "bindings/host_boundary.h"
 #include "bindings/rapidsnark/compact_proof.h"
 #include "files/about_file.h"
+
+// These are the functions that the library exports.
+#pragma GCC visibility push(default)
+#include <rapidsnark/prover.h>
+#include <rapidsnark/verifier.h>
+#pragma GCC visibility pop
 
 namespace zkp::bindings {
 namespace {

@@ -86,6 +86,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   const bool is_snarkjs = is_named_snarkjs(argv[0]);
   app.set_version_flag(is_snarkjs ? "--version" : "-V,--version", version_line("zkp"));
   app.require_subcommand(1);
+  app.allow_windows_style_options(false);  // A word that begins with a slash is a path.
   app.formatter(help_format());
   Chosen chosen;
   declare(app, chosen);
@@ -127,7 +128,9 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   for (const std::string& option : translation.ignored) {
     if (!is_snarkjs) warn({option, "this option has no effect"});
   }
+#if defined(SIGXFSZ)
   std::signal(SIGXFSZ, SIG_IGN);  // Exceeding `ulimit -f` then fails like a full disk.
+#endif
   const auto kernels = prover::math::choose_kernels();
   if (!kernels.ok()) return report_error("zkp", kernels.error());
   base::SystemRandom random;

@@ -3,10 +3,8 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <unistd.h>
 
-#include <sys/stat.h>
-
+#include "base/os/file_calls.h"
 #include "cli/program/program.h"
 
 namespace zkp::cli {
@@ -16,9 +14,8 @@ namespace {
 const char* npm_command_setting() { return std::getenv("ZKP_SNARKJS_COMMAND"); }
 
 bool leads_to_standard_output(const std::string& path) {
-  struct stat file = {}, output = {};
-  return stat(path.c_str(), &file) == 0 && fstat(STDOUT_FILENO, &output) == 0 &&
-         file.st_dev == output.st_dev && file.st_ino == output.st_ino;
+  const auto file = base::status_of(path), output = base::status_of(base::kStandardOutput);
+  return file && output && file->is_same_file(*output);
 }
 
 bool puts_data_on_standard_output(const std::string& word) {
@@ -29,8 +26,9 @@ bool puts_data_on_standard_output(const std::string& word) {
 }  // namespace
 
 bool is_named_snarkjs(const char* argv0) {
-  return npm_command_setting() != nullptr ||
-         (argv0 != nullptr && std::filesystem::path(argv0).filename() == "snarkjs");
+  const std::filesystem::path name =
+      std::filesystem::path(argv0 == nullptr ? "" : argv0).filename();
+  return npm_command_setting() != nullptr || name == "snarkjs" || name == "snarkjs.exe";
 }
 
 SnarkjsStreams snarkjs_streams_for(const std::vector<std::string>& words) {

@@ -4,12 +4,12 @@
 #include <cmath>
 #include <condition_variable>
 #include <cstdio>
-#include <unistd.h>
 #include <utility>
 
 #include <fmt/format.h>
-#include <sys/ioctl.h>
 
+#include "base/os/descriptor.h"
+#include "base/os/process.h"
 #include "cli/output/answer.h"
 #include "cli/output/report.h"
 #include "cli/output/voice.h"
@@ -48,7 +48,9 @@ ProgressLine::ProgressLine(std::string what, std::chrono::milliseconds period)
       text_(progress_text(what_, 0, {}, "started")),
       repeater_([this, period](const std::stop_token& stop) { repeat(stop, period); }) {}
 
-bool ProgressLine::has_terminal() { return !has_report() && isatty(STDERR_FILENO) == 1; }
+bool ProgressLine::has_terminal() {
+  return !has_report() && base::is_terminal(base::kStandardError);
+}
 
 void ProgressLine::end() {
   repeater_ = {};
@@ -77,10 +79,8 @@ void ProgressLine::print() {
   }
   std::string text = text_;
   // A line that is wider than the terminal would wrap, and could not be overwritten.
-  winsize size{};
-  if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0) {
-    text.resize(std::min<std::size_t>(text.size(), size.ws_col - 1U));
-  }
+  if (const std::size_t columns = base::terminal_columns(base::kStandardError); columns > 0)
+    text.resize(std::min(text.size(), columns - 1));
   if (text == shown_) return;
   fmt::print(stderr, "\r\x1b[K{}", text);
   std::fflush(stderr);

@@ -1,11 +1,10 @@
 #include "cli/output/table.h"
 
 #include <algorithm>
-#include <unistd.h>
-
-#include <sys/ioctl.h>
 
 #include "base/control_characters.h"
+#include "base/os/descriptor.h"
+#include "base/os/process.h"
 
 namespace zkp::cli {
 namespace {
@@ -52,11 +51,7 @@ std::vector<std::string> wrap(std::string_view text, std::size_t width) {
   return lines;
 }
 
-std::size_t output_width() {
-  winsize size{};
-  if (isatty(STDOUT_FILENO) != 1 || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0) return kAnyWidth;
-  return size.ws_col;
-}
+std::size_t output_width() { return base::terminal_columns(base::kStandardOutput); }
 
 void Table::add(std::vector<std::string> row) {
   for (std::string& cell : row) cell = printable(cell);

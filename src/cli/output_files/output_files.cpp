@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <fcntl.h>
 
 #include <fmt/format.h>
 
@@ -30,17 +29,19 @@ bool is_same_name(const fs::path& a, const fs::path& b) {
 void OutputFiles::reserve_stdout() { is_stdout_reserved = true; }
 
 base::Result<OutputFiles::Target> OutputFiles::open_target(const Output& output) {
-  if (output.path == "-") return Target{.path = "standard output", .descriptor = STDOUT_FILENO};
-  if (output.path == "/dev/stdout") return Target{.path = output.path, .descriptor = STDOUT_FILENO};
+  if (output.path == "-")
+    return Target{.path = "standard output", .descriptor = base::kStandardOutput};
+  if (output.path == "/dev/stdout")
+    return Target{.path = output.path, .descriptor = base::kStandardOutput};
   fs::path path = output.path;
   std::error_code error;
   // The call fails for a loop of links, and for a link that the system forbids following.
   const fs::file_status status = fs::status(path, error);
-  if (error && error.value() != ENOENT) return base::file_error(path, "create", error.value());
+  if (error && error != std::errc::no_such_file_or_directory)
+    return base::file_error(path, "create", error.default_error_condition().value());
   while (fs::is_symlink(path, error)) {
-    if (is_same_file(path.parent_path(), "/proc/self/fd")) {
-      return Target{.path = output.path, .descriptor = std::stoi(path.filename())};
-    }
+    if (const auto descriptor = base::descriptor_named(path))
+      return Target{.path = output.path, .descriptor = descriptor};
     path = path.parent_path() / fs::read_symlink(path, error);
   }
   if (fs::is_fifo(status) || fs::is_character_file(status)) return Target{.path = output.path};
@@ -58,7 +59,7 @@ base::Result<OutputFiles> OutputFiles::open(const std::vector<Output>& outputs,
   opened.stop_ = std::move(stop);
   for (const Output& output : outputs) {
     ZKP_TRY(Target target, open_target(output));
-    if (target.descriptor == STDOUT_FILENO && is_stdout_reserved) {
+    if (target.descriptor == base::kStandardOutput && is_stdout_reserved) {
       return base::Error{base::ErrorCode::invalid_argument,
                          "--json needs standard output for itself: name a file for the data"}
           .with(base::Reason::wrong_arguments);
@@ -98,9 +99,9 @@ base::Status OutputFiles::save_pieces(
       continue;
     }
     // A pipe is opened only now, because its reader may first wait for the previous output to end.
-    const base::Descriptor stream(
-        target.descriptor ? ::dup(*target.descriptor)
-                          : ::open(target.path.c_str(), O_WRONLY | O_NOCTTY | O_CLOEXEC));
+    const base::Descriptor stream = target.descriptor
+                                        ? base::duplicate(*target.descriptor)
+                                        : base::open_file(target.path, base::Opening::write_stream);
     if (stream.get() < 0) return base::file_error(target.path, "open", errno);
     ZKP_CHECK(write(
         i, [&](base::ByteView bytes) { return base::write_all(stream, bytes, target.path); }));
@@ -111,7 +112,7 @@ base::Status OutputFiles::save_pieces(
 
 std::FILE* OutputFiles::messages() const {
   const bool is_taken = std::ranges::any_of(
-      targets_, [](const Target& target) { return target.descriptor == STDOUT_FILENO; });
+      targets_, [](const Target& target) { return target.descriptor == base::kStandardOutput; });
   return is_taken ? stderr : stdout;
 }
 

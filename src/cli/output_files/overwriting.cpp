@@ -64,7 +64,7 @@ Kind kind_by_name(const std::filesystem::path& path) {
       {".wcd", Kind::witness_graph}};
   // The last known extension decides.
   for (auto name = path.filename(); name.has_extension(); name = name.stem()) {
-    std::string last = name.extension();
+    std::string last = name.extension().string();
     for (char& letter : last) {
       letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
     }

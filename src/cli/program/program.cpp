@@ -12,7 +12,7 @@
 #include <sys/resource.h>
 
 #include "base/log/log.h"
-#include "base/os/core_dumps.h"
+#include "base/os/process.h"
 #include "cli/output/compatibility.h"
 #include "cli/program/command_line.h"
 #include "cli/program/released_spellings.h"

@@ -31,7 +31,6 @@ class SignalStop {
   void request_stop() { stop_.request_stop(); }
 
  private:
-  [[maybe_unused]] sigset_t signals_{};
   std::stop_source stop_;
   std::atomic<bool> is_ending_ = false;
   std::thread thread_;

@@ -29,16 +29,17 @@ SignalStop::SignalStop() {
   lost_file.sa_sigaction = explain_lost_file;
   lost_file.sa_flags = SA_SIGINFO;
   sigaction(SIGBUS, &lost_file, nullptr);
-  sigemptyset(&signals_);
-  sigaddset(&signals_, SIGINT);
-  sigaddset(&signals_, SIGTERM);
-  sigaddset(&signals_, SIGUSR1);  // The destructor sends it to end the thread.
-  pthread_sigmask(SIG_BLOCK, &signals_, nullptr);
-  thread_ = std::thread([this] {
+  sigset_t signals;
+  sigemptyset(&signals);
+  sigaddset(&signals, SIGINT);
+  sigaddset(&signals, SIGTERM);
+  sigaddset(&signals, SIGUSR1);  // The destructor sends it to end the thread.
+  pthread_sigmask(SIG_BLOCK, &signals, nullptr);
+  thread_ = std::thread([this, signals] {
     int signal = 0;
-    sigwait(&signals_, &signal);
+    sigwait(&signals, &signal);
     stop_.request_stop();
-    if (!is_ending_) sigwait(&signals_, &signal);
+    if (!is_ending_) sigwait(&signals, &signal);
     if (!is_ending_) std::_Exit(128 + signal);
   });
 }

@@ -7,7 +7,10 @@ namespace {
 
 // test/deploy replaces this section with `objcopy --update-section`, to get another version of
 // the programs without a build. `volatile` prevents the compiler from copying the text elsewhere.
-[[gnu::section(".zkp_version"), gnu::used]] const volatile char kVersion[32] = ZKP_VERSION;
+#if defined(__ELF__)
+[[gnu::section(".zkp_version"), gnu::used]]
+#endif
+const volatile char kVersion[32] = ZKP_VERSION;
 
 }  // namespace
 

@@ -244,7 +244,7 @@ TEST_F(PreparedKeys, AProcessChecksAKeyUnlessTheCacheBesideItIsItsOwn) {
   const base::TemporaryFolder folder;
   const auto why_unused = [&](const Bytes& zkey, const Bytes& cache) -> std::string {
     const std::string path = folder.path() / "key.zkey";
-    if (!cache.empty()) std::ofstream(cache_path_of(path)) << base::as_text(cache);
+    if (!cache.empty()) ZKP_ASSERT(base::write_file(cache_path_of(path), cache).ok());
     const base::MappedFile file = base::mapped_file(zkey);
     CacheBesideKey beside(path, 1);
     const auto key = beside.load_key(file.bytes(), {});

@@ -6,7 +6,7 @@
 #   bench      the measurements of `zkp bench`          per_curve  puts these together for one curve
 zkp_module(prover/tools/chains PER_CURVE DEPS prover/engine)
 set_source_files_properties(chains/encoder_for.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # WebAssembly replaces it
-if(NOT ZKP_NETWORK AND NOT EMSCRIPTEN)
+if(NOT ZKP_NETWORK AND NOT ZKP_ONLY_FILES)
   return()
 endif()
 
@@ -25,6 +25,6 @@ zkp_module(prover/tools/setups PER_CURVE DEPS prover/tools/ceremony/groth16)
 zkp_module(prover/tools/explain PER_CURVE DEPS prover/tools)
 zkp_module(prover/tools/audit PER_CURVE DEPS prover/tools/setups prover/tools/solidity TEST_DEPS prover/tools/ceremony/powers)
 zkp_module(prover/tools/per_curve PER_CURVE DEPS prover/tools/audit prover/tools/ceremony/powers prover/tools/explain)
-if(NOT EMSCRIPTEN)
+if(ZKP_NETWORK)
   zkp_module(prover/tools/bench PER_CURVE DEPS prover/tools/ceremony/groth16)
 endif()

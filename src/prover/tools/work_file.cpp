@@ -1,10 +1,6 @@
 #include "prover/tools/work_file.h"
 
 #include <cerrno>
-#include <fcntl.h>
-
-#include <sys/file.h>
-#include <sys/stat.h>
 
 #include "base/hex.h"
 #include "base/os/file_calls.h"
@@ -14,17 +10,15 @@
 namespace zkp::prover::tools::ceremony {
 
 base::Result<WorkFile> WorkFile::open(const std::filesystem::path& path) {
-  base::Descriptor file(
-      ::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, base::kPublicFileMode));
+  base::Descriptor file = base::open_file(path, base::Opening::update, base::kPublicFileMode);
   if (file.get() < 0) return base::file_error(path, "create", errno);
   // Only another process's lock counts. Other errors are ignored, as some file systems lack locks.
-  const bool is_locked = ::flock(file.get(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+  const bool is_locked = !base::try_lock(file) && errno == EWOULDBLOCK;
   // The previous process may have renamed the file to its final name in the meantime.
-  struct stat opened{}, named{};
-  if (is_locked || ::fstat(file.get(), &opened) != 0 || ::stat(path.c_str(), &named) != 0 ||
-      opened.st_ino != named.st_ino) {
+  const auto opened = base::status_of(file.get()), named = base::status_of(path);
+  if (is_locked || !opened || !named || !opened->is_same_file(*named)) {
     return base::Error{base::ErrorCode::conflict,
-                       path.native() + ": another process is working on this file"};
+                       path.string() + ": another process is working on this file"};
   }
   return WorkFile(std::move(file), path);
 }
@@ -32,19 +26,19 @@ base::Result<WorkFile> WorkFile::open(const std::filesystem::path& path) {
 base::Result<WorkFile> WorkFile::open_unnamed(const std::filesystem::path& folder) {
   base::SystemRandom random;
   ZKP_TRY(WorkFile file, open(folder / base::random_id(random)));
-  ::unlink(file.path_.c_str());
+  base::remove_name(file.path_);
   return file;
 }
 
 base::Status WorkFile::resize(std::uint64_t size_bytes) {
-  if (::ftruncate(file_.get(), static_cast<off_t>(size_bytes)) == 0) return {};
+  if (base::resize(file_, size_bytes)) return {};
   return base::file_error(path_, "write", errno);
 }
 
 base::Status WorkFile::read(std::uint64_t offset, std::span<std::uint8_t> out) const {
   for (std::size_t done = 0; done < out.size();) {
     const ssize_t got = base::file_calls().pread(file_.get(), &out[done], out.size() - done,
-                                                 static_cast<off_t>(offset + done));
+                                                 static_cast<std::int64_t>(offset + done));
     if (got < 0 && errno == EINTR) continue;
     if (got <= 0) return base::file_error(path_, "read", got < 0 ? errno : ENODATA);
     done += static_cast<std::size_t>(got);
@@ -53,7 +47,7 @@ base::Status WorkFile::read(std::uint64_t offset, std::span<std::uint8_t> out) c
 }
 
 base::Status WorkFile::write(std::uint64_t offset, base::ByteView bytes) {
-  if (::lseek(file_.get(), static_cast<off_t>(offset), SEEK_SET) < 0) {
+  if (!base::seek(file_, offset)) {
     return base::file_error(path_, "write", errno);
   }
   return base::write_all(file_, bytes, path_);
@@ -61,7 +55,7 @@ base::Status WorkFile::write(std::uint64_t offset, base::ByteView bytes) {
 
 base::Status WorkFile::save_as(const std::filesystem::path& path) {
   if (base::file_calls().fsync(file_.get()) != 0) return base::file_error(path_, "sync", errno);
-  if (base::file_calls().rename(path_.c_str(), path.c_str()) != 0) {
+  if (base::file_calls().rename(path_.string().c_str(), path.string().c_str()) != 0) {
     return base::file_error(path, "create", errno);
   }
   path_ = path;

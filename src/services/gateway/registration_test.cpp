@@ -1,5 +1,4 @@
 #include "base/os/test_files.h"
-#include "files/test_packing.h"
 #include "prover/circom/formats/points.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/systems/groth16/formats/zkey.h"
@@ -130,7 +129,7 @@ TEST_F(RegistrationTest, ARevokedKeyCannotBeRegisteredAgain) {
 TEST_F(RegistrationTest, CompressedFilesAreTheSameCircuit) {
   std::vector<Part> parts = files();
   EXPECT_EQ(put("/api/v1/circuits/product", parts).status, 201U);
-  for (Part& part : parts) part.content = files::piped_through("gzip", part.content);
+  for (Part& part : parts) part.content = base::piped_through("gzip", part.content);
   EXPECT_EQ(put("/api/v1/circuits/product", parts).json()["circuit"], "product@1");
 }
 
@@ -139,7 +138,7 @@ TEST_F(RegistrationTest, TheLimitsApplyToUnpackedContent) {
   options_.max_body_bytes = options_.max_witness_bytes = 50'000;
   start();
   const auto padded = [](const std::string& content) {
-    return files::piped_through("gzip", content + std::string(60'000, ' '));
+    return base::piped_through("gzip", content + std::string(60'000, ' '));
   };
   const std::string target = "/api/v1/circuits/product";
   EXPECT_EQ(put(target, files("zkey", padded(zkey_))).status, 201U);
@@ -252,7 +251,7 @@ class ReferencesTest : public RegistrationTest {
 };
 
 TEST_F(ReferencesTest, AreStoredUnpackedInOneFileWithoutTheExample) {
-  auto parts = files_with({kFirst, files::piped_through("gzip", kSecond)});
+  auto parts = files_with({kFirst, base::piped_through("gzip", kSecond)});
   parts.push_back({"input", R"({"x": 5, "y": 6})"});
   const auto reply = put(kTarget, parts);
   ASSERT_EQ(reply.status, 201U) << reply.body;
@@ -441,7 +440,7 @@ TEST_F(ReferencesTest, AreCheckedForNewAndKnownVersions) {
 TEST_F(ReferencesTest, CountUnpackedTowardsTheSizeOfACircuit) {
   options_.max_circuit_bytes = r1cs_.size() + zkey_.size() + program_.size() + 25'000;
   start();
-  const std::string packed = files::piped_through("gzip", kFirst + std::string(10'000, ' '));
+  const std::string packed = base::piped_through("gzip", kFirst + std::string(10'000, ' '));
   EXPECT_EQ(put(kTarget, files_with({packed, packed, packed})).status, 413U);
   EXPECT_NE(add({packed, packed}), "");
 }
@@ -467,7 +466,7 @@ TEST_F(ReferencesTest, HaveLimits) {
   start();
   refusal(files_with(std::vector<std::string>(33, kFirst)), "reference/32");
   const std::string large = kFirst + std::string(1000, ' ');
-  for (const std::string& reference : {large, files::piped_through("gzip", large)}) {
+  for (const std::string& reference : {large, base::piped_through("gzip", large)}) {
     const auto reply = put(kTarget, files_with({kFirst, reference}));
     EXPECT_EQ(reply.status, 413U);
     EXPECT_NE(reply.body.find("/reference/1"), std::string::npos) << reply.body;

@@ -1,7 +1,7 @@
 #include <future>
 
 #include "base/hex.h"
-#include "files/test_packing.h"
+#include "base/os/test_files.h"
 #include "network/store/upload_store.h"
 #include "services/gateway/test_circuit_files.h"
 #include "services/gateway/test_gateway.h"
@@ -216,7 +216,7 @@ TEST_F(PartsTest, NamesWhatIsWrong) {
   };
   EXPECT_THAT(first_part(witness_.substr(0, 210)), HasSubstr("incomplete"));
   EXPECT_THAT(first_part(zkey_), HasSubstr("proving key"));
-  EXPECT_THAT(first_part(files::piped_through("gzip", witness_)), HasSubstr("compressed"));
+  EXPECT_THAT(first_part(base::piped_through("gzip", witness_)), HasSubstr("compressed"));
 
   const std::string id = begin("witness", witness_).json()["upload_id"];
   const std::string parts = "/api/v1/uploads/" + id + "/parts/";
@@ -283,7 +283,7 @@ TEST_F(PartsTest, ALargeWitnessInOneRequestBecomesAnUpload) {
     const json id = reply.json()["task_id"];
     EXPECT_EQ(post_parts({{"witness", witness}, task_}).json()["task_id"], id);
     EXPECT_EQ(
-        post_parts({task_, {"witness", files::piped_through("gzip", witness)}}).json()["task_id"],
+        post_parts({task_, {"witness", base::piped_through("gzip", witness)}}).json()["task_id"],
         id);
     EXPECT_EQ(artifacts_->uploads_with_parts()->size(), 1U);
     send("DELETE", "/api/v1/proof/" + id.get<std::string>());
@@ -318,7 +318,7 @@ TEST_F(PartsTest, DeletesOrphanedAndExpiredUploads) {
 }
 
 TEST_F(PartsTest, RegistersACircuitFromUploads) {
-  const std::string r1cs = files::piped_through("gzip", test_file("product.r1cs"));
+  const std::string r1cs = base::piped_through("gzip", test_file("product.r1cs"));
   const Part wasm{"wasm", program_of_wires(5)}, zkey{"zkey_upload", upload("zkey", zkey_)};
   const Part constraints{"r1cs_upload", upload("r1cs", r1cs) + "\n"};
   EXPECT_EQ(put_circuit({wasm, zkey, {"zkey", zkey_}}).status, 422U);

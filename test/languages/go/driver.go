@@ -250,7 +250,9 @@ func repeat(call call) (err error) {
 		add("seconds", time.Since(start).Seconds())
 		add("results", result)
 		var size, resident int
-		must(fmt.Sscan(string(must(os.ReadFile("/proc/self/statm"))), &size, &resident))
+		if pages, err := os.ReadFile("/proc/self/statm"); err == nil { // Only Linux has it.
+			must(fmt.Sscan(string(pages), &size, &resident))
+		}
 		add("resident_kib", 4*resident)
 	}
 	return nil

@@ -111,7 +111,8 @@ def repeat(call):
         start = time.perf_counter()
         results.append(call())
         answer["seconds"].append(time.perf_counter() - start)
-        answer["resident_kib"].append(4 * int(Path("/proc/self/statm").read_text().split()[1]))
+        if sys.platform == "linux":
+            answer["resident_kib"].append(4 * int(Path("/proc/self/statm").read_text().split()[1]))
 
 
 with warnings.catch_warnings(record=True) as caught:

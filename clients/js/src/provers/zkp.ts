@@ -40,8 +40,8 @@ export async function runCommand(words: Word[], logger?: Logger | null, { onFlaw
   if (!report) {
     const name = words.filter((word) => typeof word === "string" && /^[a-z]/.test(word)).slice(0, 2);
     const message =
-      `\`${name.join(" ")}\` needs Node, and there the program zkp or this package's files for WebAssembly. On Linux, install the ` +
-      `package @zkp-network/linux-CPU, or put zkp on the PATH or its path into ZKP_PROGRAM. Or install snarkjs: ${INSTALL_SNARKJS}`;
+      `\`${name.join(" ")}\` needs Node, and there the program zkp or this package's files for WebAssembly. Install the ` +
+      `package @zkp-network/SYSTEM-CPU, or put the path of zkp into ZKP_PROGRAM. Or install snarkjs: ${INSTALL_SNARKJS}`;
     throw new ZkpError("no_prover", message);
   }
   const { warnings, messages } = report;

@@ -21,8 +21,8 @@ function whyNowhere(): string {
   const why = whyNoLibrary();
   return (
     `Nothing can make a proof here${why ? `, not even this process: ${why}` : ""}. Set a server with ` +
-    "configure({url, key}) or ZKP_URL and ZKP_API_KEY. Or, on Linux, install the package @zkp-network/linux-CPU, or put " +
-    `the program zkp on the PATH or its path into ZKP_PROGRAM. Or install snarkjs: ${INSTALL_SNARKJS}`
+    "configure({url, key}) or ZKP_URL and ZKP_API_KEY. Or install the package @zkp-network/SYSTEM-CPU, or put " +
+    `the path of the program zkp into ZKP_PROGRAM. Or install snarkjs: ${INSTALL_SNARKJS}`
   );
 }
 

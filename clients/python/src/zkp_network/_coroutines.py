@@ -53,7 +53,11 @@ class _Workers:
 
 
 # Nothing else limits how many coroutines a server starts. Each proof needs memory, and each call of a network a connection.
-PROVERS = PerProcess(lambda: _Workers(max(4, len(os.sched_getaffinity(0)))))
+def _count_cores() -> int:
+    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+
+
+PROVERS = PerProcess(lambda: _Workers(max(4, _count_cores())))
 CALLERS = PerProcess(lambda: _Workers(256))
 
 

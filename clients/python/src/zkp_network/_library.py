@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ctypes
 import functools
+import sys
 import weakref
 from ctypes import CFUNCTYPE, POINTER, c_char_p, c_double, c_int, c_size_t, c_uint, c_void_p
 from pathlib import Path
@@ -50,7 +51,8 @@ _SIGNATURES: dict[str, tuple[Any, ...]] = {
 
 @functools.cache
 def functions() -> dict[str, Any]:
-    library = ctypes.CDLL(str(Path(__file__).with_name("libzkp.so")))
+    file = {"win32": "zkp.dll", "darwin": "libzkp.dylib"}.get(sys.platform, "libzkp.so")
+    library = ctypes.CDLL(str(Path(__file__).with_name(file)))
     return {name: CFUNCTYPE(*types)((f"zkp_{name}", library)) for name, types in _SIGNATURES.items()}
 
 

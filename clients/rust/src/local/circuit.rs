@@ -1,5 +1,4 @@
 use std::ffi::{CStr, CString};
-use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
 use std::ptr;
 
@@ -171,7 +170,8 @@ fn proved(
     Ok(Proved { proof: proof.parse()?, public_signals: signals.parse()? })
 }
 
+/// On Windows, these bytes are UTF-8, as libzkp wants them.
 fn c_path(path: &Path) -> Result<CString> {
-    CString::new(path.as_os_str().as_bytes())
+    CString::new(path.as_os_str().as_encoded_bytes())
         .map_err(|_| Error::invalid(Reason::WrongArguments, None, "a path contains a zero byte"))
 }

@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "base/os/process.h"
+#include "base/os/x86_features.h"
 #include "prover/math/kernels/tables.h"
 
 #if defined(__wasm_relaxed_simd__)
@@ -107,15 +109,13 @@ bool is_fused() {
 
 CpuFeatures detect_cpu() {
 #if defined(__x86_64__)
-  __builtin_cpu_init();
-  const bool avx512 = __builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512dq");
+  const base::X86Features& x86 = base::x86_features();
   CpuFeatures cpu = {
-      .bmi2 = __builtin_cpu_supports("bmi2") != 0,
-      .adx = __builtin_cpu_supports("adx") != 0,
-      .avx2fma = __builtin_cpu_supports("avx2") && __builtin_cpu_supports("fma"),
-      .avx512f = avx512,
-      .avx512ifma =
-          avx512 && __builtin_cpu_supports("avx512vbmi2") && __builtin_cpu_supports("avx512ifma"),
+      .bmi2 = x86.bmi2,
+      .adx = x86.adx,
+      .avx2fma = x86.avx2_and_fma,
+      .avx512f = x86.avx512_f_and_dq,
+      .avx512ifma = x86.avx512_ifma_and_vbmi2,
       .fast_ifma = true,
   };
 #if defined(ZKP_EMULATES_IFMA)  // See avx512ifma/emulated/immintrin.h.
@@ -168,8 +168,8 @@ std::span<const KernelsChoice> all_kernels() {
 const Kernels& portable_kernels() { return kCandidates[0].kernels; }
 
 base::Result<const Kernels*> choose_kernels() {
-  const char* name = std::getenv("ZKP_KERNELS");
-  return choose_kernels(detect_cpu(), name == nullptr ? "" : name);
+  const std::string name = base::environment_variable("ZKP_KERNELS");
+  return choose_kernels(detect_cpu(), name);
 }
 
 }  // namespace zkp::prover::math

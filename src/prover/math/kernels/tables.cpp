@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "base/os/x86_features.h"
+
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
 
@@ -44,8 +46,7 @@ const kernels::FieldKernels<Fr>* kernels_for_single_scalars(
     [[maybe_unused]] const Kernels& kernels) {
 #if defined(__x86_64__)
   // The first CPUs with AVX2 have no ADX.
-  if (kernels.backend != Backend::portable && __builtin_cpu_supports("bmi2") &&
-      __builtin_cpu_supports("adx"))
+  if (kernels.backend != Backend::portable && base::x86_features().bmi2 && base::x86_features().adx)
     return &kernels::kAdxFr;
 #endif
   return nullptr;

@@ -1,17 +1,13 @@
 #include "prover/math/parallel/scaling.h"
 
 #include <algorithm>
-#include <ctime>
 
 #include "base/assert.h"
+#include "base/os/this_thread.h"
 
 namespace zkp::prover::math::parallel {
 
-double thread_seconds() {
-  timespec time{};
-  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-  return static_cast<double>(time.tv_sec) + 1e-9 * static_cast<double>(time.tv_nsec);
-}
+double thread_seconds() { return std::chrono::duration<double>(base::thread_cpu_time()).count(); }
 
 void ScalingMeter::begin_piece() { piece_began_ = clock_(); }
 

@@ -6,12 +6,15 @@
 #include <vector>
 
 #include <gtest/gtest.h>
-#include <sys/wait.h>
 #include <tbb/global_control.h>
 
 #include "base/os/resources.h"
 #include "prover/math/parallel/loops.h"
 #include "prover/math/parallel/runtime.h"
+
+#if !defined(_WIN32)
+#include <sys/wait.h>
+#endif
 
 namespace zkp::prover::math::parallel {
 namespace {
@@ -21,6 +24,7 @@ std::size_t allowed() {
   return tbb::global_control::active_value(tbb::global_control::max_allowed_parallelism);
 }
 
+#if !defined(_WIN32)
 // Ends only if two threads run a loop together, in this process and in a chain of its descendants.
 bool threads_meet(int descendants) {
   std::latch both(2);
@@ -40,6 +44,7 @@ TEST(Threads, AChildAndAGrandchildHaveTheirOwn) {
   if (!uses_tbb()) GTEST_SKIP() << "ThreadSanitizer allows no new threads after a fork";
   EXPECT_TRUE(threads_meet(2));
 }
+#endif
 
 TEST(RunOn, DividesTheCoresAmongItsCallers) {
   limit_total_threads(4);

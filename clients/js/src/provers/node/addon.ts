@@ -95,6 +95,7 @@ function* addonFiles(): Generator<string | undefined> {
     }
   }
   yield findNativeFile("lib/node/zkp.node");
+  yield findNativeFile("lib/node/zkp-musl.node"); // On Alpine, the one for glibc does not load.
 }
 
 /** Returns why the installation from a git URL could not build the addon. */

@@ -28,12 +28,10 @@ async function isProgram(path: string): Promise<boolean> {
 /** Returns ZKP_PROGRAM, or else the program in the package for this platform, or else one on the PATH. */
 export async function findProgram(): Promise<string | undefined> {
   if (process.env.ZKP_PROGRAM) return process.env.ZKP_PROGRAM;
-  if (process.platform !== "linux") return undefined; // On other systems, a file named zkp is another program.
-  const candidates = (process.env.PATH ?? "")
-    .split(delimiter)
-    .filter(Boolean)
-    .map((folder) => join(folder, "zkp"));
-  const packaged = findNativeFile("bin/zkp");
+  // On other systems, a file named zkp on the PATH may be another program.
+  const folders = process.platform === "linux" ? (process.env.PATH ?? "").split(delimiter).filter(Boolean) : [];
+  const candidates = folders.map((folder) => join(folder, "zkp"));
+  const packaged = findNativeFile(process.platform === "win32" ? "bin/zkp.exe" : "bin/zkp");
   if (packaged) candidates.unshift(packaged);
   for (const path of candidates) {
     if (await isProgram(path)) return path;
@@ -150,8 +148,8 @@ async function runIn(folder: string, program: string, command: Command): Promise
   const files: FileHandle[] = [];
   const names = new Map<string, string>();
   const pathFor = async (bytes: Uint8Array): Promise<string> => {
-    if (!isScript(program)) return `/dev/fd/${2 + files.push(await unnamedFile(folder, bytes))}`;
-    // Windows passes no further files to a process. zkp writes its paths with slashes.
+    if (process.platform === "linux" && !isScript(program)) return `/dev/fd/${2 + files.push(await unnamedFile(folder, bytes))}`;
+    // Only Linux opens an inherited file as a new one. zkp in WebAssembly writes its paths with slashes.
     const path = join(folder, `input-${names.size}`).replaceAll(sep, "/");
     await writeFile(path, bytes, { mode: 0o600 });
     return path;

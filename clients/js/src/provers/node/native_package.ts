@@ -24,13 +24,13 @@ export function findNativeFile(name: string): string | undefined {
  * working folder, which may be below the top of a workspace. Turbopack understands paths from this file, in dist/.
  */
 export function isInUsualPlace(name: string): boolean {
-  const { arch } = process;
+  const { platform, arch } = process;
   return (
-    existsSync(`${process.cwd()}/node_modules/@zkp-network/linux-${arch}/lib/node/${name}`) ||
-    existsSync(`${process.cwd()}/../node_modules/@zkp-network/linux-${arch}/lib/node/${name}`) ||
-    existsSync(`${process.cwd()}/../../node_modules/@zkp-network/linux-${arch}/lib/node/${name}`) ||
+    existsSync(`${process.cwd()}/node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
+    existsSync(`${process.cwd()}/../node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
+    existsSync(`${process.cwd()}/../../node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
     (typeof __dirname === "string" &&
-      (existsSync(`${__dirname}/../../@zkp-network/linux-${arch}/lib/node/${name}`) ||
-        existsSync(`${__dirname}/../../../../../@zkp-network/linux-${arch}/lib/node/${name}`))) // This is pnpm's layout.
+      (existsSync(`${__dirname}/../../@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
+        existsSync(`${__dirname}/../../../../../@zkp-network/${platform}-${arch}/lib/node/${name}`))) // This is pnpm's layout.
   );
 }

@@ -1,8 +1,8 @@
-#include "bindings/node/exit.h"
+#include "base/os/exit.h"
 
 #include <utility>
 
-namespace zkp::bindings::node {
+namespace zkp::base {
 namespace {
 
 struct ExitActions {
@@ -27,4 +27,4 @@ BeforeExit::BeforeExit(std::function<void()> action)
 
 BeforeExit::~BeforeExit() { exit_actions().actions.erase(position_); }
 
-}  // namespace zkp::bindings::node
+}  // namespace zkp::base

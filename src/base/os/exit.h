@@ -1,11 +1,11 @@
-// Stops threads before the process exits. process.exit() runs neither Node's cleanup hooks nor
+// Stops threads before the process exits. Node's process.exit() runs neither cleanup hooks nor
 // finalizers, and destroys the library's statics even while other threads still use them.
 #pragma once
 
 #include <functional>
 #include <list>
 
-namespace zkp::bindings::node {
+namespace zkp::base {
 
 // Calls `action` if the thread that made this object calls exit() while the object exists, before
 // any static is destroyed. Only that thread may destroy the object.
@@ -20,4 +20,4 @@ class BeforeExit {
   std::list<std::function<void()>>::iterator position_;
 };
 
-}  // namespace zkp::bindings::node
+}  // namespace zkp::base

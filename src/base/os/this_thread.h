@@ -1,0 +1,13 @@
+#pragma once
+
+#include <chrono>
+
+namespace zkp::base {
+
+// Returns the CPU time that the calling thread has used. Windows counts it in steps of 16 ms.
+std::chrono::nanoseconds thread_cpu_time();
+
+// Permanently gives the calling thread the lowest priority. On failure, the priority stays normal.
+void take_lowest_priority();
+
+}  // namespace zkp::base

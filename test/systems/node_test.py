@@ -1,0 +1,62 @@
+"""The npm packages of the target: its addon proves, and its program zkp runs the commands."""
+
+import json
+import os
+import shutil
+
+import pytest
+import registries
+from harness import TOP, run
+from harness.verifier import snarkjs_accepts
+from target import SYSTEMS, TARGET, tool
+
+NODE = shutil.which("node") if TARGET.is_native else os.environ.get("ZKP_NODE")
+pytestmark = pytest.mark.skipif(not NODE, reason="this machine has no Node for the target")
+DATA = TOP / "test/data"
+PROVE = """
+import { readFileSync, writeFileSync } from "node:fs";
+import { isMainThread, Worker } from "node:worker_threads";
+import { groth16, where, zKey } from "zkp-network";
+const prove = () => groth16.fullProve({ x: 5, y: 7 }, "схема.wasm", "схема.zkey");
+const { proof, publicSignals } = await prove();
+if (isMainThread) {
+  await new Promise((resolve, reject) => new Worker(new URL(import.meta.url)).on("error", reject).on("exit", resolve));
+  await zKey.contribute(new Uint8Array(readFileSync("схема.zkey")), "次.zkey", "a name", "for a test");
+  writeFileSync("result.json", JSON.stringify({ ...(await where()), proof, public_signals: publicSignals }));
+  void prove();
+  process.exit(0);
+}
+"""
+
+
+@pytest.fixture(scope="module")
+def project(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("node")
+    (folder / "package.json").write_text("{}")
+    (folder / "prove.mjs").write_text(PROVE)
+    for kind in ("wasm", "zkey"):
+        shutil.copy(DATA / f"product.{kind}", folder / f"схема.{kind}")
+    npm = SYSTEMS[TARGET.system]["npm"]
+    with registries.for_npm() as settings:
+        settings["npm_config_cache"] = str(folder / "cache")
+        run(tool("npm"), "install", "zkp-network", f"--os={npm['os']}", f"--cpu={npm['cpu']}", cwd=folder, settings=settings)
+    return folder
+
+
+def check_proof(project, node):
+    (project / "result.json").unlink(missing_ok=True)
+    run(*TARGET.launcher, node, "prove.mjs", cwd=project, input="")
+    result = json.loads((project / "result.json").read_text())
+    assert (result["place"], result.get("reason"), result["public_signals"]) == ("native", None, ["178"])
+    assert "@zkp-network" in result["program"]
+    assert snarkjs_accepts(json.loads((DATA / "verification_key.json").read_text()), [result])
+
+
+def test_the_addon_proves_also_in_a_worker_and_lets_the_process_exit(project):
+    check_proof(project, NODE)
+    assert len(list((project / "node_modules/@zkp-network").iterdir())) == 1
+
+
+@pytest.mark.skipif(not TARGET.exe, reason="only on Windows does an addon name the program that loads it")
+def test_the_addon_loads_in_a_program_with_another_name(project):
+    check_proof(project, shutil.copy(NODE, project / "application.exe"))
