@@ -1,5 +1,5 @@
 # Cross-compiles libraries that need only the system's C library: decision 73 in docs/decisions. Clang compiles, as for the network,
-# and zig links. ZKP_TOOLCHAIN is a folder that packaging/toolchain has prepared. packaging/library runs all this.
+# with the headers and libraries of zig. ZKP_TOOLCHAIN is a folder that packaging/toolchain has prepared. packaging/library runs all this.
 list(APPEND CMAKE_TRY_COMPILE_PLATFORM_VARIABLES ZKP_TOOLCHAIN)
 include(${ZKP_TOOLCHAIN}/target.cmake)
 set(ZKP_STANDALONE ON)

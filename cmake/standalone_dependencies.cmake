@@ -67,7 +67,7 @@ set(ours ${PROJECT_SOURCE_DIR}/cmake/runtime)
 if(WIN32)  # Weak functions become ordinary ones, because GNU's linker misreads the weak symbols that Clang writes there.
   set(replacements libcxx/src/new.cpp libcxx/src/verbose_abort.cpp)
   set(macro _LIBCPP_WEAK=)
-  set(additions ${ours}/utf8_paths.cpp ${ours}/stack_protector.c)
+  set(additions ${ours}/long_paths.cpp ${ours}/utf8_paths.cpp ${ours}/stack_protector.c ${ours}/thread_exit.c)
 elseif(APPLE)  # The operators new and delete become hidden. dyld would share them with the whole process.
   set(replacements libcxx/src/new.cpp)
   set(macro _LIBCPP_WEAK=)
@@ -79,6 +79,7 @@ endif()
 zkp_contain(runtime zkp::runtime ${ZKP_TOOLCHAIN}/runtime SOURCES ${replacements} HEADERS libcxx/src
   OWN_MACROS ${macro} _LIBCPP_BUILDING_LIBRARY LIBCXX_BUILDING_LIBCXXABI)
 target_sources(zkp_runtime PRIVATE ${additions})
+target_include_directories(zkp_runtime PRIVATE ${PROJECT_SOURCE_DIR}/src)
 target_compile_options(zkp_runtime PRIVATE -fvisibility-global-new-delete=force-hidden)
 list(PREPEND ZKP_RUNTIME $<TARGET_FILE:zkp_runtime>)
 add_dependencies(Threads::Threads zkp_runtime)

@@ -22,6 +22,17 @@ function(zkp_link_shared target kind folder name)
 endfunction()
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/empty.cpp CONTENT "")
 
+# zkp_export_declared(TARGET PREFIX [FOLDER]): a DLL exports the functions that the headers in this folder of include/ declare.
+function(zkp_export_declared target prefix)
+  file(GLOB headers CONFIGURE_DEPENDS include${ARGN}/*.h)
+  zkp_declared_functions(functions ${prefix} ${headers})
+  list(TRANSFORM functions REPLACE "\\(.*" "")
+  list(JOIN functions "\n" lines)
+  file(CONFIGURE OUTPUT ${target}.def CONTENT "EXPORTS\n${lines}\n")
+  target_link_options(${target} PRIVATE ${PROJECT_BINARY_DIR}/${target}.def)
+  set_target_properties(${target} PROPERTIES LINK_DEPENDS ${PROJECT_BINARY_DIR}/${target}.def)
+endfunction()
+
 # The shared libraries of this build, by their folders.
 set(folders ${output})
 set(system_libraries)  # what the static libraries need, beside the C library
@@ -46,11 +57,10 @@ function(zkp_library name modules prefix headers)
     list(APPEND whole $<TARGET_FILE:zkp_unwind_tables>)
   endif()
   set(static ${output}/lib${name}.a)
-  set(exports ${PROJECT_BINARY_DIR}/${name}.def)
   add_custom_command(
-    OUTPUT ${static} ${exports}
+    OUTPUT ${static}
     COMMAND ${PROJECT_SOURCE_DIR}/cmake/combine --toolchain ${ZKP_TOOLCHAIN} --system ${CMAKE_SYSTEM_NAME} --prefix ${prefix}
-      --output ${static} --exports ${exports} --whole ${whole} --used ${archives}
+      --output ${static} --whole ${whole} --used ${archives}
     DEPENDS ${whole} ${archives} ${PROJECT_SOURCE_DIR}/cmake/combine
     COMMENT "Combining lib${name}.a" VERBATIM)
   add_custom_target(zkp_lib${name}_static DEPENDS ${static})
@@ -63,12 +73,14 @@ function(zkp_library name modules prefix headers)
     add_dependencies(${target} zkp_lib${name}_static)
     if(LINUX)  # With the static library, so that the linker checks what that one needs of each C library.
       target_link_libraries(${target} PRIVATE -Wl,--whole-archive ${static} -Wl,--no-whole-archive,-z,defs)
+    elseif(APPLE)
+      list(TRANSFORM whole PREPEND -Wl,-force_load, OUTPUT_VARIABLE loaded)
+      target_link_libraries(${target} PRIVATE ${loaded} ${targets})
     else()
-      target_link_libraries(${target} PRIVATE -Wl,--whole-archive ${whole} -Wl,--no-whole-archive ${targets})
+      target_link_libraries(${target} PRIVATE ${targets})
+      zkp_export_declared(${target} ${prefix} ${headers})
     endif()
-    if(WIN32)
-      target_link_options(${target} PRIVATE ${exports})
-    elseif(name STREQUAL zkp)
+    if(name STREQUAL zkp AND NOT WIN32)
       set_target_properties(${target} PROPERTIES SOVERSION 0)
     endif()
   endforeach()
@@ -100,7 +112,7 @@ foreach(folder ${folders})
   set_target_properties(zkp_node_${variant} PROPERTIES PREFIX "" SUFFIX .node)
   target_link_libraries(zkp_node_${variant} PRIVATE zkp_node)
   if(APPLE)
-    target_link_options(zkp_node_${variant} PRIVATE -Wl,-undefined,dynamic_lookup)
+    target_link_options(zkp_node_${variant} PRIVATE -Wl,-undefined,dynamic_lookup,-exported_symbol,_napi_*,-exported_symbol,_node_api_*)
   endif()
 endforeach()
 

@@ -23,7 +23,7 @@ function(zkp_precompile target)
   endif()
   if("${ARGN}" STREQUAL "TEST")
     list(APPEND headers <gmock/gmock.h> <gtest/gtest.h> <rapidcheck.h>)
-    list(APPEND libraries GTest::gmock)
+    list(APPEND libraries GTest::gmock ${ZKP_RAPIDCHECK})
   endif()
   get_target_property(options ${target} COMPILE_OPTIONS)
   # The options of all targets can have paths, which must not change the name.

@@ -8,14 +8,7 @@ add_link_options(-O1 -fwasm-exceptions -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=4G
 
 # The prover exports the functions of these headers, except for those that take a path.
 file(GLOB headers CONFIGURE_DEPENDS include/zkp.h src/bindings/wasm/*.h)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${headers})
-set(exports)
-foreach(header ${headers})
-  file(READ ${header} text)
-  string(REGEX REPLACE "/\\*([^*]|\\*+[^*/])*\\*+/|//[^\n]*" "" text "${text}")
-  string(REGEX MATCHALL "zkp_[a-z0-9_]+\\([^)]*" functions "${text}")
-  list(APPEND exports ${functions})
-endforeach()
+zkp_declared_functions(exports zkp_ ${headers})
 list(FILTER exports EXCLUDE REGEX "char\\* path")
 list(TRANSFORM exports REPLACE "^([a-z0-9_]+).*" "LINKER:--export-if-defined=\\1")
 

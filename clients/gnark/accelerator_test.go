@@ -1,4 +1,4 @@
-//go:build go1.23 && cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+//go:build go1.23 && cgo && !nolibzkp && (systemlibzkp || (linux && !android && (amd64 || arm64)))
 
 package zkpgnark
 

@@ -14,7 +14,7 @@ unsigned long long strtoull_l(const char* text, char** end, int base, void* loca
   return strtoull(text, end, base);
 }
 
-// That of musl returns a number.
+// glibc's version returns the text, as libc++ expects here, but musl's returns an error's number.
 char* strerror_r(int number, char* text, size_t size) {
   text[0] = '\0';
   __xpg_strerror_r(number, text, size);

@@ -4,10 +4,8 @@
 
 void sodium_memzero(void* memory, size_t size) {
   memset(memory, 0, size);
-  __asm__ volatile(""
-                   :
-                   : "r"(memory)
-                   : "memory");  // The compiler must assume that this reads them.
+  // The compiler must assume that this reads the memory, and so cannot leave out the zeros.
+  __asm__ volatile("" : : "r"(memory) : "memory");
 }
 
 void sodium_misuse(void) { abort(); }

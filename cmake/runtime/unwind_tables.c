@@ -6,7 +6,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-// cmake/combine makes this an empty .eh_frame just before ours. Linkers rewrite the others.
+// cmake/combine renames this empty section to .eh_frame, just before our tables. A label in the tables
+// themselves would get lost, because linkers rewrite them.
 __asm__(".pushsection .marker, \"a\"\n.p2align 2\nunwind_tables:\n.popsection");
 extern const uint32_t unwind_tables[] __attribute__((visibility("hidden")));
 void __unw_add_dynamic_fde(uintptr_t record);

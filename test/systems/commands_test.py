@@ -88,6 +88,25 @@ def test_a_path_beyond_260_characters(tmp_path):
     key = shutil.copy("κύκλωμα.zkey", folder)
     zkp("groth16", "prove", key, "κύκλωμα.wtns", folder / "proof.json", folder / ("é" * 120))
     assert json.loads((folder / ("é" * 120)).read_text()) == ["178"]
+    assert "overwrit" in attempt(*INSTALLED["zkp"], "groth16", "prove", key, "κύκλωμα.wtns", key, "public.json").stderr
+
+
+def test_an_output_may_be_the_empty_device():
+    zkp("groth16", "prove", "κύκλωμα.zkey", "κύκλωμα.wtns", "proof.json", "NUL" if TARGET.exe else os.devnull)
+    assert "pi_a" in Path("proof.json").read_text()
+
+
+@pytest.mark.skipif(TARGET.system.startswith("linux"), reason="there, the case of letters counts")
+def test_two_outputs_must_differ_in_more_than_their_case():
+    assert "another output" in attempt(*INSTALLED["zkp"], "groth16", "prove", "κύκλωμα.zkey", "κύκλωμα.wtns", "a.json", "A.json").stderr
+
+
+@pytest.mark.skipif(bool(TARGET.exe), reason="Windows has no names for descriptors")
+def test_an_output_may_name_a_descriptor():
+    with open("out", "w") as out:
+        command = [*INSTALLED["zkp"], "groth16", "prove", "κύκλωμα.zkey", "κύκλωμα.wtns", "proof.json", "/dev/fd/1"]
+        subprocess.run(command, stdout=out, env=ENVIRONMENT, check=True)
+    assert json.loads(Path("out").read_text()) == ["178"]
 
 
 def test_the_other_commands():

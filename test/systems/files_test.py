@@ -17,7 +17,7 @@ DRIVER = TOP / "test/languages/c/driver.c"
 # What a shared library or a program may load.
 SYSTEM_LIBRARIES = {
     "linux": r"lib(c|m|dl|pthread)\.so(\.\d)?|ld-linux.*",
-    "macos": r"/usr/lib/libSystem\.B\.dylib",
+    "macos": r"(/usr/lib/)?libSystem(\.B)?(\.dylib)?",
     "windows": r"(?i)(kernel32|advapi32|api-ms-win-crt-.*)\.dll",
 }
 # The library must catch its own exception.
@@ -90,7 +90,8 @@ def test_the_files_load_only_the_libraries_of_the_system(system):
     assert len(files) >= 5
     for file in files:
         needed = re.search(r"NeededLibraries \[(.*?)\]", run("llvm-readobj-19", "--needed-libs", file), re.S)[1].split()
-        assert [name for name in needed if not re.fullmatch(SYSTEM_LIBRARIES[kind], name) and not name.startswith("@rpath/lib")] == []
+        needed = [name.removeprefix("@rpath/") for name in needed]  # For macOS, the list has the library itself.
+        assert [name for name in needed if not re.fullmatch(SYSTEM_LIBRARIES[kind], name) and name != file.resolve().name] == []
         assert str(TOP).encode() not in (content := file.read_bytes()) and str(Path.home() / ".cache").encode() not in content
         assert all(int(minor) <= 28 for minor in re.findall(rb"GLIBC_2\.(\d+)", content))
 
@@ -134,7 +135,7 @@ def test_each_linker_gives_a_program_that_survives_a_lack_of_memory(command, tmp
     prefix = prefix_of(THIS_SYSTEM)
     flags = run("pkg-config", "--cflags", "--libs", "--static", "zkp", settings={"PKG_CONFIG_PATH": f"{prefix}/lib/pkgconfig"})
     options = flags.replace("-lzkp", "-l:libzkp.a").split()
-    linked = attempt(*command.split(), "-xc", "-", "-xnone", *options, "-o", tmp_path / "program", input=OUT_OF_MEMORY)
+    linked = attempt(*command.split(), "-xc", "-", *options, "-o", tmp_path / "program", input=OUT_OF_MEMORY)
     assert (linked.returncode, linked.stderr) == (0, "")
     run(tmp_path / "program")
 

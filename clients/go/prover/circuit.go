@@ -1,4 +1,4 @@
-//go:build cgo && linux && !android && (amd64 || arm64) && !nolibzkp
+//go:build cgo && !nolibzkp && (systemlibzkp || (linux && !android && (amd64 || arm64)))
 
 package prover
 

@@ -6,5 +6,5 @@ int main(int argc, char** argv) {
   zkp::base::prepare_standard_streams();
   // Forbid core dumps, because commands hold inputs, witnesses and a ceremony's secrets.
   zkp::base::forbid_core_dumps_by_default();
-  return zkp::cli::run_command(argc, argv, zkp::apps::add_only_commands_for_files);
+  return zkp::apps::run_commands_for_files(argc, argv, "out of memory");
 }

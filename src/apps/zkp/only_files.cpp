@@ -1,6 +1,13 @@
 #include "apps/zkp/only_files.h"
 
+#include <new>
+#include <stdexcept>
+#include <system_error>
+
 #include <fmt/format.h>
+
+#include "apps/zkp/commands.h"
+#include "cli/program/program.h"
 
 namespace zkp::apps {
 namespace {
@@ -18,8 +25,6 @@ void add_missing_command(CLI::App& app, cli::Chosen& chosen, const char* name) {
   });
 }
 
-}  // namespace
-
 void add_only_commands_for_files(CLI::App& app, cli::Chosen& chosen) {
   add_commands_for_files(app, chosen);
   for (CLI::App* command : app.get_subcommands([](CLI::App*) { return true; }))
@@ -32,6 +37,21 @@ void add_only_commands_for_files(CLI::App& app, cli::Chosen& chosen) {
   app.footer(
       "`zkp COMMAND --help` explains a command. The commands for networks need the program zkp for "
       "Linux.");
+}
+
+}  // namespace
+
+int run_commands_for_files(int argc, char** argv, const char* out_of_memory) {
+  const base::Error no_memory{base::ErrorCode::resource_exhausted, out_of_memory};
+  try {
+    return cli::run_command(argc, argv, add_only_commands_for_files);
+  } catch (const std::bad_alloc&) {
+    return cli::report_error("zkp", no_memory);
+  } catch (const std::length_error&) {
+    return cli::report_error("zkp", no_memory);
+  } catch (const std::system_error& error) {  // fmt throws this if it cannot print.
+    return cli::report_error("zkp", {base::ErrorCode::unavailable, error.what()});
+  }
 }
 
 }  // namespace zkp::apps

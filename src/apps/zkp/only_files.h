@@ -1,11 +1,9 @@
 #pragma once
 
-#include "apps/zkp/commands.h"
-
 namespace zkp::apps {
 
-// Declares the commands of a zkp that works only with files: that for WebAssembly, macOS or Windows.
-// Each other command says that it needs Linux.
-void add_only_commands_for_files(CLI::App& app, cli::Chosen& chosen);
+// Runs a zkp that works only with files: that for WebAssembly, macOS or Windows. Each other command
+// says that it needs Linux. Returns the exit status. `out_of_memory` is the message for that error.
+int run_commands_for_files(int argc, char** argv, const char* out_of_memory);
 
 }  // namespace zkp::apps

@@ -33,7 +33,7 @@ TEST(Eviction, ReachesBackButNotBeforeTheFile) {
 }
 
 TEST(Eviction, LeavesNothingBehindAReader) {
-  ZKP_SKIP_ON_WINDOWS("Wine does not evict pages");
+  if (kIsWindows) GTEST_SKIP() << "Wine does not evict pages";
   if (resident_kib_of_files() == 0) GTEST_SKIP() << "the kernel does not report resident memory";
   const TemporaryFolder folder;
   const Bytes ones(1 << 20, 1);

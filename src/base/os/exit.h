@@ -8,7 +8,8 @@
 namespace zkp::base {
 
 // Calls `action` if the thread that made this object calls exit() while the object exists, before
-// any static is destroyed. Only that thread may destroy the object.
+// any static is destroyed. Only that thread may destroy the object. Windows needs no action,
+// and calls none.
 class BeforeExit {
  public:
   explicit BeforeExit(std::function<void()> action);

@@ -1,8 +1,10 @@
 // Implements file_calls.h with POSIX, for Linux, macOS and WebAssembly.
 #include "base/os/file_calls.h"
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
+#include <charconv>
 #include <cstdio>
 #include <cstdlib>
 #include <fcntl.h>
@@ -44,6 +46,7 @@ FileStatus converted(const struct stat& status) {
   const timespec modified = status.st_mtim;
 #endif
   return {.is_regular = S_ISREG(status.st_mode),
+          .is_stream = S_ISFIFO(status.st_mode) || S_ISCHR(status.st_mode),
           .mode = status.st_mode & 07777U,
           .size_bytes = static_cast<std::uint64_t>(status.st_size),
           .device = static_cast<std::uint64_t>(status.st_dev),
@@ -82,10 +85,18 @@ bool name_file(const Descriptor& nameless, const std::filesystem::path& path) {
 
 Descriptor duplicate(int descriptor) { return Descriptor(::fcntl(descriptor, F_DUPFD_CLOEXEC, 0)); }
 
-std::optional<int> descriptor_named(const std::filesystem::path& link) {
-  const auto folder = status_of(link.parent_path()), descriptors = status_of("/proc/self/fd");
-  if (!folder || !descriptors || !folder->is_same_file(*descriptors)) return std::nullopt;
-  return std::stoi(link.filename());
+std::optional<int> descriptor_named(const std::filesystem::path& path) {
+  const std::string name = path.filename();
+  const char* const end = name.data() + name.size();
+  int number = 0;
+  const auto parsed = std::from_chars(name.data(), end, number);
+  if (parsed.ec != std::errc() || parsed.ptr != end || !status_of(path)) return std::nullopt;
+  const auto folder = status_of(path.parent_path());
+  for (const char* const of_descriptors : {"/dev/fd", "/proc/self/fd"}) {
+    const auto other = status_of(of_descriptors);
+    if (folder && other && folder->is_same_file(*other)) return number;
+  }
+  return std::nullopt;
 }
 
 std::optional<FileStatus> status_of(int descriptor) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <cstdint>
@@ -34,12 +35,13 @@ bool name_file(const Descriptor& nameless, const std::filesystem::path& path);
 
 // Returns another descriptor of an open stream, such as kStandardInput.
 Descriptor duplicate(int descriptor);
-// Returns N if `link` is one of the system's names for this process's descriptor N.
-std::optional<int> descriptor_named(const std::filesystem::path& link);
+// Returns N if `path` is one of the system's names for this process's descriptor N.
+std::optional<int> descriptor_named(const std::filesystem::path& path);
 
 struct FileStatus {
   bool is_regular = false;
-  unsigned mode = 0;  // The permission bits. Windows has none, and reports 0.
+  bool is_stream = false;  // It is a pipe or a device such as a terminal.
+  unsigned mode = 0;       // The permission bits. Windows has none, and reports 0.
   std::uint64_t size_bytes = 0, device = 0, inode = 0;
   std::chrono::nanoseconds modified{};
 
@@ -49,6 +51,19 @@ struct FileStatus {
 };
 std::optional<FileStatus> status_of(int descriptor);
 std::optional<FileStatus> status_of(const std::filesystem::path& path);
+
+// Returns whether two names in a folder may be one file. macOS and Windows usually ignore the case
+// of letters, which this does for ASCII.
+inline bool are_same_name(std::string_view a, std::string_view b) {
+#if defined(__APPLE__) || defined(_WIN32)
+  const auto lower = [](char letter) {
+    return letter >= 'A' && letter <= 'Z' ? letter | ' ' : letter;
+  };
+  return std::ranges::equal(a, b, {}, lower, lower);
+#else
+  return a == b;
+#endif
+}
 
 // Reads what a pipe has, or waits for it. Returns the number of bytes, 0 at the end, or -1.
 ssize_t read_some(const Descriptor& stream, std::span<std::uint8_t> out);
@@ -66,7 +81,8 @@ bool create_private_folder(const std::filesystem::path& folder);
 // Flushes the entries of a folder to disk. Without this, a crash can undo a rename.
 Status sync_folder(const std::filesystem::path& folder);
 
-// These work like the functions of POSIX that have the same names.
+// These work like the functions of POSIX that have the same names. But on Windows, pread() also moves
+// the position of write(), so a caller that uses both calls seek() before it writes.
 namespace posix {
 ssize_t pread(int file, void* bytes, std::size_t size, std::int64_t offset);
 ssize_t write(int file, const void* bytes, std::size_t size);

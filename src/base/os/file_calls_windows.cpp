@@ -1,7 +1,8 @@
-// Implements file_calls.h on Windows. Descriptors are those of the C runtime, but only name handles:
-// the runtime's own functions cannot rename an open file, and would translate line endings.
+// Implements file_calls.h on Windows. A descriptor of the C runtime only holds a file's handle. The
+// runtime's own functions cannot rename an open file, and would translate line endings.
 #include <algorithm>
 #include <cerrno>
+#include <cstring>
 #include <fcntl.h>
 #include <io.h>
 #include <vector>
@@ -84,7 +85,7 @@ ssize_t read_at(int file, void* bytes, std::size_t size, OVERLAPPED* position) {
   return -1;
 }
 
-// Unlike MoveFileExW(), this replaces a file that is open. Only NTFS has it.
+// Unlike MoveFileExW(), this replaces a file that is open. It needs NTFS.
 bool replace_open_file(const std::filesystem::path& from, const std::filesystem::path& to) {
   constexpr DWORD kReplaceAsInPosix = 0x3;  // REPLACE_IF_EXISTS and POSIX_SEMANTICS.
   std::error_code error;
@@ -127,13 +128,13 @@ bool name_file(const Descriptor& /*nameless*/, const std::filesystem::path& /*pa
 
 Descriptor duplicate(int descriptor) { return Descriptor(::_dup(descriptor)); }
 
-std::optional<int> descriptor_named(const std::filesystem::path& /*link*/) { return std::nullopt; }
+std::optional<int> descriptor_named(const std::filesystem::path& /*path*/) { return std::nullopt; }
 
 std::optional<FileStatus> status_of(int descriptor) {
   const HANDLE handle = handle_of(descriptor);
   // Pipes and devices have no identity, so each handle counts as a file of its own.
   if (::GetFileType(handle) != FILE_TYPE_DISK)
-    return FileStatus{.inode = reinterpret_cast<std::uintptr_t>(handle)};
+    return FileStatus{.is_stream = true, .inode = reinterpret_cast<std::uintptr_t>(handle)};
   BY_HANDLE_FILE_INFORMATION file{};
   if (::GetFileInformationByHandle(handle, &file) == 0) {
     fail_with_last_error();

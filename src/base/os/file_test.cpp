@@ -81,7 +81,7 @@ TEST_F(FileTest, WritingReplacesTheWholeFileAndItsMode) {
 }
 
 TEST_F(FileTest, AReaderKeepsAFileThatIsReplaced) {
-  ZKP_SKIP_ON_WINDOWS("Wine cannot replace a mapped file");
+  if (kIsWindows) GTEST_SKIP() << "Wine cannot replace a mapped file";
   ASSERT_TRUE(write_file(path("a"), as_bytes("long content")).ok());
   const MappedFile before = MappedFile::open(path("a")).value();
   ASSERT_TRUE(write_file(path("a"), as_bytes("short")).ok());
@@ -111,7 +111,7 @@ TEST_F(FileTest, AFullDiskHasACodeOfItsOwn) {
 
 // The file's name may be lost in a crash, so the caller must be told.
 TEST_F(FileTest, AFailedSyncOfTheFolderIsAnError) {
-  ZKP_SKIP_ON_WINDOWS("Windows cannot sync a folder");
+  if (kIsWindows) GTEST_SKIP() << "Windows cannot sync a folder";
   const FileFault fault = {
       "the folder cannot be synced", "Input/output error", {.fsync = [](int file) {
         struct stat status{};
@@ -175,7 +175,7 @@ TEST_F(FileTest, AnUnnamedFileIsInNoFolder) {
 }
 
 TEST_F(FileTest, UnfinishedFilesAreRemoved) {
-  ZKP_SKIP_ON_WINDOWS("Wine keeps the name of a file that is still open");
+  if (kIsWindows) GTEST_SKIP() << "Wine keeps the name of a file that is still open";
   const NewFile unfinished = NewFile::create(path("a")).value();
   ASSERT_TRUE(write_file(path("b"), {}).ok());
   EXPECT_EQ(files().size(), 2U);

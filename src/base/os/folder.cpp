@@ -50,7 +50,7 @@ Status remove_unfinished_files(const std::filesystem::path& folder) {
 Result<FolderLock> FolderLock::take(const std::filesystem::path& folder) {
   ZKP_CHECK(make_folder(folder));
   const std::filesystem::path path = folder / "lock";
-  Descriptor file = open_file(path, Opening::update, kPrivateFileMode);
+  Descriptor file = open_file(path, Opening::append, kPrivateFileMode);
   if (file.get() < 0) return file_error(path, "open", errno);
   if (!try_lock(file)) {
     if (errno != EWOULDBLOCK) return file_error(path, "lock", errno);

@@ -75,16 +75,6 @@ bool fail_with_last_error() {
   return false;
 }
 
-std::wstring full_name(const std::filesystem::path& path) {
-  constexpr std::size_t kMaxShortName = MAX_PATH - 13;  // The limit for the names of folders.
-  const DWORD room = ::GetFullPathNameW(path.c_str(), 0, nullptr, nullptr);
-  if (room <= kMaxShortName) return path.native();
-  std::wstring full(room, L'\0');
-  full.resize(std::min(room, ::GetFullPathNameW(path.c_str(), room, full.data(), nullptr)));
-  if (full.starts_with(LR"(\\?\)") || full.starts_with(LR"(\\.\)")) return full;
-  return full.starts_with(LR"(\\)") ? LR"(\\?\UNC)" + full.substr(1) : LR"(\\?\)" + full;
-}
-
 OwnerOnly::OwnerOnly() {
   struct {
     TOKEN_USER token;

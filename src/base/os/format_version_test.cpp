@@ -28,7 +28,7 @@ TEST(FolderFormat, AnUnknownOneIsNamedAndKept) {
                                    {"0", "want the number"},
                                    {"2.1\n", "want the number"},
                                    {"18446744073709551618", "want the number"}}) {
-    std::ofstream(file) << text;
+    std::ofstream(file, std::ios::binary) << text;
     const Status refused = check_or_write_folder_format(folder.path(), "raft", 2);
     ASSERT_FALSE(refused.ok()) << text;
     EXPECT_THAT(refused.error().message, testing::HasSubstr(says));

@@ -21,8 +21,9 @@ class Pages {
     std::uint64_t first_bytes, max_bytes;
   };
   static Result<Pages> reserve(const Growth& growth, std::string_view purpose);
-  // Makes at least this many bytes usable. In WebAssembly, which cannot reserve addresses, this can
-  // change data() or throw std::bad_alloc. REQUIRES: size_bytes <= max_bytes.
+  // Makes at least this many bytes usable. On Windows and in WebAssembly, this can throw
+  // std::bad_alloc. WebAssembly cannot reserve addresses, so there it can also change data().
+  // REQUIRES: size_bytes <= max_bytes.
   void grow(std::uint64_t size_bytes);
 
   Pages(Pages&& other) noexcept

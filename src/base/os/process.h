@@ -3,7 +3,8 @@
 #include <cstddef>
 #include <string>
 
-// What a process asks of the system about itself. Only a program may change its settings.
+// What a process asks of the system about itself. A library must not call the functions that
+// change the process.
 namespace zkp::base {
 
 int process_id();

@@ -1,7 +1,6 @@
 #include "base/os/secret_file.h"
 
 #include <filesystem>
-#include <fstream>
 #include <thread>
 
 #include "base/os/system_random.h"
@@ -35,7 +34,7 @@ TEST_F(SecretFileTest, OnlyTheOwnerCanReadANewFile) {
 }
 
 TEST_F(SecretFileTest, RejectsAFileWithAccessForOthers) {
-  ZKP_SKIP_ON_WINDOWS("only the services, which need Linux, check this");
+  if (kIsWindows) GTEST_SKIP() << "only the services, which need Linux, check this";
   ASSERT_TRUE(read_or_make().ok());
   for (const unsigned mode : {0640U, 0604U, 0620U, 0601U}) {
     ASSERT_EQ(::chmod(file().string().c_str(), mode), 0);
@@ -46,8 +45,7 @@ TEST_F(SecretFileTest, RejectsAFileWithAccessForOthers) {
 }
 
 TEST_F(SecretFileTest, RejectsLargeFilesAndFolders) {
-  std::ofstream(file()) << std::string((64 << 10) + 1, 'k');
-  ASSERT_EQ(::chmod(file().string().c_str(), 0600), 0);
+  ASSERT_TRUE(write_file(file(), Bytes((64 << 10) + 1), kPrivateFileMode).ok());
   EXPECT_EQ(read_secret_file(file()).error().code, ErrorCode::too_large);
   EXPECT_FALSE(read_secret_file(folder_.path()).ok());
   EXPECT_EQ(read_secret_file(folder_.path() / "absent").error().code, ErrorCode::not_found);

@@ -58,10 +58,13 @@ inline std::string piped_through(const std::string& command, std::string_view co
   return read_file(folder.path() / "out").value();
 }
 
-// Returns whether other users may read a file or a folder. Wine turns access lists into modes.
+// Returns whether other users may read a file or a folder.
 inline bool others_may_read(const std::filesystem::path& path) {
+  // Wine turns an access list into a mode, and gives the owner's rights to its group too.
+  const std::string bits = kIsWindows ? "004" : "044";
+  const std::string name = path.filename().string();
   return run_in_shell(path.parent_path(),
-                      "find '" + path.filename().string() + "' -prune -perm /044 | grep -q .");
+                      "find '" + name + "' -prune -perm /" + bits + " | grep -q .");
 }
 
 inline MappedFile mapped_file(ByteView content) {

@@ -4,8 +4,6 @@
 #include <filesystem>
 #include <string>
 
-#include <gtest/gtest.h>
-
 #include "base/assert.h"
 
 #if defined(_WIN32)
@@ -18,7 +16,7 @@
 namespace zkp::base {
 
 #if defined(_WIN32)
-#define ZKP_SKIP_ON_WINDOWS(reason) GTEST_SKIP() << (reason)
+inline constexpr bool kIsWindows = true;
 
 template <class Function>
 Function* function_of_wine(const wchar_t* library, const char* name) {
@@ -48,7 +46,7 @@ inline bool protect_pages(void* pages, std::size_t size_bytes, bool is_readable)
   return ::VirtualProtect(pages, size_bytes, is_readable ? PAGE_READONLY : PAGE_NOACCESS, &earlier);
 }
 #else
-#define ZKP_SKIP_ON_WINDOWS(reason) static_cast<void>(reason)
+inline constexpr bool kIsWindows = false;
 
 inline bool run_in_shell(const std::filesystem::path& folder, const std::string& command) {
   return std::system(("cd '" + folder.string() + "' && " + command).c_str()) == 0;

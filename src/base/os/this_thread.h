@@ -7,7 +7,7 @@ namespace zkp::base {
 // Returns the CPU time that the calling thread has used. Windows counts it in steps of 16 ms.
 std::chrono::nanoseconds thread_cpu_time();
 
-// Permanently gives the calling thread the lowest priority. On failure, the priority stays normal.
+// Permanently gives the calling thread a priority for background work. A failure is ignored.
 void take_lowest_priority();
 
 }  // namespace zkp::base

@@ -199,7 +199,7 @@ TEST_F(Job, LimitsTheMemoryOfTheProgramsThatItLoads) {
 }
 
 TEST_F(Job, LimitsOfZeroAndHugeLimitsAllowAWitness) {
-  for (const std::uint64_t limit : {0UL, 1UL << 45, 1UL << 63, ~0UL}) {
+  for (const std::uint64_t limit : {0ULL, 1ULL << 45, 1ULL << 63, ~0ULL}) {
     zkp_job_set_witness_time_ms(job, limit);
     zkp_job_set_witness_memory(job, limit);
     EXPECT_EQ(calculate(open_program(kCount + ".wasm", job), R"({"n": 20000, "index": 1})", job),

@@ -50,7 +50,8 @@ class GuardedCopy {
 };
 
 TEST_F(Library, HasAVersion) {
-  EXPECT_THAT(zkp_version(), testing::MatchesRegex("[0-9]+\\.[0-9]+\\.[0-9]+"));
+  EXPECT_THAT(zkp_version(), testing::MatchesRegex(base::kIsWindows ? R"(\d+\.\d+\.\d+)"
+                                                                    : R"([0-9]+\.[0-9]+\.[0-9]+)"));
 }
 
 TEST_F(Library, ErrorsHaveAReasonAndASubject) {
@@ -215,10 +216,11 @@ TEST_F(Library, ReadsJsonWithAByteOrderMark) {
 }
 
 TEST_F(Library, AFileThatCannotBeReadIsNamed) {
-  const std::pair<std::string, zkp_code> cases[] = {{kProduct + "missing", ZKP_NOT_FOUND},
-                                                    {std::string(300, 'x'), ZKP_IO_ERROR},
-                                                    {kProduct, ZKP_INVALID_ARGUMENT},
-                                                    {kProduct + "README.md", ZKP_INVALID_ARGUMENT}};
+  const std::pair<std::string, zkp_code> cases[] = {
+      {kProduct + "missing", ZKP_NOT_FOUND},
+      {std::string(300, 'x'), base::kIsWindows ? ZKP_NOT_FOUND : ZKP_IO_ERROR},
+      {kProduct, ZKP_INVALID_ARGUMENT},
+      {kProduct + "README.md", ZKP_INVALID_ARGUMENT}};
   for (const auto& [path, code] : cases) {
     for (const Outcome& outcome :
          std::vector<Outcome>{open_key(path), open_program(path), open_verifier(path)}) {

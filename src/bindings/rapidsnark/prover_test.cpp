@@ -311,7 +311,8 @@ TEST_F(Rapidsnark, VerifiesAProofOrSaysWhyNot) {
   const std::string key = read(kProduct + "verification_key.json");
   const std::string proof = read(kProduct + "proof.json");
   const auto verdict = [&](const char* text, const char* signals) {
-    return groth16_verify(text, signals, key.c_str(), out.message.data, out.message.size);
+    return groth16_verify(text, signals, key.c_str(), out.message.data,
+                          static_cast<unsigned>(out.message.size));
   };
   EXPECT_EQ(verdict(proof.c_str(), R"(["179"])"), VERIFIER_INVALID_PROOF);
   EXPECT_NE(out.message.text(), "");

@@ -21,7 +21,8 @@ bool is_same_file(const fs::path& a, const fs::path& b) {
 
 // Unlike is_same_file(), this also works for files that do not exist yet.
 bool is_same_name(const fs::path& a, const fs::path& b) {
-  return a.filename() == b.filename() && is_same_file("." / a.parent_path(), "." / b.parent_path());
+  return base::are_same_name(a.filename().string(), b.filename().string()) &&
+         is_same_file("." / a.parent_path(), "." / b.parent_path());
 }
 
 }  // namespace
@@ -36,18 +37,16 @@ base::Result<OutputFiles::Target> OutputFiles::open_target(const Output& output)
   fs::path path = output.path;
   std::error_code error;
   // The call fails for a loop of links, and for a link that the system forbids following.
-  const fs::file_status status = fs::status(path, error);
-  if (error && error != std::errc::no_such_file_or_directory)
-    return base::file_error(path, "create", error.default_error_condition().value());
-  while (fs::is_symlink(path, error)) {
-    if (const auto descriptor = base::descriptor_named(path))
-      return Target{.path = output.path, .descriptor = descriptor};
+  const std::optional<base::FileStatus> status = base::status_of(path);
+  if (!status && errno != ENOENT) return base::file_error(path, "create", errno);
+  std::optional<int> descriptor;
+  while (!(descriptor = base::descriptor_named(path)) && fs::is_symlink(path, error))
     path = path.parent_path() / fs::read_symlink(path, error);
-  }
-  if (fs::is_fifo(status) || fs::is_character_file(status)) return Target{.path = output.path};
-  if (fs::is_directory(status) || !path.has_filename())
+  if (descriptor || (status && status->is_stream))
+    return Target{.path = output.path, .descriptor = descriptor};
+  if (fs::is_directory(path, error) || !path.has_filename())
     return base::file_error(output.path, "create", EISDIR);
-  if (fs::exists(status)) ZKP_CHECK(check_replaceable(output));
+  if (status) ZKP_CHECK(check_replaceable(output));
   ZKP_TRY(base::NewFile file, base::NewFile::create_unlisted(path, output.mode));
   return Target{.path = path, .file = std::move(file)};
 }

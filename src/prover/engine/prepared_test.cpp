@@ -243,7 +243,7 @@ TEST_F(PreparedKeys, StepsForOtherInputsAreRefutedAndNeverGiveAWitness) {
 TEST_F(PreparedKeys, AProcessChecksAKeyUnlessTheCacheBesideItIsItsOwn) {
   const base::TemporaryFolder folder;
   const auto why_unused = [&](const Bytes& zkey, const Bytes& cache) -> std::string {
-    const std::string path = folder.path() / "key.zkey";
+    const std::string path = (folder.path() / "key.zkey").string();
     if (!cache.empty()) ZKP_ASSERT(base::write_file(cache_path_of(path), cache).ok());
     const base::MappedFile file = base::mapped_file(zkey);
     CacheBesideKey beside(path, 1);

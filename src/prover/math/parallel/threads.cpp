@@ -6,6 +6,7 @@
 #include <tbb/global_control.h>
 #include <tbb/task_arena.h>
 
+#include "base/os/large_stack.h"
 #include "base/os/resources.h"
 #include "prover/math/parallel/pool.h"
 #include "prover/math/parallel/runtime.h"
@@ -75,7 +76,10 @@ Threads::~Threads() {
 }
 
 void Threads::run(base::FunctionRef<void()> work) {
-  uses_tbb() ? arena_->of_tbb.execute(work) : pool::run_with(arena_->max_threads, std::cref(work));
+  base::call_with_large_stack([&] {
+    uses_tbb() ? arena_->of_tbb.execute(work)
+               : pool::run_with(arena_->max_threads, std::cref(work));
+  });
 }
 
 void limit_total_threads(std::size_t cores_of_process) {
