@@ -24,7 +24,7 @@ jobs:
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with: {name: packages, path: build/packages, retention-days: 7}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
-        with: {name: wasm, path: build/wasm/zkp*.*, retention-days: 1}
+        with: {name: wasm, path: build/wasm/zkp*.*, retention-days: 7}
       - uses: ./.github/actions/finish
         if: always()
         with:
@@ -97,6 +97,8 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: packages, path: build/packages}
+      - run: echo "ZKP_REGISTRY must be a variable of the repository, not of the environment" && exit 1
+        if: vars.ZKP_REGISTRY != '' && needs.images.result == 'skipped'
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         if: vars.ZKP_REGISTRY != ''
         with: {pattern: images-*, merge-multiple: true, path: build/images}
@@ -113,9 +115,11 @@ jobs:
           aws-region: ${{ vars.ZKP_AWS_REGION }}
       - uses: rust-lang/crates-io-auth-action@c6f97d42243bad5fab37ca0427f495c86d5b1a18  # v1.0.5
         id: crates
+      # GitHub may refuse these tags, so they come first: see docs/RELEASING.md.
+      - run: scripts/ci deploy publish "$GITHUB_REF_NAME" go
       - uses: pypa/gh-action-pypi-publish@dc37677b2e1c63e2034f94d8a5b11f265b73ba33  # v1.14.2
         with: {packages-dir: build/python, skip-existing: true}
-      - run: scripts/ci deploy publish "$GITHUB_REF_NAME" crates npm go images github
+      - run: scripts/ci deploy publish "$GITHUB_REF_NAME" crates npm images github
         env:
           CARGO_REGISTRY_TOKEN: ${{ steps.crates.outputs.token }}
           GH_TOKEN: ${{ github.token }}

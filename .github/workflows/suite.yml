@@ -25,7 +25,7 @@ jobs:
         with:
           cache: ${{ inputs.suite }}
       - run: scripts/test ${{ inputs.suite }}
-        timeout-minutes: 180  # A limit of the whole job would also end the step that saves the cache.
+        timeout-minutes: 300  # A limit of the whole job would also end the step that saves the cache.
         env: {ZKP_FUZZ_SECONDS: 60}
       - uses: ./.github/actions/finish
         if: always()

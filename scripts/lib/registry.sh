@@ -40,7 +40,6 @@ push_images_for_cpus() {
     push_images "${tags[-1]}"
   done
   for program in "${image_names[@]}"; do
-    quietly "push-$program" docker manifest create --amend "$ZKP_REGISTRY/$program:$1" "${tags[@]/#/$ZKP_REGISTRY/$program:}"
-    quietly "push-$program" docker manifest push --purge "$ZKP_REGISTRY/$program:$1"
+    quietly "push-$program" docker buildx imagetools create --tag "$ZKP_REGISTRY/$program:$1" "${tags[@]/#/$ZKP_REGISTRY/$program:}"
   done
 }

@@ -52,8 +52,7 @@ class PublishTest(MachineTest):
                         f"docker push {image}-{cpu}",
                     )
                 ),
-                f"docker manifest create --amend {image} {image}-amd64 {image}-arm64",
-                f"docker manifest push --purge {image}",
+                f"docker buildx imagetools create --tag {image} {image}-amd64 {image}-arm64",
             ],
         )
 

@@ -83,7 +83,7 @@ def test_a_key_is_prepared_again_and_its_cache_is_used():
 
 
 def test_a_path_beyond_260_characters(tmp_path):
-    folder = tmp_path.joinpath(*["日本語のフォルダー" * 4] * 8)
+    folder = tmp_path.joinpath(*["日本語のフォルダー" * 4] * 4)  # macOS allows 1024 bytes.
     folder.mkdir(parents=True)
     key = shutil.copy("κύκλωμα.zkey", folder)
     zkp("groth16", "prove", key, "κύκλωμα.wtns", folder / "proof.json", folder / ("é" * 120))

@@ -105,7 +105,12 @@ def test_the_static_library_calls_only_what_glibc_and_musl_define_alike(system):
 
 @pytest.mark.parametrize("system", [system for system in BUILT if system.endswith("x64")])
 def test_the_vector_kernels_are_there(system):
-    code = run("sh", "-c", 'llvm-objdump-19 -d --no-show-raw-insn "$0" | grep -oE "adox|vfmadd...pd.*[yz]mm|vpmadd52" | sort -u', shared_library(system))
+    code = run(
+        "sh",
+        "-c",
+        'llvm-objdump-19 -d --no-show-raw-insn "$0" | grep -oE "adox|vfmadd...pd.*[yz]mm|vpmadd52" | sort -u',
+        shared_library(system),
+    )
     assert all(re.search(pattern, code) for pattern in ("adox", "vfmadd.*ymm", "vfmadd.*zmm", "vpmadd52"))
 
 
@@ -128,7 +133,9 @@ def test_the_files_for_apple_silicon_are_signed(system):
         assert "LC_CODE_SIGNATURE" in run("llvm-objdump-19", "--macho", "--private-headers", file)
 
 
-@pytest.mark.parametrize("command", ["gcc", "gcc -static", "gcc -static -fuse-ld=gold", "clang-19 -static -fuse-ld=lld-19", "musl-gcc -static"])
+@pytest.mark.parametrize(
+    "command", ["gcc", "gcc -static", "gcc -static -fuse-ld=gold", "clang-19 -static -fuse-ld=lld-19", "musl-gcc -static"]
+)
 def test_each_linker_gives_a_program_that_survives_a_lack_of_memory(command, tmp_path):
     if not shutil.which(command.split()[0]):
         pytest.skip("this machine lacks the compiler")

@@ -31,7 +31,11 @@ def test_the_tags_have_the_libraries_and_no_branch_has_them(tmp_path):
     shutil.copy(TOP / "clients/go/examples/prove/main.go", project)
     (project / "input.json").write_text('{"x": 5, "y": 7}')
     settings = {"GOPRIVATE": REPOSITORY, "GOMODCACHE": str(tmp_path / "modules"), "GOFLAGS": "-modcacherw", "PKG_CONFIG": "false"}
-    settings |= {"GIT_CONFIG_COUNT": "1", "GIT_CONFIG_KEY_0": f"url.file://{origin}.insteadOf", "GIT_CONFIG_VALUE_0": f"https://{REPOSITORY}"}
+    settings |= {
+        "GIT_CONFIG_COUNT": "1",
+        "GIT_CONFIG_KEY_0": f"url.file://{origin}.insteadOf",
+        "GIT_CONFIG_VALUE_0": f"https://{REPOSITORY}",
+    }
     run("go", "mod", "init", "example.test/application", cwd=project)
     run("go", "get", f"{REPOSITORY}/clients/go", cwd=project, settings=settings)
     assert "pi_a" in run("go", "run", ".", "input.json", DATA / "product.wasm", DATA / "product.zkey", cwd=project, settings=settings)

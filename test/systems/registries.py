@@ -77,6 +77,7 @@ def for_npm():
                 if "package/package.json" not in package.getnames():
                     continue
                 manifest = json.load(package.extractfile("package/package.json"))
+            assert manifest["name"] != "zkp-network" or "optionalDependencies" in manifest, "scripts/package needs --registry"
             content = server.answers[f"/{file.name}"] = file.read_bytes()
             integrity = "sha512-" + base64.b64encode(hashlib.sha512(content).digest()).decode()
             versions = {manifest["version"]: {**manifest, "dist": {"tarball": f"{url}/{file.name}", "integrity": integrity}}}
