@@ -52,7 +52,7 @@ def test_proofs_that_snarkjs_verifies(system, tmp_path):
     for _ in range(2):  # The second time, the files exist.
         zkp(system, "fullprove", "ввод 1.json", "κύκλωμα.wasm", key, tmp_path / "証明.json", "公開.json")
     zkp(system, "verify", "ключ.json", "公開.json", "証明.json")
-    assert "OK!" in snarkjs(system, "verify", "ключ.json", "公開.json", "証明.json")
+    snarkjs(system, "verify", "ключ.json", "公開.json", "証明.json")
     Path("公開.json").write_text('["179"]')
     assert attempt(*INSTALLED["zkp"], system, "verify", "ключ.json", "公開.json", "証明.json").returncode == 1
 

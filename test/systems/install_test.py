@@ -34,6 +34,7 @@ class Machine:
 
     def __init__(self, folder, record):
         self.folder, self.project, self.record = folder, folder / "project", record
+        self.in_container = IN_CONTAINERS
         self.project.mkdir()
         for kind in ("wasm", "zkey"):
             shutil.copy(DATA / f"product.{kind}", self.project)
@@ -41,7 +42,7 @@ class Machine:
 
     def prepare(self, settings, packages, toolchain=None):
         self.settings = settings
-        if not IN_CONTAINERS:
+        if not self.in_container:
             return
         installation = f"apt-get update && apt-get install -y --no-install-recommends {packages} && ! which c++ g++ clang pkg-config"
         image = run("docker", "build", "--quiet", "--network", "host", "-", input=f"FROM debian:bookworm-slim\nRUN {installation}").strip()
@@ -57,7 +58,7 @@ class Machine:
 
     def __call__(self, *command, measured=None):
         start = time.monotonic()
-        if IN_CONTAINERS:
+        if self.in_container:
             run("find", self.folder, "-user", str(os.getuid()), "-exec", "chmod", "a+rwX", "{}", "+")
             output = docker_run(self.folder, *self.options, *command)
         else:
@@ -132,8 +133,7 @@ def test_go(machine):
 
 
 def test_gnark(machine):
-    if IN_CONTAINERS:
-        pytest.skip("the stand-in lacks gnark, and the containers have no network")
+    machine.in_container = False  # gnark comes from this machine's proxy.
     prepare_go(machine)
     (machine.project / "prove.go").unlink()
     machine("go", "get", "github.com/consensys/gnark@v0.16.3", f"{registries.REPOSITORY}/clients/gnark")

@@ -3,10 +3,11 @@
 import json
 import os
 import shutil
+import subprocess
 
 import pytest
 import registries
-from harness import TOP, run
+from harness import ENVIRONMENT, TIMEOUT_S, TOP, run
 from harness.verifier import snarkjs_accepts
 from target import SYSTEMS, TARGET, tool
 
@@ -45,7 +46,12 @@ def project(tmp_path_factory):
 
 def check_proof(project, node):
     (project / "result.json").unlink(missing_ok=True)
-    run(*TARGET.launcher, node, "prove.mjs", cwd=project, input="")
+    with open(project / "output", "w+") as output:  # Under Wine, Node cannot write to a pipe.
+        streams = {"stdin": subprocess.DEVNULL, "stdout": output, "stderr": output}
+        ended = subprocess.run(
+            [*TARGET.launcher, node, "prove.mjs"], cwd=project, env=ENVIRONMENT, timeout=TIMEOUT_S, check=False, **streams
+        )
+    assert ended.returncode == 0, (project / "output").read_text()
     result = json.loads((project / "result.json").read_text())
     assert (result["place"], result.get("reason"), result["public_signals"]) == ("native", None, ["178"])
     assert "@zkp-network" in result["program"]
