@@ -76,7 +76,10 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: wasm, path: build/wasm}
-      - run: scripts/setup package && docs/site/add-prover --only-files && scripts/ci images --save build/${{ matrix.cpu }}.tar
+      - run: |
+          scripts/setup package
+          docs/site/add-prover --only-files
+          scripts/ci images --save build/${{ matrix.cpu }}.tar
         env:
           ZKP_WASM_DIR: ${{ github.workspace }}/build/wasm
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
@@ -85,7 +88,9 @@ jobs:
   publish:
     needs: [packages, systems, images]
     # Only the images may be skipped.
-    if: ${{ !cancelled() && needs.systems.result == 'success' && contains(fromJSON('["success", "skipped"]'), needs.images.result) }}
+    if: >-
+      !cancelled() && needs.systems.result == 'success' &&
+      (needs.images.result == 'success' || needs.images.result == 'skipped')
     runs-on: ubuntu-24.04
     environment: release
     permissions:
@@ -104,7 +109,9 @@ jobs:
         with: {pattern: images-*, merge-multiple: true, path: build/images}
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
         with: {node-version: ^24.5}  # trusted publishing needs npm 11.5.1
-      - run: scripts/ci deploy publish "$GITHUB_REF_NAME" chart && install -D -t build/python build/packages/zkp_network-*
+      - run: |
+          scripts/ci deploy publish "$GITHUB_REF_NAME" chart
+          install -D -t build/python build/packages/zkp_network-*
       - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6  # v4.2.2
         with: {subject-checksums: build/packages/SHA256SUMS}
       # All logins come before the first upload.

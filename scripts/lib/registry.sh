@@ -33,9 +33,10 @@ push_images() {
 # push_images_for_cpus TAG FILE ...: `scripts/ci images --save` has written each file, such as arm64.tar, on a machine with that CPU.
 # The tag then names a list, from which each machine takes its own image.
 push_images_for_cpus() {
-  local file program tags=()
+  local file cpu program tags=()
   for file in "${@:2}"; do
-    tags+=("$1-$(basename "$file" .tar)")
+    cpu=${file##*/}
+    tags+=("$1-${cpu%.tar}")
     quietly push-load docker load --input "$file"
     push_images "${tags[-1]}"
   done
