@@ -18,9 +18,12 @@ mod library {
 
     pub fn link() {
         println!("cargo::rerun-if-env-changed=ZKP_SYSTEM_LIBZKP");
-        let wants_installed = cfg!(feature = "system-libzkp") || variable("ZKP_SYSTEM_LIBZKP") == "1";
+        let wants_installed =
+            cfg!(feature = "system-libzkp") || variable("ZKP_SYSTEM_LIBZKP") == "1";
         match included_folder() {
-            Some(folder) if !wants_installed && variable("CARGO_CFG_TARGET_ENV") == "msvc" => link_dll(&folder),
+            Some(folder) if !wants_installed && variable("CARGO_CFG_TARGET_ENV") == "msvc" => {
+                link_dll(&folder)
+            }
             Some(folder) if !wants_installed => link_static(&folder),
             _ => link_installed(),
         }
@@ -33,7 +36,9 @@ mod library {
     /// The build script of the crate for the target names its folder.
     fn included_folder() -> Option<PathBuf> {
         let is_ours = |name: &str| name.starts_with("DEP_ZKP_FOR_") && name.ends_with("_FOLDER");
-        env::vars_os().find(|(name, _)| name.to_str().is_some_and(is_ours)).map(|(_, folder)| folder.into())
+        env::vars_os()
+            .find(|(name, _)| name.to_str().is_some_and(is_ours))
+            .map(|(_, folder)| folder.into())
     }
 
     fn link_static(folder: &Path) {
@@ -55,7 +60,9 @@ mod library {
         println!("cargo::rustc-link-lib=dylib=zkp");
         // A program that is started directly needs it beside itself. OUT_DIR is PROFILE/build/CRATE/out.
         let build = out.ancestors().find(|above| above.ends_with("build"));
-        if let Some(Err(error)) = build.map(|build| fs::copy(folder.join("zkp.dll"), build.with_file_name("zkp.dll"))) {
+        if let Some(Err(error)) =
+            build.map(|build| fs::copy(folder.join("zkp.dll"), build.with_file_name("zkp.dll")))
+        {
             println!("cargo::warning=cannot copy zkp.dll beside the programs: {error}");
         }
     }
@@ -66,7 +73,9 @@ mod library {
             Err(error @ pkg_config::Error::CrossCompilation) => {
                 panic!("the feature `local` needs a libzkp that is built for the target.\n{error}")
             }
-            Err(error) => panic!("libzkp is missing; docs/guides/library.md says how to install it.\n{error}"),
+            Err(error) => {
+                panic!("libzkp is missing; docs/guides/library.md says how to install it.\n{error}")
+            }
         }
     }
 }
