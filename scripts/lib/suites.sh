@@ -73,6 +73,6 @@ suite_load() { scripts/setup test operations && build_programs && lane 0 "faults
 
 suite_upgrade() { scripts/setup test operations && build_programs && lane 0 "faults storage" "compatibility upgrade"; }
 
-suite_packages() { scripts/setup test package deployments arm64 systems && lane 0 "unit arm64" "images release" "images systems"; }
+suite_packages() { scripts/setup library test package deployments arm64 systems && lane 0 "unit arm64" "images release" "images systems"; }
 
 suite_kubernetes() { scripts/setup test deployments kubernetes && lane 0 "deploy kubernetes"; }

@@ -162,6 +162,29 @@ def test_cargo(machine):
     machine("cargo", "doc", "--no-deps", "--package", "zkp-network")
 
 
+@pytest.mark.skipif(sys.platform != "linux" or not shutil.which("pkg-config"), reason="it needs Linux with pkg-config")
+@pytest.mark.parametrize(
+    ("prepare", "command"),
+    [
+        (prepare_go, ["go", "build", "-tags", "systemlibzkp", "-o", "target/debug/application"]),
+        (prepare_rust, ["cargo", "build", "--features", "zkp-network/system-libzkp"]),
+        (prepare_rust, ["env", "ZKP_SYSTEM_LIBZKP=1", "cargo", "build"]),
+    ],
+)
+def test_an_installed_library_is_used_on_request(machine, prepare, command):
+    if Path("/etc/alpine-release").exists():
+        pytest.skip("there, Rust links statically")
+    machine.in_container = False
+    prepare(machine)
+    libraries = (
+        TARGET.unpack("libzkp", machine.project.parents[3] / machine.folder.name) / "lib"
+    )  # pkg-config cannot print other alphabets.
+    machine.settings |= {"PKG_CONFIG_PATH": str(libraries / "pkgconfig"), "LD_LIBRARY_PATH": str(libraries)}
+    machine(*command)
+    assert str(libraries / "libzkp.so.0") in machine("ldd", "target/debug/application")
+    check_readme(machine("target/debug/application"))
+
+
 def run_in_an_empty_image(machine, program):
     image = machine.folder / "image"
     image.mkdir()
