@@ -26,7 +26,7 @@ C_COMPILER = "gcc libc6-dev"
 
 
 def docker_run(folder, *arguments):
-    return run("docker", "run", "--rm", "--user", "12345", "--volume", f"{folder}:/work", "--workdir", "/work/project", *arguments)
+    return run("docker", "run", "--rm", "--user", "12345", "--volume", f"{folder}:/srv", "--workdir", "/srv/project", *arguments)
 
 
 class Machine:
@@ -46,7 +46,7 @@ class Machine:
             return
         installation = f"apt-get update && apt-get install -y --no-install-recommends {packages} && ! which c++ g++ clang pkg-config"
         image = run("docker", "build", "--quiet", "--network", "host", "-", input=f"FROM debian:bookworm-slim\nRUN {installation}").strip()
-        variables = {**settings, "HOME": "/work", "PATH": "/opt/bin:/usr/bin:/bin"}
+        variables = {**settings, "HOME": "/srv", "PATH": "/opt/bin:/usr/bin:/bin"}
         self.options = [word for name, value in variables.items() for word in ("--env", f"{name}={self.inside(value)}")]
         self.options += ["--network", "host" if "npm_config_registry" in settings else "none"]
         self.options += [*(["--volume", f"{toolchain}:/opt:ro"] if toolchain else []), image]
@@ -54,7 +54,7 @@ class Machine:
             config.write_text(self.inside(config.read_text()))
 
     def inside(self, text):
-        return text.replace(self.folder.as_uri(), "file:///work").replace(str(self.folder), "/work")
+        return text.replace(self.folder.as_uri(), "file:///srv").replace(str(self.folder), "/srv")
 
     def __call__(self, *command, measured=None):
         start = time.monotonic()
