@@ -2,6 +2,7 @@
 
 import abc
 import json
+import time
 
 from harness import COORDINATORS, wait_until
 
@@ -14,7 +15,7 @@ def tiny_task(number=1):
 
 
 def long_task(private_input="secret"):
-    """A tree with 256 leaves, whose proof takes about a second."""
+    """A tree with 256 leaves, whose proof takes up to a second."""
     public_inputs = [str(leaf) for leaf in range(1, 256)]
     return {"circuit_type": "merkle_tree", "public_inputs": public_inputs, "private_inputs": [private_input]}
 
@@ -147,11 +148,14 @@ class Network(abc.ABC):
 
         def catch():
             task = self.submit(body)
-            wait_until("the task starts", lambda: self.api.status_of(task) not in ("pending", "assigned"), pause_s=0.05)
+            wait_until("the task is assigned", lambda: self.api.status_of(task) != "pending", pause_s=0.02)
             self.freeze(*WORKERS)
+            # The leader stores a start only after half a second, which is longer than this proof takes on a fast CPU.
+            patience = time.monotonic() + 2
+            wait_until("the start is stored", lambda: self.api.status_of(task) != "assigned" or time.monotonic() > patience)
             if worker := self.sql(f"SELECT worker_id FROM tasks WHERE id = '{task}' AND status = 'running'"):
                 return task, worker
-            self.thaw(*WORKERS)  # The proof was faster, so another task follows.
+            self.thaw(*WORKERS)  # The proof had ended or not begun, so another task follows.
             return None
 
         return wait_until("the workers are frozen in mid-proof", catch)

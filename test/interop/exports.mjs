@@ -16,9 +16,13 @@ const assertSame = (ours, theirs) => assert.ok(fs.readFileSync(file(ours)).equal
 /** @param {string[]} args */
 function runSnarkjs(...args) {
   const program = join(here, "node_modules/snarkjs/build/cli.cjs");
-  const result = spawnSync(process.execPath, [program, ...args], { encoding: "utf8", maxBuffer: 1 << 26 });
-  assert.equal(result.status, 0, result.stdout + result.stderr);
-  return result.stdout;
+  // snarkjs exits without waiting for a full pipe, and so would lose the end of a long output.
+  const output = fs.openSync(file("x-printed"), "w");
+  const result = spawnSync(process.execPath, [program, ...args], { encoding: "utf8", stdio: ["ignore", output, "pipe"] });
+  fs.closeSync(output);
+  const printed = fs.readFileSync(file("x-printed"), "utf8");
+  assert.equal(result.status, 0, printed + result.stderr);
+  return printed;
 }
 
 /** The hash that zkp has printed under this title. @param {string} title @param {string} output */
