@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 
@@ -61,6 +62,16 @@ def check_proof(project, node):
 def test_the_addon_proves_also_in_a_worker_and_lets_the_process_exit(project):
     check_proof(project, NODE)
     assert len(list((project / "node_modules/@zkp-network").iterdir())) == 1
+
+
+@pytest.mark.skipif(not TARGET.is_native, reason="Node's code is the same everywhere")
+def test_electron_starts_no_program_from_its_archive(project, tmp_path):
+    """Electron shows the archive as a folder, and so a folder stands in for it."""
+    archive = shutil.copytree(project / "node_modules", tmp_path / "app.asar/node_modules").parent
+    script = 'process.versions.electron = "38.0.0"; require("zkp-network").where().then(({ program }) => console.log(program))'
+    assert not re.search(r"app\.asar.*bin.zkp", run(NODE, "-e", script, cwd=archive))
+    shutil.copytree(archive, tmp_path / "app.asar.unpacked")
+    assert "app.asar.unpacked" in run(NODE, "-e", script, cwd=archive)
 
 
 @pytest.mark.skipif(not TARGET.exe, reason="only on Windows does an addon name the program that loads it")

@@ -32,7 +32,8 @@ export async function findProgram(): Promise<string | undefined> {
   const folders = process.platform === "linux" ? (process.env.PATH ?? "").split(delimiter).filter(Boolean) : [];
   const candidates = folders.map((folder) => join(folder, "zkp"));
   const packaged = findNativeFile(process.platform === "win32" ? "bin/zkp.exe" : "bin/zkp");
-  if (packaged) candidates.unshift(packaged);
+  // No program can start from inside Electron's archive. An application's packager may have put it beside the archive.
+  if (packaged) candidates.unshift(process.versions.electron ? packaged.replace(/\.asar(?=[\\/])/, ".asar.unpacked") : packaged);
   for (const path of candidates) {
     if (await isProgram(path)) return path;
   }
