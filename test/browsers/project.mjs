@@ -37,7 +37,7 @@ export function install() {
   const tarball = folder
     ? resolve(
         folder,
-        readdirSync(folder).find((name) => /^zkp-network-\d/.test(name)),
+        readdirSync(folder).find((name) => /^zkp-network-\d.*tgz$/.test(name)),
       )
     : pack();
   mkdirSync(installed, { recursive: true });

@@ -85,8 +85,8 @@ await runChecks("semaphore", async () => {
   install("theirs", { "@zk-kit/semaphore-artifacts": "4.13.0" });
   install(
     "ours",
-    { "@zkp-network/linux-x64": packageOf(/^zkp-network-linux-x64/) },
-    { snarkjs: packageOf(/^zkp-network-\d/) },
+    { "@zkp-network/linux-x64": packageOf(/^zkp-network-linux-x64.*tgz$/) },
+    { snarkjs: packageOf(/^zkp-network-\d.*tgz$/) },
   );
   const artifacts = Object.fromEntries(
     ["wasm", "zkey"].map((ending) => [

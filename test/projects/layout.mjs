@@ -11,7 +11,7 @@ export const zkpNetwork = "node node_modules/zkp-network/dist/cjs/command.cjs";
 export function unpack(project, pattern, name) {
   const folder = project.path(`node_modules/${name}`);
   mkdirSync(folder, { recursive: true });
-  const tarball = readdirSync(packages).find((file) => pattern.test(file));
+  const tarball = readdirSync(packages).find((file) => file.endsWith(".tgz") && pattern.test(file));
   execFileSync("tar", ["-xzf", join(packages, tarball), "-C", folder, "--strip-components=1"]);
 }
 

@@ -64,6 +64,12 @@ class PublishTest(MachineTest):
         self.run_script("scripts/jobs/deploy/publish v1.0.0 crates")
         self.assertEqual(self.calls("from"), ["from zkp-network-windows-x64-1.0.0", "from zkp-network-1.0.0"])
 
+    def test_a_draft_is_replaced_and_a_published_release_stays(self):
+        for is_draft, expected in (("true", ["view", "delete", "create"]), ("false", ["view"])):
+            self.program("gh", f"[[ $2 != view ]] || echo {is_draft}")
+            self.run_script("scripts/jobs/deploy/publish v1.0.0 github")
+            self.assertEqual([call.split()[2] for call in self.calls("gh release")], expected)
+
     def test_nothing_is_published_for_another_version_or_an_unknown_step(self):
         self.assertIn("not those of 2.0.0", self.run_script("scripts/jobs/deploy/publish v2.0.0", 1))
         self.assertIn("unknown step 'pypi'", self.run_script("scripts/jobs/deploy/publish v1.0.0 npm pypi", 1))
