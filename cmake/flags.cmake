@@ -39,6 +39,7 @@ if(ZKP_STANDALONE)
   add_compile_options(-fvisibility=hidden -ffunction-sections -fdata-sections -fno-addrsig -Wall -Wshorten-64-to-32)
   if(WIN32)
     add_compile_definitions(NOMINMAX)
+    add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-fsized-deallocation>)  # It is the default elsewhere, and runtime/new.cpp needs it.
   endif()
   return()
 endif()

@@ -65,16 +65,16 @@ endif()
 # These files come before the archives, and so replace parts of them.
 set(ours ${PROJECT_SOURCE_DIR}/cmake/runtime)
 if(WIN32)  # Weak functions become ordinary ones, because GNU's linker misreads the weak symbols that Clang writes there.
-  set(replacements libcxx/src/new.cpp libcxx/src/verbose_abort.cpp)
+  set(replacements libcxx/src/verbose_abort.cpp)
   set(macro _LIBCPP_WEAK=)
-  set(additions ${ours}/long_paths.cpp ${ours}/utf8_paths.cpp ${ours}/stack_protector.c ${ours}/thread_exit.c)
+  set(additions ${ours}/new.cpp ${ours}/long_paths.cpp ${ours}/utf8_paths.cpp ${ours}/stack_protector.c ${ours}/thread_exit.c)
 elseif(APPLE)  # The operators new and delete become hidden. dyld would share them with the whole process.
   set(replacements libcxx/src/new.cpp)
   set(macro _LIBCPP_WEAK=)
 else()  # Compiled again, that file does not insist on glibc.
   set(replacements libcxxabi/src/cxa_thread_atexit.cpp)
   set(macro _LIBCXXABI_BUILDING_LIBRARY)
-  set(additions ${ours}/any_libc.c ${ours}/any_libc_locale.cpp)
+  set(additions ${ours}/new.cpp ${ours}/any_libc.c ${ours}/any_libc_locale.cpp)
 endif()
 zkp_contain(runtime zkp::runtime ${ZKP_TOOLCHAIN}/runtime SOURCES ${replacements} HEADERS libcxx/src
   OWN_MACROS ${macro} _LIBCPP_BUILDING_LIBRARY LIBCXX_BUILDING_LIBCXXABI)

@@ -1,7 +1,6 @@
 #include <algorithm>
-#include <new>
 
-#include "base/secret.h"
+#include "base/scratch.h"
 #include "prover/math/ntt/domain.h"
 #include "prover/math/ntt/ntt.h"
 #include "prover/math/ntt/roots.h"
@@ -27,18 +26,6 @@ constexpr std::size_t kMinLog = 15;
 #else
 constexpr std::size_t kMinLog = 6;  // The smallest matrix has 8 rows and 8 columns.
 #endif
-constexpr std::align_val_t kAlignment{64};
-
-// Wipes and frees the scratch memory, whose values may be secret.
-struct Wiper {
-  std::size_t size_bytes;
-
-  void operator()(void* scratch) const {
-    base::wipe(scratch, size_bytes);
-    ::operator delete(scratch, kAlignment);
-  }
-};
-using Scratch = std::unique_ptr<void, Wiper>;
 
 std::size_t power_of_two(std::size_t log) { return std::size_t{1} << log; }
 
@@ -147,11 +134,11 @@ class LaneNtt final : public Ntt {
   void for_blocks(std::size_t count, std::size_t length, Step step, ElementWords* elements,
                   const std::stop_token& stop) const {
     const std::size_t size_bytes = kernel_.scratch_bytes(length);
-    parallel::PerThread<Scratch> scratches(
-        [&] { return Scratch(::operator new(size_bytes, kAlignment), Wiper{size_bytes}); });
+    parallel::PerThread<base::Scratch> scratches(
+        [&] { return base::Scratch(size_bytes, base::Scratch::Content::Secret); });
     parallel::for_each(count / kNttLanes, [&](std::size_t i) {
       if (stop.stop_requested()) return;
-      step(plan_, elements, i * kNttLanes, scratches.local().get());
+      step(plan_, elements, i * kNttLanes, scratches.local().data());
     });
   }
 

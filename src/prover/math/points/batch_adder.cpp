@@ -1,17 +1,10 @@
 #include "prover/math/points/batch_adder.h"
 
-#include <new>
-
+#include "base/scratch.h"
 #include "prover/math/field/constant_time_inverse.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
-
-constexpr std::align_val_t kScratchAlignment{64};
-
-struct ScratchDeleter {
-  void operator()(void* scratch) const { ::operator delete(scratch, kScratchAlignment); }
-};
 
 template <bool IsSecret>
 bool invert_element(std::uint64_t* element) noexcept {
@@ -32,11 +25,10 @@ class KernelAdder final : public BatchAdder<Params> {
   static_assert(sizeof(Affine) == sizeof(Point));
 
   KernelAdder(const Kernel& kernel, std::size_t capacity)
-      : kernel_(kernel),
-        scratch_(::operator new(kernel.scratch_bytes(capacity), kScratchAlignment)) {}
+      : kernel_(kernel), scratch_(kernel.scratch_bytes(capacity), base::Scratch::Content::Other) {}
 
   bool add(const Additions<Affine>& batch) override {
-    return kernel_.add(words_of(batch), scratch_.get(),
+    return kernel_.add(words_of(batch), scratch_.data(),
                        batch.are_secret ? invert_element<true> : invert_element<false>);
   }
 
@@ -51,7 +43,7 @@ class KernelAdder final : public BatchAdder<Params> {
   }
 
   const Kernel& kernel_;
-  std::unique_ptr<void, ScratchDeleter> scratch_;
+  base::Scratch scratch_;
 };
 
 }  // namespace
