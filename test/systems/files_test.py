@@ -35,6 +35,7 @@ int main(void) {
   return zkp_error_code(zkp_verifier_from_memory(json, size, &verifier)) != ZKP_OUT_OF_MEMORY;
 }
 """
+OPENS_A_KEY = '#include <zkp.h>\nint main(void) { zkp_key* key; return zkp_key_open("a.zkey", NULL, &key) != NULL; }'
 _folder = tempfile.TemporaryDirectory()
 
 
@@ -131,6 +132,26 @@ def test_two_linkers_link_a_program_for_macos(system, library, tmp_path):
 def test_the_files_for_apple_silicon_are_signed(system):
     for file in (shared_library(system), *npm_package_of(system).glob("lib/node/*"), *npm_package_of(system).glob("bin/*")):
         assert "LC_CODE_SIGNATURE" in run("llvm-objdump-19", "--macho", "--private-headers", file)
+
+
+@pytest.mark.parametrize("system", only("windows"))
+@pytest.mark.parametrize("exported", ["a", "ab", "abc", "abcd"])
+def test_lld_links_a_program_for_windows_with_all_its_imports(system, exported, tmp_path):
+    """The name that the program exports lies before the table of imports, and so shifts it."""
+    prefix, target = prefix_of(system), SYSTEMS[system]["zig"]
+    (tmp_path / "export.c").write_text(f"__declspec(dllexport) void {exported}(void) {{}}")
+    zig = [Path(run(TOP / "packaging/toolchain", target).strip()) / "zig", "cc", "-target", target, "-O1", "-s"]
+    run(*zig, "-I", prefix / "include", "-xc", "-", "-xnone", "export.c", prefix / "lib/libzkp.a", cwd=tmp_path, input=OPENS_A_KEY)
+    assert {"ucrtbase.dll", "kernel32.dll"} <= set(run("llvm-readobj-19", "--needed-libs", tmp_path / "a.exe").lower().split())
+
+
+@pytest.mark.parametrize(("system", "compiler"), [(THIS_SYSTEM, "gcc"), ("windows-x64", "x86_64-w64-mingw32-gcc")])
+def test_a_program_links_both_static_libraries(system, compiler, tmp_path):
+    if system not in BUILT or not shutil.which(compiler):
+        pytest.skip("this machine lacks the packages or the compiler")
+    prefix = prefix_of(system)
+    libraries = ["-Wl,-u,groth16_prover", prefix / "lib/libzkp.a", prefix / "lib/librapidsnark.a", "-lm", "-pthread"]
+    run(compiler, "-I", prefix / "include", "-xc", "-", "-xnone", *libraries, cwd=tmp_path, input=OPENS_A_KEY)
 
 
 @pytest.mark.parametrize(
