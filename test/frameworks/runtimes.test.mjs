@@ -27,6 +27,11 @@ test("other runtimes", onlyOurs, async (t) => {
     });
   }
 
+  await t.test("a program that Bun has compiled", async () => {
+    await project.run("bun build --compile prove.mjs --outfile ../compiled; cp product.wasm product.zkey ..");
+    await assertSnarkjsAccepts(await printed("cd ..; ./compiled"));
+  });
+
   await t.test("a bundle for Lambda, with and without the addon", async () => {
     await project.run(`${recipe("npx esbuild handler.mjs")} mv function ..`);
     project.write({ "../function/call.cjs": CALL_HANDLER });

@@ -7,10 +7,13 @@ export const NATIVE_PACKAGE = `@zkp-network/${process.platform}-${process.arch}`
 
 export function findNativeFile(name: string): string | undefined {
   for (const from of startingPoints()) {
-    try {
-      return optionalRequire(from).resolve(`${NATIVE_PACKAGE}/${name}`);
-    } catch {
-      // The package is optional.
+    // pnpm hides our dependencies from the application, and so from a bundle that contains this file.
+    for (const folder of [NATIVE_PACKAGE, `.pnpm/node_modules/${NATIVE_PACKAGE}`]) {
+      try {
+        return optionalRequire(from).resolve(`${folder}/${name}`);
+      } catch {
+        // The package is optional.
+      }
     }
   }
   return undefined;
@@ -29,8 +32,13 @@ export function isInUsualPlace(name: string): boolean {
     existsSync(`${process.cwd()}/node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
     existsSync(`${process.cwd()}/../node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
     existsSync(`${process.cwd()}/../../node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
+    existsSync(`${process.cwd()}/node_modules/.pnpm/node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
+    existsSync(`${process.cwd()}/../node_modules/.pnpm/node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
+    existsSync(`${process.cwd()}/../../node_modules/.pnpm/node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
     (typeof __dirname === "string" &&
       (existsSync(`${__dirname}/../../@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
-        existsSync(`${__dirname}/../../../../../@zkp-network/${platform}-${arch}/lib/node/${name}`))) // This is pnpm's layout.
+        // These are pnpm's layouts, with the package as our dependency and as the application's.
+        existsSync(`${__dirname}/../../../../node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
+        existsSync(`${__dirname}/../../../../../@zkp-network/${platform}-${arch}/lib/node/${name}`)))
   );
 }

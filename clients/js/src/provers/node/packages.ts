@@ -25,7 +25,11 @@ const here =
  */
 export function startingPoints(): string[] {
   const script = process.argv[1];
-  return isFile(script) ? [here, realpathSync(script)] : [here];
+  try {
+    return isFile(script) ? [here, realpathSync(script)] : [here];
+  } catch {
+    return [here]; // In a program that Bun has compiled, the script exists but has no real path.
+  }
 }
 
 /**
