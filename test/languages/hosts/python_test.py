@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from drivers import HOSTS_PYTHON
 from faulty_proxy import FaultyProxy
-from harness import TIMEOUT_S, Service, run
+from harness import TIMEOUT_S, TOP, Service, run
 
 pytestmark = pytest.mark.skipif(not HOSTS_PYTHON.exists(), reason="scripts/ci clients languages python installs the hosts")
 
@@ -157,3 +157,12 @@ def test_numbers_of_other_libraries_keep_their_values_or_are_named(script):
             except zkp_network.WrongInputError as error:
                 print(str(error).split()[-1])""")
     assert printed.split() == ["Decimal", "Fraction", "mpfr", "float32", "bn128_FQ2"]
+
+
+def test_pyinstaller_packs_the_prover(tmp_path):
+    if "libpython3" not in run("/sbin/ldconfig", "--print-cache"):
+        pytest.skip("PyInstaller needs Python's shared library, which python3-dev installs")
+    files = [str(TOP / f"test/data/product.{kind}") for kind in ("zkey", "wtns")]
+    (tmp_path / "app.py").write_text(f"import zkp_network\nprint(*zkp_network.prove(*{files}).public_signals)")
+    run(HOSTS_PYTHON, "-m", "PyInstaller", "app.py", cwd=tmp_path)
+    assert run(tmp_path / "dist/app/app") == "178\n"

@@ -12,6 +12,8 @@ from typing import Any
 
 from ._errors import make_error
 
+LIBRARY = Path(__file__).with_name({"win32": "zkp.dll", "darwin": "libzkp.dylib"}.get(sys.platform, "libzkp.so"))
+
 _CODES = (
     "ok", "invalid_argument", "not_found", "io_error", "unsatisfied", "invalid_proof", "cancelled", "limit_exceeded",
     "out_of_memory", "internal", "unsafe_key", "development_key", "variable_time",
@@ -51,8 +53,7 @@ _SIGNATURES: dict[str, tuple[Any, ...]] = {
 
 @functools.cache
 def functions() -> dict[str, Any]:
-    file = {"win32": "zkp.dll", "darwin": "libzkp.dylib"}.get(sys.platform, "libzkp.so")
-    library = ctypes.CDLL(str(Path(__file__).with_name(file)))
+    library = ctypes.CDLL(str(LIBRARY))
     return {name: CFUNCTYPE(*types)((f"zkp_{name}", library)) for name, types in _SIGNATURES.items()}
 
 
