@@ -130,6 +130,7 @@ def test_go(machine):
     check_proof(machine("go", "run", f"{GO_MODULE}/examples/prove", "input.json", "product.wasm", "product.zkey"))
     machine("go", "mod", "vendor")
     check_readme(machine("go", "run", "-mod=vendor", "."))
+    assert b"==> onetbb <==" in (machine.project / "vendor" / GO_MODULE / "NOTICE").read_bytes()
 
 
 def test_gnark(machine):
