@@ -121,7 +121,9 @@ def test_two_linkers_link_a_program_for_macos(system, library, tmp_path):
     prefix, target = prefix_of(system), SYSTEMS[system]["zig"]
     toolchain = Path(run(TOP / "packaging/toolchain", target).strip())
     zig = [toolchain / "zig", "cc", "-target", target, "-O1"]
-    run(*zig, "-I", prefix / "include", "-c", DRIVER, "-o", tmp_path / "driver.o")
+    with tempfile.TemporaryDirectory(dir=toolchain) as nearby:  # zig cannot copy an object from its cache to another file system.
+        run(*zig, "-I", prefix / "include", "-c", DRIVER, "-o", f"{nearby}/driver.o")
+        shutil.copy(f"{nearby}/driver.o", tmp_path)
     inputs = [tmp_path / "driver.o", prefix / "lib" / library, "-o", tmp_path / "driver"]
     run(*zig, *inputs)
     options = ["-arch", "arm64" if system.endswith("arm64") else "x86_64", "-platform_version", "macos", "11.0", "11.0", "-fatal_warnings"]
