@@ -91,6 +91,8 @@ test("Next.js", async (t) => {
   }
 
   await t.test("webpack: standalone, with the addon where pnpm hides our dependencies", onlyOurs, async (t) => {
+    const addon = '"./node_modules/.pnpm/node_modules/@zkp-network/*/lib/node/*"';
+    project.write({ "next.config.mjs": FILES["next.config.mjs"].replace('"./circuits/*"', `$&, ${addon}`) });
     await project.run(`mkdir -p node_modules/.pnpm/node_modules; mv node_modules/@zkp-network node_modules/.pnpm/node_modules/
       rm -rf .next; npx next build --webpack; mv .next/standalone ../pnpm; rm -rf node_modules`);
     await assertProvesNatively(await serve(t, project, join(project.scratch, "pnpm"), ["server.js"]));

@@ -32,13 +32,8 @@ export function isInUsualPlace(name: string): boolean {
     existsSync(`${process.cwd()}/node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
     existsSync(`${process.cwd()}/../node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
     existsSync(`${process.cwd()}/../../node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
-    existsSync(`${process.cwd()}/node_modules/.pnpm/node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
-    existsSync(`${process.cwd()}/../node_modules/.pnpm/node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
-    existsSync(`${process.cwd()}/../../node_modules/.pnpm/node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
     (typeof __dirname === "string" &&
       (existsSync(`${__dirname}/../../@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
-        // These are pnpm's layouts, with the package as our dependency and as the application's.
-        existsSync(`${__dirname}/../../../../node_modules/@zkp-network/${platform}-${arch}/lib/node/${name}`) ||
-        existsSync(`${__dirname}/../../../../../@zkp-network/${platform}-${arch}/lib/node/${name}`)))
+        existsSync(`${__dirname}/../../../../../@zkp-network/${platform}-${arch}/lib/node/${name}`))) // This is pnpm's layout.
   );
 }
