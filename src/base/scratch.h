@@ -9,25 +9,21 @@
 
 namespace zkp::base {
 
-// Owns uninitialised memory that is aligned for vector instructions.
+// Owns uninitialised memory that is aligned for vector instructions. It is wiped in the end,
+// because its values may depend on secrets.
 class Scratch {
  public:
-  enum class Content { Secret, Other };  // Secret content is wiped in the end.
-
-  Scratch(std::size_t size_bytes, Content content)
+  explicit Scratch(std::size_t size_bytes)
       : count_((size_bytes + sizeof(Line) - 1) / sizeof(Line)),
-        lines_(std::allocator<Line>().allocate(count_)),
-        content_(content) {}
+        lines_(std::allocator<Line>().allocate(count_)) {}
   Scratch(Scratch&& other) noexcept
-      : count_(other.count_),
-        lines_(std::exchange(other.lines_, nullptr)),
-        content_(other.content_) {}
+      : count_(other.count_), lines_(std::exchange(other.lines_, nullptr)) {}
   Scratch(const Scratch&) = delete;
   Scratch& operator=(const Scratch&) = delete;
   Scratch& operator=(Scratch&&) = delete;
   ~Scratch() {
     if (lines_ == nullptr) return;
-    if (content_ == Content::Secret) wipe(lines_, count_ * sizeof(Line));
+    wipe(lines_, count_ * sizeof(Line));
     std::allocator<Line>().deallocate(lines_, count_);
   }
 
@@ -40,7 +36,6 @@ class Scratch {
 
   std::size_t count_;
   Line* lines_;
-  Content content_;
 };
 
 }  // namespace zkp::base

@@ -134,8 +134,7 @@ class LaneNtt final : public Ntt {
   void for_blocks(std::size_t count, std::size_t length, Step step, ElementWords* elements,
                   const std::stop_token& stop) const {
     const std::size_t size_bytes = kernel_.scratch_bytes(length);
-    parallel::PerThread<base::Scratch> scratches(
-        [&] { return base::Scratch(size_bytes, base::Scratch::Content::Secret); });
+    parallel::PerThread<base::Scratch> scratches([&] { return base::Scratch(size_bytes); });
     parallel::for_each(count / kNttLanes, [&](std::size_t i) {
       if (stop.stop_requested()) return;
       step(plan_, elements, i * kNttLanes, scratches.local().data());

@@ -25,7 +25,7 @@ class KernelAdder final : public BatchAdder<Params> {
   static_assert(sizeof(Affine) == sizeof(Point));
 
   KernelAdder(const Kernel& kernel, std::size_t capacity)
-      : kernel_(kernel), scratch_(kernel.scratch_bytes(capacity), base::Scratch::Content::Other) {}
+      : kernel_(kernel), scratch_(kernel.scratch_bytes(capacity)) {}
 
   bool add(const Additions<Affine>& batch) override {
     return kernel_.add(words_of(batch), scratch_.data(),
