@@ -201,7 +201,10 @@ fn local(request: &Request) -> Result<()> {
     };
     let job = Arc::new(if request.repeat == 0 { job.on_progress(report) } else { job });
     let shared = job.clone();
-    thread::spawn(move || asked.iter().for_each(|_sender| shared.cancel()));
+    // Without progress, this thread would end together with the process, which can crash Wine 8.
+    if request.repeat == 0 {
+        thread::spawn(move || asked.iter().for_each(|_sender| shared.cancel()));
+    }
     if request.cancel == "before" {
         job.cancel();
     }
