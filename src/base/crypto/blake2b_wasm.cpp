@@ -7,7 +7,7 @@ namespace zkp::base {
 
 struct Blake2bStream::State {
   explicit State(int its_hash) : hash(its_hash) { ZKP_ASSERT(hash >= 0); }
-  ~State() { host::call("endBlake2b", {hash}); }
+  ~State() { host::call("endHash", {hash}); }
   int hash;
 };
 
@@ -19,12 +19,12 @@ Blake2bStream::Blake2bStream(const Blake2bStream& other)
 Blake2bStream::~Blake2bStream() = default;
 
 void Blake2bStream::update(ByteView bytes) {
-  ZKP_ASSERT(host::call("updateBlake2b", {state_->hash, bytes}) == 0);
+  ZKP_ASSERT(host::call("updateHash", {state_->hash, bytes}) == 0);
 }
 
 Blake2bDigest Blake2bStream::finish() {
   Blake2bDigest digest;
-  ZKP_ASSERT(host::call("finishBlake2b", {state_->hash, std::span<std::uint8_t>(digest)}) == 0);
+  ZKP_ASSERT(host::call("finishHash", {state_->hash, std::span<std::uint8_t>(digest)}) == 0);
   return digest;
 }
 

@@ -1,9 +1,28 @@
-// Implements, with libsodium, the only function of sha256.h that ceremonies need.
+// Implements, with libsodium, the parts of sha256.h that ceremonies need.
 #include <sodium/crypto_hash_sha256.h>
 
 #include "base/crypto/sha256.h"
 
 namespace zkp::base {
+
+struct Sha256Stream::State {
+  crypto_hash_sha256_state hash;
+};
+
+Sha256Stream::Sha256Stream() : state_(std::make_unique<State>()) {
+  crypto_hash_sha256_init(&state_->hash);
+}
+Sha256Stream::~Sha256Stream() = default;
+
+void Sha256Stream::update(ByteView bytes) {
+  crypto_hash_sha256_update(&state_->hash, bytes.data(), bytes.size());
+}
+
+Sha256Digest Sha256Stream::finish() {
+  Sha256Digest digest;
+  crypto_hash_sha256_final(&state_->hash, digest.data());
+  return digest;
+}
 
 Sha256Digest repeated_sha256(ByteView bytes, std::uint32_t times) {
   Sha256Digest digest;

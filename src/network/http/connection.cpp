@@ -89,7 +89,7 @@ std::optional<Response> problem_of_header(const Message& message, const std::str
   return std::nullopt;
 }
 
-// Writes each piece as one chunk, or without framing for HTTP/1.0.
+// Writes each piece as one chunk, or without framing for HTTP/1.0 and for a known length.
 class ChunkWriter final : public StreamWriter {
  public:
   ChunkWriter(Transport& stream, bool chunked, std::chrono::milliseconds timeout)
@@ -100,12 +100,13 @@ class ChunkWriter final : public StreamWriter {
     stream_.expires_after(timeout_);
     const std::string size = chunked_ ? fmt::format("{:x}\r\n", piece.size()) : "";
     failed_ = bool(co_await http::write(stream_, {size, piece, chunked_ ? "\r\n" : ""}));
+    written_bytes_ += piece.size();
     co_return !failed_;
   }
 
-  // Returns true if the connection can be reused.
-  Awaitable<bool> finish() {
-    if (failed_ || !chunked_) co_return false;
+  // Returns true if the client knows that the response has ended.
+  Awaitable<bool> finish(std::optional<std::uint64_t> announced_bytes) {
+    if (failed_ || !chunked_) co_return !failed_ && written_bytes_ == announced_bytes;
     stream_.expires_after(timeout_);
     co_return !co_await http::write(stream_, {"0\r\n\r\n"});
   }
@@ -114,6 +115,7 @@ class ChunkWriter final : public StreamWriter {
   Transport& stream_;
   const bool chunked_;
   const std::chrono::milliseconds timeout_;
+  std::uint64_t written_bytes_ = 0;
   bool failed_ = false;
 };
 
@@ -179,6 +181,7 @@ Connection::Connection(asio::ip::tcp::socket socket, ServerContext& context, boo
     : stream_(std::move(socket)), context_(context), only_probes_(only_probes) {
   error_code ignored;
   stream_.socket().set_option(asio::ip::tcp::no_delay(true), ignored);
+  peer_ = stream_.socket().remote_endpoint(ignored).address().to_string();
 }
 
 void Connection::close_when_idle(const std::shared_ptr<Connection>& self) {
@@ -256,6 +259,7 @@ Awaitable<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
 
   const auto began = std::chrono::steady_clock::now();
   Request request = request_of(message, info.request_id, context_.random);
+  request.peer = peer_;
   const auto& options = context_.options;
   RequestBody body(stream_, buffer_, parser, context_.memory,
                    {options.max_body_bytes, options.body_timeout, options.min_bytes_per_second});
@@ -389,12 +393,13 @@ Awaitable<bool> Connection::send(Response response, const ResponseInfo& info) {
   message.set(wire::field::content_type, response.content_type);
   for (const auto& [name, value] : response.headers) message.set(name, value);
 
-  const bool chunked = response.stream && info.version >= 11;
-  message.keep_alive(info.keep_alive && (!response.stream || chunked));
-  if (response.stream) {
+  const bool has_length = !response.stream || response.stream_bytes;
+  const bool chunked = !has_length && info.version >= 11;
+  message.keep_alive(info.keep_alive && (has_length || chunked));
+  if (!has_length) {
     message.chunked(chunked);
   } else if (response.status != 304) {  // A 304 would need the length of the cached copy.
-    message.content_length(response.body.size());
+    message.content_length(response.stream_bytes.value_or(response.body.size()));
   }
 
   stream_.expires_after(context_.options.write_timeout);
@@ -407,7 +412,7 @@ Awaitable<bool> Connection::send(Response response, const ResponseInfo& info) {
 
   ChunkWriter writer(stream_, chunked, context_.options.write_timeout);
   co_await response.stream(writer);
-  co_return co_await writer.finish();
+  co_return co_await writer.finish(response.stream_bytes) && (chunked || message.keep_alive());
 }
 
 // Reads and discards the rest of the request after an early response. Closing at once would reset

@@ -59,6 +59,7 @@ class Connection {
   Transport stream_;
   ServerContext& context_;
   const bool only_probes_;
+  std::string peer_;
   // The connection counts towards the quota of the latest request's owner.
   Budget::Reservation reservation_{context_.connections};
   ReadBuffer buffer_;

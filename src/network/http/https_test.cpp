@@ -29,6 +29,11 @@ class Https : public testing::Test {
         for (int i = 0; i < 100; ++i) co_await writer.write(std::string(10'000, 'x'));
       }};
     });
+    router.add("GET", "/sized", [](const Request& request) -> Awaitable<base::Result<Response>> {
+      co_return Response{
+          .stream = [](StreamWriter& writer) -> Awaitable<void> { co_await writer.write("12345"); },
+          .stream_bytes = request.query_value("longer") ? 6 : 5};
+    });
     router.add("POST", "/size", [](const Request& request) -> Awaitable<base::Result<Response>> {
       co_return Response{.body = std::to_string(request.body.size())};
     });
@@ -60,6 +65,12 @@ class Https : public testing::Test {
   base::SystemRandom random_;
   std::unique_ptr<Server> server_;
 };
+
+TEST_F(Https, AStreamOfKnownSizeSaysItAndCannotEndEarlyUnnoticed) {
+  EXPECT_THAT(curl("/sized", "-i"), HasSubstr("Content-Length: 5\r\n"));
+  EXPECT_EQ(curl("/sized"), "12345\nstatus 0");
+  EXPECT_THAT(curl("/sized?longer=1"), Not(HasSubstr("status 0")));
+}
 
 TEST_F(Https, CurlGetsResponsesOfAllKinds) {
   EXPECT_EQ(curl("/hello"), "hello\nstatus 0");

@@ -34,6 +34,7 @@ struct Request {
   // wiped when the request ends.
   std::string_view body;
   std::string request_id;
+  std::string peer;              // The IP address of the client, or of its proxy.
   base::Trace trace;             // The trace comes from the client's `traceparent`, or is new.
   bool is_cross_origin = false;  // Whether it comes from another origin that CORS allows.
   // Server::Options::admit sets `sender` and `owner`.
@@ -74,7 +75,7 @@ using BufferedBody = base::GrowingSecret<std::uint8_t>;
 // length. Returns the errors of next() and keep(), and too_large above `max_bytes`.
 Awaitable<base::Result<BufferedBody>> read_buffered_body(BodySource& body, std::size_t max_bytes);
 
-// Sends a response of unknown length.
+// Sends a response in pieces.
 class StreamWriter {
  public:
   virtual ~StreamWriter() = default;
@@ -93,6 +94,8 @@ struct Response {
   bool is_repeatable = false;
   // If set, this writes the body and ends the response by returning. It must not use the request.
   std::function<Awaitable<void>(StreamWriter&)> stream;
+  // The size of the stream, if it is known. The connection is closed if the stream is shorter.
+  std::optional<std::uint64_t> stream_bytes;
 };
 
 using Handler = std::function<Awaitable<base::Result<Response>>(const Request&)>;

@@ -506,7 +506,8 @@ class HttpGateway final : public Gateway {
     const bool browser =
         request.header("Accept").value_or("").find("text/html") != std::string_view::npos;
     if (browser) {
-      auto page = embedded_file(dashboard_files(), "index.html", request, Scripts::javascript);
+      auto page = embedded_file(dashboard_files(), "index.html", request,
+                                network::http::Scripts::javascript);
       page->headers.emplace_back("Vary", "Accept");
       co_return page;
     }
@@ -515,14 +516,14 @@ class HttpGateway final : public Gateway {
 
   static http::Awaitable<Reply> asset(const Request& request) {
     co_return embedded_file(dashboard_files(), request.parameter("file"), request,
-                            Scripts::javascript);
+                            network::http::Scripts::javascript);
   }
 
   static http::Awaitable<Reply> page(const Request& request) {
     const auto page = request.parameters.find("page");
     co_return embedded_file(documentation_files(),
                             page == request.parameters.end() ? "index.html" : page->second, request,
-                            Scripts::with_webassembly);
+                            network::http::Scripts::with_webassembly);
   }
 
   const Options options_;

@@ -4,9 +4,9 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/use_future.hpp>
 
+#include "base/rfc3339.h"
 #include "services/gateway/access/access.h"
 #include "services/gateway/requests/request_parameters.h"
-#include "services/gateway/requests/rfc3339.h"
 #include "services/gateway/results/stream_watch.h"
 #include "services/gateway/tasks/proof_request.h"
 #include "services/gateway/test_gateway.h"
@@ -81,13 +81,13 @@ TEST(Rfc3339Test, ReadsEachFormAndNothingElse) {
        {"2027-01-02T12:00:00Z", "2027-01-02t12:00:00z", "2027-01-02 12:00:00Z",
         "2027-01-02T17:30:00+05:30", "2027-01-02T13:00:00 01:00", "2027-01-01T23:00:00.0-13:00",
         "2027-01-02T11:59:60-00:00", "2027-01-02T11:59:59.999000001Z"}) {
-    EXPECT_EQ(parse_any_rfc3339(text), noon) << text;
+    EXPECT_EQ(base::parse_any_rfc3339(text), noon) << text;
   }
-  EXPECT_EQ(parse_any_rfc3339("2027-01-02T12:00:00.5Z"), noon + 500ms);
+  EXPECT_EQ(base::parse_any_rfc3339("2027-01-02T12:00:00.5Z"), noon + 500ms);
   for (const char* text : {"", "2027-01-02", "2027-01-02T12:00:00", "2027-02-29T12:00:00Z",
                            "2027-01-02T24:00:00Z", "2027-01-02T12:00:00.Z", "2027-01-02T12:00:00.5",
                            "2027-01-02T12:00:00+0100", "2027-01-02T12:00:00ZZ", "1798891200"}) {
-    EXPECT_FALSE(parse_any_rfc3339(text)) << text;
+    EXPECT_FALSE(base::parse_any_rfc3339(text)) << text;
   }
 }
 

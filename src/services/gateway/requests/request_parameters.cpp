@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
+#include "base/rfc3339.h"
 #include "network/store/search.h"
 #include "services/gateway/requests/caller.h"
 #include "services/gateway/requests/replies.h"
-#include "services/gateway/requests/rfc3339.h"
 
 namespace zkp::services::gateway {
 namespace {
@@ -64,7 +64,7 @@ base::Result<std::vector<std::string>> label_parameters(const http::Request& req
 base::Result<std::optional<base::Time>> time_parameter(const http::Request& request,
                                                        const char* name) {
   const std::string_view text = request.query_value(name).value_or("");
-  const std::optional<base::Time> time = parse_any_rfc3339(text);
+  const std::optional<base::Time> time = base::parse_any_rfc3339(text);
   if (time || text.empty()) return time;
   return Error{ErrorCode::invalid_argument,
                fmt::format("{}: want a time of RFC 3339, such as 2027-01-31T09:00:00Z", name)};

@@ -33,7 +33,8 @@ StreamWatch::StreamWatch(network::store::Store& store, std::chrono::milliseconds
 boost::asio::awaitable<bool> StreamWatch::wait(const statement::ProjectId& project,
                                                std::uint64_t position,
                                                std::chrono::milliseconds max_wait) {
-  const auto wakeup = std::make_shared<Wakeup>(co_await boost::asio::this_coro::executor);
+  const auto wakeup =
+      std::make_shared<network::http::Wakeup>(co_await boost::asio::this_coro::executor);
   {
     const std::lock_guard lock(mutex_);
     if (closed_) co_return false;

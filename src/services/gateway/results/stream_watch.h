@@ -8,8 +8,8 @@
 #include <mutex>
 #include <thread>
 
+#include "network/http/wakeup.h"
 #include "network/store/store.h"
-#include "services/gateway/tasks/wakeup.h"
 
 namespace zkp::services::gateway {
 
@@ -36,7 +36,7 @@ class StreamWatch {
   struct Waiter {
     statement::ProjectId project;
     std::uint64_t position;
-    std::weak_ptr<Wakeup> wakeup;  // It expires when the wait ends.
+    std::weak_ptr<network::http::Wakeup> wakeup;  // It expires when the wait ends.
   };
   void run(const std::stop_token& stop);
   // Returns the number of projects that it has asked for.

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <unordered_set>
 
-#include "services/gateway/tasks/wakeup.h"
+#include "network/http/wakeup.h"
 
 namespace zkp::services::gateway {
 
 namespace asio = boost::asio;
 using network::task::TaskId;
 
-struct TaskWatch::Signal : Wakeup {
+struct TaskWatch::Signal : network::http::Wakeup {
   Signal(WakeOn events, const std::vector<TaskId>& ids, const asio::any_io_executor& executor)
       : Wakeup(executor), wake_on(events), unfinished(ids.begin(), ids.end()) {}
   const WakeOn wake_on;

@@ -7,10 +7,11 @@ const running = new Handles<Hash>();
 
 export const hashes = {
   beginBlake2b: (like?: number) => running.add(like === undefined ? createHash("blake2b512") : running.get(like)!.copy()),
-  updateBlake2b: (hash: number, bytes: Buffer) => void running.get(hash)!.update(bytes),
-  endBlake2b: (hash: number) => void running.take(hash),
+  beginSha256: () => running.add(createHash("sha256")),
+  updateHash: (hash: number, bytes: Buffer) => void running.get(hash)!.update(bytes),
+  endHash: (hash: number) => void running.take(hash),
 
-  finishBlake2b(hash: number, buffer: Buffer): void {
+  finishHash(hash: number, buffer: Buffer): void {
     const digest = running.get(hash)!.digest();
     buffer.set(digest);
     digest.fill(0); // It may be the seed of a contribution.

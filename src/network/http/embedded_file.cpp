@@ -1,10 +1,10 @@
-#include "services/gateway/embedded_files.h"
+#include "network/http/embedded_file.h"
 
 #include <algorithm>
 
 #include "base/crypto/sha256.h"
 
-namespace zkp::services::gateway {
+namespace zkp::network::http {
 namespace {
 
 const char* content_type_of(std::string_view name) {
@@ -21,10 +21,8 @@ const char* content_type_of(std::string_view name) {
 
 }  // namespace
 
-base::Result<network::http::Response> embedded_file(std::span<const EmbeddedFile> files,
-                                                    std::string_view name,
-                                                    const network::http::Request& request,
-                                                    Scripts scripts) {
+base::Result<Response> embedded_file(std::span<const EmbeddedFile> files, std::string_view name,
+                                     const Request& request, Scripts scripts) {
   const auto file = std::ranges::find(files, name, &EmbeddedFile::name);
   if (file == files.end()) {
     return base::Error{base::ErrorCode::not_found, "there is no such file"};
@@ -32,7 +30,7 @@ base::Result<network::http::Response> embedded_file(std::span<const EmbeddedFile
   // Browsers cache the file, but always revalidate it, so an upgrade renews all files of a page.
   const std::string tag =
       '"' + base::digest_name(base::sha256(base::as_bytes(file->content))) + '"';
-  network::http::Response response{.content_type = content_type_of(name)};
+  Response response{.content_type = content_type_of(name)};
   // A proxy that compresses the file writes W/ before the tag.
   if (request.header("If-None-Match").value_or("").find(tag) != std::string_view::npos) {
     response.status = 304;
@@ -52,4 +50,4 @@ base::Result<network::http::Response> embedded_file(std::span<const EmbeddedFile
   return response;
 }
 
-}  // namespace zkp::services::gateway
+}  // namespace zkp::network::http

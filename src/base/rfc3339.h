@@ -5,10 +5,10 @@
 
 #include "base/time.h"
 
-namespace zkp::services::gateway {
+namespace zkp::base {
 
 // Parses a time in any form of RFC 3339, and rounds it up to a millisecond. It also accepts a space
 // in place of the offset's "+", because a query that is not escaped turns that sign into one.
-std::optional<base::Time> parse_any_rfc3339(std::string_view text);
+std::optional<Time> parse_any_rfc3339(std::string_view text);
 
-}  // namespace zkp::services::gateway
+}  // namespace zkp::base

@@ -7,7 +7,7 @@
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/steady_timer.hpp>
 
-namespace zkp::services::gateway {
+namespace zkp::network::http {
 
 // Lets any thread wake one waiting coroutine. REQUIRES: a std::shared_ptr owns it.
 class Wakeup : public std::enable_shared_from_this<Wakeup> {
@@ -25,4 +25,4 @@ class Wakeup : public std::enable_shared_from_this<Wakeup> {
   bool is_raised_ = false;
 };
 
-}  // namespace zkp::services::gateway
+}  // namespace zkp::network::http

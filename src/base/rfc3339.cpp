@@ -1,8 +1,8 @@
-#include "services/gateway/requests/rfc3339.h"
+#include "base/rfc3339.h"
 
 #include <algorithm>
 
-namespace zkp::services::gateway {
+namespace zkp::base {
 namespace {
 
 // Returns whether the text has this form, in which '0' stands for any digit.
@@ -28,7 +28,7 @@ std::optional<std::chrono::minutes> parse_utc_offset(std::string_view text) {
 
 }  // namespace
 
-std::optional<base::Time> parse_any_rfc3339(std::string_view text) {
+std::optional<Time> parse_any_rfc3339(std::string_view text) {
   using namespace std::chrono;
   if (text.size() < 20 || !has_digit_form(text.substr(0, 10), "0000-00-00") ||
       text.find_first_of("Tt ") != 10 || !has_digit_form(text.substr(11, 8), "00:00:00")) {
@@ -37,7 +37,7 @@ std::optional<base::Time> parse_any_rfc3339(std::string_view text) {
   const year_month_day date = year(digits_at(text, 0, 4)) / digits_at(text, 5) / digits_at(text, 8);
   const int hour = digits_at(text, 11), minute = digits_at(text, 14), second = digits_at(text, 17);
   if (!date.ok() || hour > 23 || minute > 59 || second > 60) return {};  // 60 is a leap second.
-  base::Time time = sys_days(date) + hours(hour) + minutes(minute) + seconds(second);
+  Time time = sys_days(date) + hours(hour) + minutes(minute) + seconds(second);
 
   text.remove_prefix(19);
   if (text.front() == '.') {
@@ -53,4 +53,4 @@ std::optional<base::Time> parse_any_rfc3339(std::string_view text) {
   return time - *offset;
 }
 
-}  // namespace zkp::services::gateway
+}  // namespace zkp::base

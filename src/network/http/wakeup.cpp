@@ -1,4 +1,4 @@
-#include "services/gateway/tasks/wakeup.h"
+#include "network/http/wakeup.h"
 
 #include <utility>
 
@@ -6,7 +6,7 @@
 
 #include "network/http/awaiting.h"
 
-namespace zkp::services::gateway {
+namespace zkp::network::http {
 
 void Wakeup::raise() {
   boost::asio::post(timer_.get_executor(), [self = shared_from_this()] {
@@ -18,9 +18,9 @@ void Wakeup::raise() {
 boost::asio::awaitable<bool> Wakeup::wait(std::chrono::milliseconds max_wait) {
   if (!is_raised_) {
     timer_.expires_after(max_wait);
-    co_await timer_.async_wait(network::http::kNoThrow);
+    co_await timer_.async_wait(kNoThrow);
   }
   co_return std::exchange(is_raised_, false);
 }
 
-}  // namespace zkp::services::gateway
+}  // namespace zkp::network::http
