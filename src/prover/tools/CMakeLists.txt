@@ -4,6 +4,7 @@
 #   setups     how each proof system makes its keys     solidity   verifier contracts
 #   audit      the checks of `zkp audit`                explain    why a witness is wrong
 #   bench      the measurements of `zkp bench`          per_curve  puts these together for one curve
+#   drand      checks the public random values that end hosted ceremonies
 zkp_module(prover/tools/chains PER_CURVE DEPS prover/engine)
 set_source_files_properties(chains/encoder_for.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # WebAssembly replaces it
 if(NOT ZKP_NETWORK AND NOT ZKP_ONLY_FILES)
@@ -18,13 +19,20 @@ zkp_module(prover/tools DEPS prover/engine prover/tools/explain/sources base/cry
 zkp_module(prover/tools/ceremony PER_CURVE DEPS prover/tools)
 zkp_module(prover/tools/ceremony/powers PER_CURVE DEPS prover/tools/ceremony)
 zkp_module(prover/tools/ceremony/groth16 PER_CURVE DEPS prover/tools/ceremony TEST_DEPS prover/tools/ceremony/powers)
-if(TARGET prover_tools_ceremony_groth16_test)  # its erasure_test.cpp searches what operator delete gets
-  target_link_options(prover_tools_ceremony_groth16_test PRIVATE LINKER:--wrap=_ZdlPvm,--wrap=_ZdlPvmSt11align_val_t)
+if(NOT ZKP_STANDALONE)
+  zkp_module(prover/tools/ceremony/turns PER_CURVE EACH_CURVE turns_test DEPS prover/tools/ceremony/groth16 prover/tools/ceremony/powers)
+endif()
+if(TARGET prover_tools_ceremony_turns_test)  # its erasure_test.cpp searches what operator delete gets
+  target_link_options(prover_tools_ceremony_turns_test PRIVATE LINKER:--wrap=_ZdlPvm,--wrap=_ZdlPvmSt11align_val_t)
 endif()
 zkp_module(prover/tools/setups PER_CURVE DEPS prover/tools/ceremony/groth16)
 zkp_module(prover/tools/explain PER_CURVE DEPS prover/tools)
 zkp_module(prover/tools/audit PER_CURVE DEPS prover/tools/setups prover/tools/solidity TEST_DEPS prover/tools/ceremony/powers)
 zkp_module(prover/tools/per_curve PER_CURVE DEPS prover/tools/audit prover/tools/ceremony/powers prover/tools/explain)
 if(ZKP_NETWORK)
+  zkp_module(prover/tools/drand PER_CURVE DEPS prover/systems/groth16/formats base/crypto)
+  if(bls12_381 IN_LIST ZKP_CURVES)
+    target_compile_definitions(zkp_prover_tools_drand PUBLIC ZKP_HAS_DRAND)
+  endif()
   zkp_module(prover/tools/bench PER_CURVE DEPS prover/tools/ceremony/groth16)
 endif()

@@ -32,6 +32,7 @@ struct Files {
 struct Options {
   bool trusts_powers = false;  // If true, the ceremony of the .ptau is not verified.
   bool is_strict = false;      // If true, missing files and unknown contract code get warnings.
+  bool has_audited_powers = false;  // If true, the .ptau only serves to check the keys.
 };
 
 // Files with an error must not go into production. A warning needs the user's decision.
@@ -48,6 +49,7 @@ struct Report {
   std::vector<Finding> findings;
   std::vector<std::string> checked, not_checked;  // What has passed, and what was left out.
   bool lacks_a_file = false;
+  std::string public_powers = {};  // Says which public file the .ptau is, if it is one.
 
   void error(std::string kind, const File& file, std::string text) {
     findings.push_back({Severity::error, std::move(kind), file.name, std::move(text)});

@@ -7,6 +7,7 @@
 #include "prover/engine/systems.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/tools/audit/checks.h"
+#include "prover/tools/audit/public_powers.h"
 #include "prover/tools/ceremony/verify_powers.h"
 #include "prover/tools/evidence.h"
 
@@ -42,6 +43,7 @@ base::Status audit_powers(const File& ptau, bool has_alpha_and_beta, Options opt
   const auto record = systems::read_phase_1_record(layout->contributions);
   if (!record.ok()) return ptau.add_name(record.error());
   audit_contributions(ptau, *record, has_alpha_and_beta, report);
+  ZKP_CHECK(audit_public_origin(ptau, layout->power, layout->ceremony_power, job, report));
   if (options.trusts_powers || record->secret_count == 0) {  // The report has that flaw already.
     report.not_checked.push_back(
         fmt::format("Whether {} is the result of its contributions, in any section.", ptau.name));
@@ -154,11 +156,11 @@ base::Result<Report> audit(const Files& files, Options options, const Job& job) 
     if (files.ptau) ZKP_CHECK(audit_flaws(*files.ptau, {.ptau = files.ptau->bytes}, report));
     report.needs_file("Any key: give the .zkey, the verification key or the contract.");
   }
-  if (files.ptau) {
+  if (!files.ptau) {
+    report.needs_file("Whether the powers of tau come from a ceremony: give the .ptau.");
+  } else if (!options.has_audited_powers) {
     const bool has_alpha_and_beta = keys.empty() || keys.front().is_groth16();
     ZKP_CHECK(audit_powers(*files.ptau, has_alpha_and_beta, options, job, report));
-  } else {
-    report.needs_file("Whether the powers of tau come from a ceremony: give the .ptau.");
   }
   if (files.wasm) {
     report.not_checked.push_back(fmt::format(

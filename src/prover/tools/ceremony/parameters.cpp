@@ -50,11 +50,10 @@ class ParameterReader {
 
 base::Result<ContributionInfo> take_parameters(const circom::Container& file, base::ByteView& bytes,
                                                std::string_view who) {
-  constexpr std::size_t kFixedBytes = 8;
-  if (bytes.size() < kFixedBytes) return file.error(fmt::format("{} is truncated", who));
+  if (bytes.size() < kEmptyParametersBytes) return file.error(fmt::format("{} is truncated", who));
   const auto type = base::load_le<std::uint32_t>(bytes.data());
   const auto size = base::load_le<std::uint32_t>(&bytes[4]);
-  bytes = bytes.subspan(kFixedBytes);
+  bytes = bytes.subspan(kEmptyParametersBytes);
   if (size > bytes.size()) {
     return file.error(
         fmt::format("{} has {} bytes left for its parameters, want {}", who, bytes.size(), size));
@@ -89,7 +88,7 @@ void append_parameters(base::Bytes& out, const ContributionInfo& parameters) {
     bytes.push_back(parameters.beacon->iterations_log2);
     append_sized(kBeaconValue, parameters.beacon->value);
   }
-  std::array<std::uint8_t, 8> head;
+  std::array<std::uint8_t, kEmptyParametersBytes> head;
   base::store_le(head.data(), parameters.beacon ? kBeaconContribution : kRandomContribution);
   base::store_le(&head[4], static_cast<std::uint32_t>(bytes.size()));
   out.insert(out.end(), head.begin(), head.end());

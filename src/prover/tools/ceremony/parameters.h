@@ -9,6 +9,9 @@
 // The encoding of a contribution's parameters, and the generator that its secrets are drawn from.
 namespace zkp::prover::tools::ceremony::inline ZKP_CURVE {
 
+// The encoding of no name and no beacon has this size.
+inline constexpr std::size_t kEmptyParametersBytes = 8;
+
 // Reads type (u32), size (u32) and `size` bytes of parameters, and advances `bytes` past them.
 // `who` names the contribution in errors: "section 10: contribution 2".
 base::Result<ContributionInfo> take_parameters(const circom::Container& file, base::ByteView& bytes,

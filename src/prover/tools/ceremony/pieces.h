@@ -52,10 +52,10 @@ class PieceReader {
                       sizeof(Point), piece_points(sizeof(Point)), check);
   }
 
- private:
   // Drops the file's pages from memory, if it is memory-mapped.
   void release() const;
 
+ private:
   base::ByteView file_;
   Pieces pieces_;
   const Job& job_;

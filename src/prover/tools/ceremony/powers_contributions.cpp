@@ -14,16 +14,14 @@ namespace {
 using circom::PointChecks;
 
 constexpr std::size_t kTranscriptBytes = sizeof(TranscriptHash);
-// The saved hash uses 208 bytes. snarkjs reserves 8 more.
-constexpr std::size_t kPartialHashBytes = 216;
-constexpr std::size_t kPowersFixedBytes = 3 * sizeof(G1Affine) + 2 * sizeof(G2Affine) +
-                                          kProofsBytes + kPartialHashBytes + kTranscriptBytes;
+constexpr std::size_t kPowersFixedBytes = kUnnamedPowersContributionBytes - kEmptyParametersBytes;
 
 // Reads the points of one contribution.
 class PointReader {
  public:
-  PointReader(const circom::Container& file, base::ByteView& bytes, const std::string& who)
-      : file_(file), bytes_(bytes), who_(who) {}
+  PointReader(const circom::Container& file, base::ByteView& bytes, PointChecks checks,
+              const std::string& who)
+      : file_(file), bytes_(bytes), checks_(checks), who_(who) {}
 
   base::Status take(G1Affine& point, const char* name) { return take_any(point, name); }
   base::Status take(G2Affine& point, const char* name) { return take_any(point, name); }
@@ -39,13 +37,13 @@ class PointReader {
  private:
   template <class Point>
   base::Status take_any(Point& point, const char* name) {
-    ZKP_TRY(point,
-            circom::take_point<Point>(file_, bytes_, PointChecks::subgroup, who_ + ": " + name));
+    ZKP_TRY(point, circom::take_point<Point>(file_, bytes_, checks_, who_ + ": " + name));
     return {};
   }
 
   const circom::Container& file_;
   base::ByteView& bytes_;
+  const PointChecks checks_;
   const std::string& who_;
 };
 
@@ -67,12 +65,12 @@ void append_powers_contribution(base::Bytes& out, const PowersContribution& cont
 }
 
 base::Result<PowersContribution> take_powers_contribution(const circom::Container& file,
-                                                          base::ByteView& bytes,
+                                                          base::ByteView& bytes, PointChecks checks,
                                                           std::size_t number) {
   const std::string who = fmt::format("section 7: contribution {}", number);
   if (bytes.size() < kPowersFixedBytes) return file.error(fmt::format("{} is truncated", who));
   PowersContribution contribution;
-  PointReader points(file, bytes, who);
+  PointReader points(file, bytes, checks, who);
   ZKP_CHECK(points.take(contribution.tau_g1, "tau in G1"));
   ZKP_CHECK(points.take(contribution.tau_g2, "tau in G2"));
   ZKP_CHECK(points.take(contribution.alpha_g1, "alpha in G1"));
@@ -93,7 +91,7 @@ base::Result<PowersContribution> take_powers_contribution(const circom::Containe
 }  // namespace
 
 base::Result<std::vector<PowersContribution>> read_powers_contributions(
-    const circom::PtauLayout& layout) {
+    const circom::PtauLayout& layout, std::size_t trusted_count) {
   base::ByteView bytes = layout.contributions;
   if (bytes.size() < 4) {
     return layout.file.error(fmt::format("section 7 has {} bytes, want at least 4", bytes.size()));
@@ -102,7 +100,9 @@ base::Result<std::vector<PowersContribution>> read_powers_contributions(
   bytes = bytes.subspan(4);
   std::vector<PowersContribution> contributions;
   for (std::uint32_t i = 0; i < count; ++i) {
-    ZKP_TRY(PowersContribution contribution, take_powers_contribution(layout.file, bytes, i + 1));
+    const PointChecks checks = i < trusted_count ? PointChecks::none : PointChecks::subgroup;
+    ZKP_TRY(PowersContribution contribution,
+            take_powers_contribution(layout.file, bytes, checks, i + 1));
     contributions.push_back(std::move(contribution));
   }
   if (!bytes.empty()) {

@@ -38,9 +38,16 @@ struct PowersContribution : PowersRecord {
   SavedHash before_proofs{};  // The state of the hash `response` before the proofs.
 };
 
-// Checks the curve and subgroup of each point, but not the proofs of knowledge.
+// The saved hash uses 208 bytes. snarkjs reserves 8 more.
+inline constexpr std::size_t kPartialHashBytes = 216;
+inline constexpr std::size_t kUnnamedPowersContributionBytes =
+    3 * sizeof(G1Affine) + 2 * sizeof(G2Affine) + kProofsBytes + kPartialHashBytes +
+    sizeof(TranscriptHash) + kEmptyParametersBytes;
+
+// Checks the curve and subgroup of each point after the first `trusted_count` contributions, but
+// not the proofs of knowledge.
 base::Result<std::vector<PowersContribution>> read_powers_contributions(
-    const circom::PtauLayout& layout);
+    const circom::PtauLayout& layout, std::size_t trusted_count = 0);
 
 // Returns the bytes of section 7.
 base::Bytes write_powers_contributions(std::span<const PowersContribution> contributions);

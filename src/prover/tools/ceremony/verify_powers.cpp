@@ -206,6 +206,13 @@ class Verifier {
 
 }  // namespace
 
+base::Result<TranscriptHash> verify_points(base::ByteView ptau, const PtauLayout& layout,
+                                           const PowersContribution& last, const Job& job,
+                                           const Pieces& pieces) {
+  const PieceReader reader(ptau, pieces, job);
+  return Verifier(layout, reader, last, job).run();
+}
+
 base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,
                                          const Pieces& pieces) {
   ZKP_TRY(const PtauLayout layout, PtauLayout::parse_whole(ptau));
@@ -217,8 +224,7 @@ base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,
   ZKP_CHECK(verify_powers_chain(contributions, layout.ceremony_power, job));
   report.contributions.assign(contributions.begin(), contributions.end());
   const PowersContribution& last = contributions.back();
-  const PieceReader reader(ptau, pieces, job);
-  ZKP_TRY(report.next_challenge, Verifier(layout, reader, last, job).run());
+  ZKP_TRY(report.next_challenge, verify_points(ptau, layout, last, job, pieces));
   if (layout.power == layout.ceremony_power && report.next_challenge != last.next_challenge) {
     return invalid_powers("the next challenge of the last contribution does not match the points");
   }

@@ -19,4 +19,10 @@ namespace zkp::prover::tools::ceremony::inline ZKP_CURVE {
 base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,
                                          const Pieces& pieces = {});
 
+// Checks only that the points of the file are the powers that the last contribution has led to.
+// Returns the challenge for the next contributor.
+base::Result<TranscriptHash> verify_points(base::ByteView ptau, const circom::PtauLayout& layout,
+                                           const PowersContribution& last, const Job& job,
+                                           const Pieces& pieces);
+
 }  // namespace zkp::prover::tools::ceremony::inline ZKP_CURVE

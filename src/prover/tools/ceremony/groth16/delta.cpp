@@ -12,20 +12,10 @@ using base::ByteView;
 using circom::PointChecks;
 using math::Fr;
 
-base::Status check_delta(const Delta& delta, const KeyContributions& past) {
-  const G1Affine& want = past.list.empty() ? math::g1_generator() : past.list.back().delta_after;
-  if (delta.g1 == want) return {};
-  if (!past.list.empty()) return invalid_key("delta does not match the last contribution");
-  return invalid_key(
-      "delta is not the generator, but there is no contribution: this is a development key, or "
-      "damaged, or imported from arkworks");
-}
-
 KeyContribution make_contribution(const KeyContributions& past, const Delta& delta,
                                   math::ChaCha& generator, const Fr& secret,
                                   const ContributionInfo& parameters) {
-  KeyTranscript transcript(past.circuit_hash);
-  for (const KeyContribution& contribution : past.list) transcript.add(contribution);
+  const KeyTranscript transcript(past);
   KeyContribution entry;
   entry.delta_after = math::published_multiple(delta.g1, secret);
   entry.proof_g1.from = generator.draw_g1();
@@ -38,16 +28,26 @@ KeyContribution make_contribution(const KeyContributions& past, const Delta& del
 
 }  // namespace
 
-base::Result<Delta> read_delta(const systems::groth16::ZkeyLayout& layout) {
-  // Delta is at the end of the header.
-  constexpr std::size_t kBytes = sizeof(G1Affine) + sizeof(G2Affine);
-  ByteView rest = layout.header_points.last(kBytes);
+base::Result<Delta> take_delta(const circom::Container& file, ByteView& bytes) {
   Delta delta;
-  ZKP_TRY(delta.g1,
-          circom::take_point<G1Affine>(layout.file, rest, PointChecks::subgroup, "delta1"));
-  ZKP_TRY(delta.g2,
-          circom::take_point<G2Affine>(layout.file, rest, PointChecks::subgroup, "delta2"));
+  ZKP_TRY(delta.g1, circom::take_point<G1Affine>(file, bytes, PointChecks::subgroup, "delta1"));
+  ZKP_TRY(delta.g2, circom::take_point<G2Affine>(file, bytes, PointChecks::subgroup, "delta2"));
   return delta;
+}
+
+// Delta is at the end of the header.
+base::Result<Delta> read_delta(const systems::groth16::ZkeyLayout& layout) {
+  ByteView rest = layout.header_points.last(sizeof(G1Affine) + sizeof(G2Affine));
+  return take_delta(layout.file, rest);
+}
+
+base::Status check_delta(const Delta& delta, const KeyContributions& past) {
+  const G1Affine& want = past.list.empty() ? math::g1_generator() : past.list.back().delta_after;
+  if (delta.g1 == want) return {};
+  if (!past.list.empty()) return invalid_key("delta does not match the last contribution");
+  return invalid_key(
+      "delta is not the generator, but there is no contribution: this is a development key, or "
+      "damaged, or imported from arkworks");
 }
 
 base::Result<DeltaChange> change_delta(const Delta& delta, const KeyContributions& past,

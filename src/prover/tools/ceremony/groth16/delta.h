@@ -11,7 +11,11 @@ struct Delta {
   G2Affine g2;
 };
 
+// Reads both points, and advances `bytes` past them. REQUIRES: `bytes` has room for them.
+base::Result<Delta> take_delta(const circom::Container& file, base::ByteView& bytes);
 base::Result<Delta> read_delta(const systems::groth16::ZkeyLayout& layout);
+// Fails with failed_precondition if delta does not match the last contribution.
+base::Status check_delta(const Delta& delta, const KeyContributions& past);
 
 struct DeltaChange {
   KeyContribution contribution;

@@ -35,14 +35,35 @@ struct KeyContributions {
 // Returns the error for a key that must not be used, whose code is failed_precondition.
 base::Error invalid_key(std::string_view message);
 
+inline constexpr std::size_t kUnnamedContributionBytes =
+    3 * sizeof(G1Affine) + sizeof(G2Affine) + sizeof(TranscriptHash) + kEmptyParametersBytes;
+
 // Checks the curve and subgroup of each point, but not the proofs of knowledge.
 base::Result<KeyContributions> read_key_contributions(const systems::groth16::ZkeyLayout& layout);
+// Reads the bytes of section 10, with any checks of the points.
+base::Result<KeyContributions> read_key_contributions(const circom::Container& file,
+                                                      base::ByteView section,
+                                                      circom::PointChecks checks);
+// Reads one contribution, and advances `bytes` past it. `who` names it in errors.
+base::Result<KeyContribution> take_key_contribution(const circom::Container& file,
+                                                    base::ByteView& bytes,
+                                                    circom::PointChecks checks,
+                                                    const std::string& who);
+
+template <class Point>
+void append_point(base::Bytes& out, const Point& point) {
+  const base::ByteView bytes = circom::bytes_of(std::span(&point, 1));
+  out.insert(out.end(), bytes.begin(), bytes.end());
+}
 void append_key_contribution(base::Bytes& out, const KeyContribution& contribution);
 
 // Computes the transcript hashes along a chain of contributions.
 class KeyTranscript {
  public:
   explicit KeyTranscript(const TranscriptHash& circuit_hash) { past_.add(circuit_hash); }
+  explicit KeyTranscript(const KeyContributions& past) : KeyTranscript(past.circuit_hash) {
+    for (const KeyContribution& contribution : past.list) add(contribution);
+  }
 
   // Returns the transcript hash of the next contribution, whose proof is `proof_g1`.
   [[nodiscard]] TranscriptHash next(const Multiplication<G1Affine>& proof_g1) const;

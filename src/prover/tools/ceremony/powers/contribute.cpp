@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "base/hex.h"
-#include "prover/math/msm/scale.h"
 #include "prover/progress_meter.h"
 #include "prover/tools/ceremony/powers/exchange.h"
+#include "prover/tools/ceremony/powers/multiply.h"
 #include "prover/tools/ceremony/powers/next_ptau.h"
 #include "prover/tools/ceremony/powers_chain.h"
 
@@ -15,7 +15,6 @@ namespace zkp::prover::tools::ceremony::powers::inline ZKP_CURVE {
 namespace {
 
 using math::AffinePoint;
-using math::Fr;
 
 // Multiplies the points of all sections by the secrets of a contributor.
 class KeyMultiplier {
@@ -27,18 +26,10 @@ class KeyMultiplier {
   template <class Params>
   base::Status multiply(const PowersSection<Params>& section, std::size_t first,
                         std::span<AffinePoint<Params>> points) {
-    const auto& [tau, alpha, beta] = key_.secrets.reveal();
-    base::SecretVector<Fr> secret_factors(points.size());
-    const std::span<Fr> factors = secret_factors.reveal_mutable();
-    factors[0] = tau.power(first);
-    if (section.id == ptau_section::kAlphaTauG1) factors[0] *= alpha;
-    if (section.id >= ptau_section::kBetaTauG1) factors[0] *= beta;
-    for (std::size_t i = 1; i < factors.size(); ++i) factors[i] = factors[i - 1] * tau;
     const auto report = [&](std::size_t count) {
       meter_.add(static_cast<double>(count * sizeof(points[0])), section.name);
     };
-    return math::scale_by_secrets(points, [factors](std::size_t i) { return factors[i]; },
-                                  {job_.kernels, job_.stop, report});
+    return powers::multiply(key_, section, first, points, {job_.kernels, job_.stop, report});
   }
 
  private:

@@ -126,19 +126,21 @@ base::Result<Response> Response::parse(base::ByteView file, std::uint32_t power,
                     fmt::format("file has {} bytes, want {} for the power {}: {}", file.size(),
                                 response_bytes(power), power, guess_kind(file)));
   }
-  const base::ByteView proofs = file.last(kProofsBytes);
+  ZKP_TRY(const KnowledgeProofs proofs, decode_proofs(file.last(kProofsBytes), job));
+  return Response{first_hash_of(file),
+                  file.subspan(kHashBytes, base::to_size(powers_bytes(power) / 2)), proofs};
+}
+
+base::Result<KnowledgeProofs> decode_proofs(base::ByteView bytes, const Job& job) {
   ZKP_TRY(const auto g1,
-          decode<math::G1Params>(proofs.first(6 * sizeof(G1Affine)), Form::uncompressed,
+          decode<math::G1Params>(bytes.first(6 * sizeof(G1Affine)), Form::uncompressed,
                                  {base::Subject::response, "proofsG1"}, job));
   ZKP_TRY(const auto g2,
-          decode<math::G2Params>(proofs.last(3 * sizeof(G2Affine)), Form::uncompressed,
+          decode<math::G2Params>(bytes.last(3 * sizeof(G2Affine)), Form::uncompressed,
                                  {base::Subject::response, "proofsG2"}, job));
-  Response response{
-      first_hash_of(file), file.subspan(kHashBytes, base::to_size(powers_bytes(power) / 2)), {}};
-  for (std::size_t i = 0; i < g2.size(); ++i) {
-    response.proofs[i] = {{g1[2 * i], g1[2 * i + 1]}, g2[i]};
-  }
-  return response;
+  KnowledgeProofs proofs;
+  for (std::size_t i = 0; i < g2.size(); ++i) proofs[i] = {{g1[2 * i], g1[2 * i + 1]}, g2[i]};
+  return proofs;
 }
 
 template base::Bytes encode(std::span<const G1Affine>, Form);

@@ -40,6 +40,10 @@ template <class Params>
 base::Result<std::vector<math::AffinePoint<Params>>> decode(base::ByteView bytes, Form form,
                                                             const Origin& origin, const Job& job);
 
+// Reads what uncompressed_proofs() has written, and checks the points like decode().
+// REQUIRES: bytes.size() is kProofsBytes.
+base::Result<KnowledgeProofs> decode_proofs(base::ByteView bytes, const Job& job);
+
 // The parts of a challenge, as views into its bytes.
 struct Challenge {
   static base::Result<Challenge> parse(base::ByteView file);

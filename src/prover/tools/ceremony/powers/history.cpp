@@ -6,7 +6,7 @@
 
 namespace zkp::prover::tools::ceremony::powers::inline ZKP_CURVE {
 
-base::Result<History> History::read(const circom::PtauLayout& layout) {
+base::Result<History> History::read(const circom::PtauLayout& layout, bool is_trusted) {
   if (layout.power != layout.ceremony_power) {
     return invalid_powers(
                fmt::format(
@@ -14,7 +14,7 @@ base::Result<History> History::read(const circom::PtauLayout& layout) {
                    layout.ceremony_power, layout.power))
         .with(base::Reason::truncated_powers);
   }
-  ZKP_TRY(auto contributions, read_powers_contributions(layout));
+  ZKP_TRY(auto contributions, read_powers_contributions(layout, is_trusted ? SIZE_MAX : 0));
   return History{layout.power, std::move(contributions)};
 }
 

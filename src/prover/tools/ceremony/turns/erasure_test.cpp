@@ -8,7 +8,7 @@
 
 #include "prover/math/points/endomorphism.h"
 #include "prover/tools/ceremony/groth16/contribute.h"
-#include "prover/tools/ceremony/powers/test_ceremonies.h"
+#include "prover/tools/ceremony/turns/test_turns.h"
 
 namespace zkp::prover::tools::ceremony::erasure_test {
 
@@ -20,13 +20,17 @@ class FreedMemory {
   // Looks for 64 bits of each scalar: in Montgomery form, as a number, and split for the
   // endomorphism.
   explicit FreedMemory(std::initializer_list<Fr> secrets) {
+    words_.reserve(3 * secrets.size());  // A copy that is left in the heap would be found later.
     for (const Fr& secret : secrets) {
       const auto half = static_cast<std::uint64_t>(math::split(secret).first.magnitude);
       words_.insert(words_.end(), {secret.limb[0], secret.to_standard()[0], half});
     }
     searching = this;
   }
-  ~FreedMemory() { searching = nullptr; }
+  ~FreedMemory() {
+    searching = nullptr;
+    explicit_bzero(words_.data(), words_.size() * sizeof(words_[0]));
+  }
 
   [[nodiscard]] std::size_t secrets_found() const { return found_; }
 
@@ -45,7 +49,7 @@ class FreedMemory {
   mutable std::atomic<std::size_t> found_ = 0;
 };
 
-// The linker sends calls of the sized operator delete here: see src/CMakeLists.txt.
+// The linker sends calls of the sized operator delete here: see src/prover/tools/CMakeLists.txt.
 extern "C" {
 void __real__ZdlPvm(void* block, std::size_t size);
 void __wrap__ZdlPvm(void* block, std::size_t size) {
@@ -99,6 +103,19 @@ TEST(Erasure, AContributionToAKeyFreesNoSecret) {
   ASSERT_TRUE(
       contribute(test_file("product.zkey"), generator, {}, append_to(out), powers::fast_job())
           .ok());
+  EXPECT_EQ(freed.secrets_found(), 0U);
+}
+
+TEST(Erasure, AHostedTurnFreesNoSecretInEitherPhase) {
+  base::SeededRandom random(1);
+  const Seed seed = seed_of(random, "text");
+  math::ChaCha same(seed.reveal());
+  const Fr first = same.draw_scalar(), second = same.draw_scalar(), third = same.draw_scalar();
+  const Challenge key = challenge_of(key_turns(), test_file("product.zkey"));
+  const Challenge ptau = challenge_of(powers_turns(), powers::new_ptau(2));
+  const FreedMemory freed({first, first.inverse(), first.squared(), second, third});
+  ASSERT_TRUE(respond_to(key_turns(), key, seed).ok());
+  ASSERT_TRUE(respond_to(powers_turns(), ptau, seed).ok());
   EXPECT_EQ(freed.secrets_found(), 0U);
 }
 
