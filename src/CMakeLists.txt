@@ -145,6 +145,14 @@ zkp_module(services/gateway
   DEPS services/gateway/circuits services/gateway/cluster services/gateway/results services/gateway/webhooks
   TEST_DEPS services/proofs/checking testing/memory_store)
 
+# Hosted ceremonies share only the HTTP server and the prover's tools with the rest.
+zkp_module(services/ceremony/record DEPS base/json prover/tools prover/tools/drand Boost::headers)
+zkp_module(services/ceremony DEPS services/ceremony/record files prover/tools/ceremony/turns prover/tools/per_curve)
+zkp_module(services/ceremony/server DEPS services/ceremony network/http)
+# docs/site/add-prover puts the WebAssembly modules into web/ceremony.
+file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/ceremony/*.*)
+zkp_files(services/ceremony/server pages.h page_files ${pages} ${PROJECT_SOURCE_DIR}/web/dashboard.css ${PROJECT_SOURCE_DIR}/web/logo.svg)
+
 # What only tests use. No program depends on it.
 zkp_module(testing/store DEPS network/store)  # the conformance suite, and stores that fail
 zkp_module(testing/memory_store DEPS network/store/sqlite testing/store)
@@ -152,9 +160,9 @@ zkp_module(testing/memory_store DEPS network/store/sqlite testing/store)
 zkp_module(testing/simulation DEPS services/coordinator services/worker testing/memory_store)
 # The tests that Valgrind runs to find branches and addresses that depend on secrets.
 zkp_module(testing/constant_time PER_CURVE EACH_CURVE blinding_test contributions_test secrets_test
-  DEPS prover/tools/ceremony/groth16 prover/tools/ceremony/powers)
+  DEPS prover/tools/ceremony/turns)
 
-file(GLOB dashboard CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
+file(GLOB dashboard LIST_DIRECTORIES false CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
 zkp_files(services/gateway embedded_files.h dashboard_files ${dashboard} /usr/share/javascript/chart.js/chart.min.js)
 
 set(site_program ${PROJECT_SOURCE_DIR}/docs/site/build)
@@ -185,13 +193,14 @@ zkp_module(cli/client
 zkp_module(cli/private_proving
   DEPS cli/client prover/engine services/input_seal services/receipts
   TEST_DEPS network/http prover/systems/groth16/formats)
+zkp_module(cli/ceremony DEPS cli/client services/ceremony)
 zkp_module(cli/doctor DEPS cli/client TEST_DEPS network/http)
 
 # The programs: they read the configuration, wire, and run.
 # Without gRPC and databases, so that it starts quickly: see decision 24 in docs/decisions.
 zkp_program(zkp
-  DEPS cli/command cli/certificates cli/doctor cli/private_proving cli/views prover/tools/bench
-       prover/tools/per_curve prover/tools/chains services/catalogue)
+  DEPS cli/command cli/ceremony cli/certificates cli/doctor cli/private_proving cli/views prover/tools/bench
+       prover/tools/per_curve prover/tools/chains services/catalogue services/ceremony/server)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 zkp_program(zkp-network

@@ -4,6 +4,7 @@ navigation:
     index: docs/guides/start.md
     circuits: docs/guides/circuits.md
     keys: docs/guides/keys.md
+    ceremony: docs/guides/ceremony.md
     verifiers: docs/guides/verifiers.md
   Your application:
     from-snarkjs: docs/guides/from-snarkjs.md
@@ -38,7 +39,6 @@ moved:
   audit: docs/guides/keys.md#audit
   backup: docs/guides/troubleshooting.md#backups
   browsers: clients/js/README.md#in-browsers
-  ceremony: docs/guides/keys.md#ceremonies
   certificates: docs/PRODUCTION_DEPLOYMENT.md#certificates
   chains: docs/guides/verifiers.md#other-chains
   circom: docs/guides/circuits.md

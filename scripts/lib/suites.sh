@@ -11,7 +11,7 @@ suite_basic() {
   lane 10 "unit release"
   lane 0 interop
   lane 0 e2e integration
-  lane 0 compatibility "quality scripts"
+  lane 0 compatibility "quality scripts" "e2e ceremony"
 }
 
 suite_linters() { scripts/setup test quality && lane 0 quality; }
@@ -45,7 +45,7 @@ suite_javascript() {
   job unit wasm
   build_programs || return
   lane 0 clients "clients systems" "clients uploads" "clients browsers" "e2e guides" "interop --explain"
-  lane 0 "e2e dashboard"
+  lane 0 "e2e dashboard" "e2e ceremony --all"
 }
 
 suite_projects() {

@@ -10,7 +10,7 @@ export default defineConfig(
   { files: ["**/*.{ts,mts,cts,tsx}"], extends: [typescript.configs.recommended] },
   // Tests in browsers have functions that run in their pages.
   {
-    files: ["web/**", "docs/site/**", "test/{dashboard,browsers}/**", "test/perf/browser.mjs"],
+    files: ["web/**", "docs/site/**", "test/{dashboard,browsers,ceremony}/**", "test/perf/browser.mjs"],
     languageOptions: { globals: globals.browser },
   },
   { files: ["test/projects/hardhat-*/test/**"], languageOptions: { globals: globals.mocha } },

@@ -9,7 +9,7 @@ import { text } from "node:stream/consumers";
 
 import { Site } from "./site.mjs";
 
-const FIREFOX_SETTINGS = {
+export const FIREFOX_SETTINGS = {
   "network.dns.disabled": true,
   "network.proxy.type": 0,
   "network.trr.mode": 5,

@@ -6,11 +6,11 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "apps/zkp/audit_output.h"
 #include "apps/zkp/commands.h"
 #include "apps/zkp/curve_tools.h"
 #include "apps/zkp/files_to_verify.h"
 #include "base/json/json_text.h"
-#include "cli/output/table.h"
 #include "prover/circom/formats/generic/json_kind.h"
 #include "prover/tools/solidity/key_in_contract.h"
 
@@ -19,9 +19,6 @@ namespace {
 
 namespace audit = prover::tools::audit;
 namespace solidity = prover::tools::solidity;
-using audit::Severity;
-
-constexpr int kExitFoundFaults = 1, kExitCannotAudit = 2;
 
 struct AuditArguments {
   std::vector<std::string> paths;
@@ -99,35 +96,6 @@ base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
   return {};
 }
 
-const char* name_of(Severity severity) { return severity == Severity::error ? "error" : "warning"; }
-
-void report_findings(const audit::Report& found, bool has_passed) {
-  auto findings = nlohmann::ordered_json::array();
-  for (const audit::Finding& finding : found.findings) {
-    findings.push_back({{"severity", name_of(finding.severity)},
-                        {"kind", finding.kind},
-                        {"file", finding.file},
-                        {"message", finding.text}});
-  }
-  cli::report("passed", has_passed);
-  cli::report("findings", std::move(findings));
-  cli::report("checked", found.checked);
-  cli::report("not_checked", found.not_checked);
-}
-
-void print_text(const audit::Report& report) {
-  for (const audit::Finding& finding : report.findings) {
-    fmt::print("{}: {}: {}\n", name_of(finding.severity), cli::printable(finding.file),
-               cli::printable(finding.text));
-  }
-  bool is_first = report.findings.empty();
-  for (const auto& [title, lines] :
-       {std::pair("Checked", &report.checked), std::pair("Not checked", &report.not_checked)}) {
-    if (!lines->empty()) fmt::print("{}{}:\n", std::exchange(is_first, false) ? "" : "\n", title);
-    for (const std::string& line : *lines) fmt::print("  {}\n", cli::printable(line));
-  }
-}
-
 // Returns the curve of the first key. Files of another curve then fail when they are read.
 const prover::engine::Curve& curve_to_audit(const audit::Files& files) {
   namespace engine = prover::engine;
@@ -182,31 +150,6 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
   return report;
 }
 
-// Fails with failed_precondition only if the audit has found faults in the files.
-base::Status audit_files(const AuditArguments& arguments, const cli::Environment& environment) {
-  const auto report = audit_paths(arguments, environment);
-  if (!report.ok()) {
-    base::Error error = report.error();
-    error.code = base::ErrorCode::invalid_argument;
-    return error;
-  }
-  const std::size_t errors = report->count(Severity::error),
-                    warnings = report->count(Severity::warning);
-  const bool has_passed = errors == 0 && (warnings == 0 || !arguments.strict);
-  if (cli::has_report()) {
-    report_findings(*report, has_passed);
-  } else {
-    print_text(*report);
-    if (has_passed)
-      fmt::print("\nNo error was found in what was checked. Warnings: {}.\n", warnings);
-  }
-  std::fflush(stdout);
-  if (has_passed) return {};
-  return base::Error{base::ErrorCode::failed_precondition,
-                     fmt::format("do not ship these files. Errors: {}. Warnings: {}{}", errors,
-                                 warnings, errors == 0 ? ", which --strict does not allow" : "")};
-}
-
 }  // namespace
 
 void add_audit_command(CLI::App& app, cli::Chosen& chosen) {
@@ -228,11 +171,7 @@ void add_audit_command(CLI::App& app, cli::Chosen& chosen) {
                          "Do not verify the powers of tau, which takes long for a large file");
       },
       [&chosen](const AuditArguments& arguments, const cli::Environment& environment) {
-        chosen.status_of = [](const base::Error& error) {
-          return error.code == base::ErrorCode::failed_precondition ? kExitFoundFaults
-                                                                    : kExitCannotAudit;
-        };
-        return audit_files(arguments, environment);
+        return give_verdict(audit_paths(arguments, environment), arguments.strict, chosen);
       });
 }
 

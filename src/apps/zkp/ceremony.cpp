@@ -58,6 +58,14 @@ base::Result<ceremony::Seed> seed_for(const ceremony::ContributionInfo& paramete
   return ceremony::seed_of(*parameters.beacon, job.stop, job.progress);
 }
 
+base::Result<base::Bytes> parse_beacon_value(std::string_view digits) {
+  take_hex_prefix(digits);
+  auto bytes = base::from_hex(digits);
+  if (bytes.ok()) return bytes;
+  return base::Error{bytes.error().code, "the beacon's value: " + bytes.error().message}.with(
+      base::Reason::wrong_arguments);
+}
+
 void ContributionArguments::declare_beacon(CLI::App& command) {
   using ceremony::Beacon;
   beacon.emplace();
@@ -71,14 +79,8 @@ void ContributionArguments::declare_beacon(CLI::App& command) {
 base::Result<ceremony::ContributionInfo> ContributionArguments::parameters() const {
   ceremony::ContributionInfo result{.name = name, .beacon = {}};
   if (beacon) {
-    std::string_view digits = beacon->value;
-    take_hex_prefix(digits);
-    const auto bytes = base::from_hex(digits);
-    if (!bytes.ok()) {
-      return base::Error{bytes.error().code, "the beacon's value: " + bytes.error().message}.with(
-          base::Reason::wrong_arguments);
-    }
-    result.beacon = ceremony::Beacon{*bytes, static_cast<std::uint8_t>(beacon->iterations_log2)};
+    ZKP_TRY(const base::Bytes value, parse_beacon_value(beacon->value));
+    result.beacon = ceremony::Beacon{value, static_cast<std::uint8_t>(beacon->iterations_log2)};
   }
   ZKP_CHECK(ceremony::check_parameters(result));
   return result;

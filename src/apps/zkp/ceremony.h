@@ -18,6 +18,9 @@ base::Result<prover::tools::ceremony::Seed> seed_for(
     const prover::tools::ceremony::ContributionInfo& parameters, std::string_view entropy,
     const prover::Job& job);
 
+// Reads hexadecimal digits, which may begin with 0x. Fails with invalid_argument.
+base::Result<base::Bytes> parse_beacon_value(std::string_view digits);
+
 struct BeaconArguments {
   std::string value;
   unsigned iterations_log2 = 0;

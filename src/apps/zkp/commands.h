@@ -36,6 +36,10 @@ inline void add_commands_for_files(CLI::App& app, cli::Chosen& chosen) {
   }
 }
 
+// These add the commands of `zkp ceremony`: for its organiser, and for everybody else.
+void add_organiser_commands(CLI::App& ceremony, cli::Chosen& chosen);
+void add_participant_commands(CLI::App& ceremony, cli::Chosen& chosen);
+
 void add_proof_commands(CLI::App& app, cli::Chosen& chosen);
 void add_submit_command(CLI::App& proof, cli::Chosen& chosen);
 void add_list_command(CLI::App& proof, cli::Chosen& chosen);

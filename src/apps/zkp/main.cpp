@@ -79,6 +79,12 @@ void add_commands(CLI::App& app, cli::Chosen& chosen) {
   add_commands_for_files(app, chosen);
   add_section("Work with files, like snarkjs");
 
+  CLI::App* const ceremony = cli::add_command_group(
+      app, "ceremony", "Hold a trusted setup, contribute to one, or verify one");
+  add_organiser_commands(*ceremony, chosen);
+  add_participant_commands(*ceremony, chosen);
+  add_section("Make keys together");
+
   add_network_command(cli::kDevCommand);
   add_proof_commands(app, chosen);
   add_circuit_commands(app, chosen);

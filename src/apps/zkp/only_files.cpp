@@ -29,13 +29,14 @@ void add_only_commands_for_files(CLI::App& app, cli::Chosen& chosen) {
   add_commands_for_files(app, chosen);
   for (CLI::App* command : app.get_subcommands([](CLI::App*) { return true; }))
     command->group("Work with files, like snarkjs");
-  for (const char* name :
-       {"dev", "proof", "circuit", "usage", "webhook", "top", "doctor", "receipt", "operator",
-        "cluster", "worker", "keys", "projects", "storage", "certs", "bench", "completion"}) {
+  for (const char* name : {"ceremony", "dev", "proof", "circuit", "usage", "webhook", "top",
+                           "doctor", "receipt", "operator", "cluster", "worker", "keys", "projects",
+                           "storage", "certs", "bench", "completion"}) {
     add_missing_command(app, chosen, name);
   }
   app.footer(
-      "`zkp COMMAND --help` explains a command. The commands for networks need the program zkp for "
+      "`zkp COMMAND --help` explains a command. The commands for networks and ceremonies need the "
+      "program zkp for "
       "Linux.");
 }
 

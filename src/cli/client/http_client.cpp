@@ -53,7 +53,7 @@ std::string advice_for(long verification) {
       return fmt::format("Renew it, or correct the clock of this machine, which shows {}",
                          base::to_rfc3339(base::SystemClock().now()));
     case X509_V_ERR_HOSTNAME_MISMATCH:
-      return "Use a name in --url that the certificate contains";
+      return "Use a name in the URL that the certificate contains";
     default:
       return "If you trust its CA, set SSL_CERT_FILE to a file with the CA's certificate";
   }
@@ -102,6 +102,7 @@ class Exchange : private network::curl::EasyHandle {
 
   base::Result<HttpResponse> run() {
     ZKP_TRY(const CURLcode code, transfer());
+    ZKP_CHECK(sunk_);
     response_.status = info<long>(CURLINFO_RESPONSE_CODE);
     // A server that refuses a request may close the connection before the body is sent.
     if (code != CURLE_OK && response_.status < 400) return failure(code);
@@ -122,6 +123,12 @@ class Exchange : private network::curl::EasyHandle {
     set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
     set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
     if (server_.is_this_machine) set(CURLOPT_PROXY, "");
+    if (request_.follows_redirects) {
+      set(CURLOPT_FOLLOWLOCATION, 1L);
+      set(CURLOPT_MAXREDIRS, 5L);
+      set(CURLOPT_REDIR_PROTOCOLS_STR, server_.https ? "https" : "http,https");
+    }
+    if (request_.sink) set(CURLOPT_BUFFERSIZE, kPieceBytes);
     const base::TrustedCas cas = base::trusted_cas();
     const char* const file = std::ifstream(cas.file).is_open() ? cas.file.c_str() : nullptr;
     for (const auto option : {CURLOPT_CAINFO, CURLOPT_PROXY_CAINFO}) set(option, file);
@@ -137,6 +144,7 @@ class Exchange : private network::curl::EasyHandle {
     if (!request_.idempotency_key.empty()) {
       add_header("Idempotency-Key: " + request_.idempotency_key);
     }
+    for (const std::string& header : request_.headers) add_header(header);
     if (!request_.parts.empty()) {
       set_parts();
     } else if (!request_.bytes.empty()) {
@@ -180,8 +188,13 @@ class Exchange : private network::curl::EasyHandle {
     if (body.empty() && exchange.request_.facts != nullptr) {
       *exchange.request_.facts = exchange.facts();
     }
-    body.append(data, size);
     exchange.progressed_at_ = steady_clock::now();
+    if (const auto status = exchange.info<long>(CURLINFO_RESPONSE_CODE);
+        exchange.request_.sink && status < 300) {
+      exchange.sunk_ = exchange.request_.sink(status, base::as_bytes({data, size}));
+      return exchange.sunk_.ok() ? size : 0;
+    }
+    body.append(data, size);
     return body.size() <= kMaxAnswerBytes ? size : 0;
   }
 
@@ -259,7 +272,7 @@ class Exchange : private network::curl::EasyHandle {
             number != 0 ? std::strerror(static_cast<int>(number)) : curl_.easy_strerror(code),
             may_use_proxy(server_) ? "A proxy is set, and is used unless no_proxy has this host. "
                                    : "",
-            advice_for(code, server_.https))};
+            server_.advice.empty() ? advice_for(code, server_.https) : server_.advice)};
   }
 
   const HttpServer& server_;
@@ -270,6 +283,7 @@ class Exchange : private network::curl::EasyHandle {
   double sent_ = 0;  // The fraction of the body that has been sent.
   steady_clock::time_point progressed_at_ = steady_clock::now();
   HttpResponse response_;
+  base::Status sunk_;
 };
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/bytes.h"
 #include "base/result.h"
 #include "base/time.h"
 
@@ -20,7 +21,8 @@ struct HttpServer {
 
   std::string url;  // The URL has no trailing slash.
   bool https = false, is_this_machine = false;
-  std::string key = {};  // The API key, if there is one.
+  std::string key = {};     // The API key, if there is one.
+  std::string advice = {};  // For a server that is no gateway: what to do if it does not answer.
 };
 
 // Describes a part of a multipart/form-data body. REQUIRES: the content outlives the request.
@@ -51,6 +53,11 @@ struct HttpRequest {
   bool needs_answer = false;
   std::function<void(double sent)> progress = {};  // `sent` is a fraction of the body.
   ServerFacts* facts = nullptr;                    // If set, a response fills it in.
+  std::vector<std::string> headers = {};           // Each has the form "Name: value".
+  bool follows_redirects = false;                  // Only a request without secrets may set this.
+  // If set, this gets the body of a response with a status below 300, piece by piece and of any
+  // size. If it fails, so does the request.
+  std::function<base::Status(long status, base::ByteView piece)> sink = {};
 };
 
 struct HttpResponse {
@@ -59,7 +66,7 @@ struct HttpResponse {
   std::string idempotency_key = {};  // A gateway after release 4 repeats that of the request.
 };
 
-// Sends the request on a new connection. Follows no redirect, as the request may contain secrets.
+// Sends the request on a new connection. The errors are:
 //   unavailable        there is no response
 //   permission_denied  the certificate is not from one of base::trusted_cas(), or a proxy refuses
 //   cancelled          after a stop request

@@ -53,6 +53,15 @@ zkp r1cs export json vote.r1cs vote.r1cs.json
 zkp file info vote.zkey
 zkp audit vote.zkey vote.r1cs pot14_final.ptau verifier.sol
 zkp export --for solana verification_key.json public.json proof.json
+zkp ceremony init vote --ptau powers.ptau vote.r1cs tally.r1cs
+zkp ceremony announce vote --ends 3h
+zkp ceremony serve vote --public-url https://ceremony.example.org
+zkp ceremony invite vote --count 50
+zkp ceremony status vote
+zkp ceremony contribute "$LINK" --name Alice
+zkp ceremony finish vote --beacon "$VALUE"
+zkp ceremony verify https://ceremony.example.org --receipt receipt.json --r1cs vote.r1cs
+zkp ceremony init powers --power 14 --curve bls12381
 zkp dev --listen 127.0.0.1:8080 --data-dir network
 zkp proof submit vote --inputs input.json --output proof
 zkp proof submit vote --inputs input.json --calldata

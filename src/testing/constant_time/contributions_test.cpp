@@ -3,7 +3,7 @@
 #include "prover/tools/ceremony/groth16/bellman.h"
 #include "prover/tools/ceremony/groth16/contribute.h"
 #include "prover/tools/ceremony/groth16/first_key.h"
-#include "prover/tools/ceremony/powers/test_ceremonies.h"
+#include "prover/tools/ceremony/turns/test_turns.h"
 #include "testing/constant_time/test_circuit.h"
 #include "testing/constant_time/test_watch.h"
 
@@ -71,6 +71,28 @@ TEST(Contribution, ToPowersOfTauLeaksNothingInEitherFormat) {
   expect_no_leak(kOfPowers, [&](ChaCha& generator, const Job& job, Bytes& out) {
     EXPECT_TRUE(powers::respond(challenge, generator, append_to(out), job).ok());
   });
+}
+
+TEST(Contribution, InAHostedTurnLeaksNothingInEitherPhase) {
+  Bytes key;
+  ASSERT_TRUE(ceremony::write_first_key(
+                  {prover::circom::write_r1cs(circuit().system), known_powers(2, true)},
+                  ceremony::SetupPieces::within(1 << 28), append_to(key), powers::fast_job())
+                  .ok());
+  const auto expect_no_leak_in = [](const ceremony::Turns& turns, const Bytes& file) {
+    const ceremony::Challenge challenge = ceremony::challenge_of(turns, file);
+    for (const math::Kernels* kernels : backends()) {
+      SCOPED_TRACE(kernels->name);
+      const Watch watch;
+      SecretRandom random;
+      base::SeededRandom for_checks(1);
+      const Job job{*kernels, for_checks};
+      EXPECT_TRUE(respond_to(turns, challenge, ceremony::seed_of(random, ""), job, 1 << 20).ok());
+      watch.expect_no_leak(challenge.points.size() / 2);
+    }
+  };
+  expect_no_leak_in(ceremony::key_turns(), key);
+  expect_no_leak_in(ceremony::powers_turns(), powers::new_ptau(1));
 }
 
 }  // namespace

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "prover/tools/audit_report.h"
+#include "services/ceremony/folder.h"
+
+namespace zkp::services::ceremony {
+
+struct FinishOptions {
+  base::Bytes beacon;               // Its value, or the signature of the announced round of drand.
+  bool allows_unannounced = false;  // The beacon need not have been announced in time.
+  bool replaces = false;            // A finished ceremony may get another beacon.
+  bool allows_insecure = false;     // The ceremony ends even if the report has errors.
+  bool trusts_powers = false;
+};
+
+struct Finished {
+  prover::tools::audit::Report report;
+  bool has_ended = false;  // Otherwise the report has errors, and the folder is as it was.
+};
+
+// Applies the beacon, writes the results, verifies the ceremony with them, and only then publishes
+// them and ends the record. No contribution is accepted meanwhile. The same call can be repeated.
+// Fails with failed_precondition if the ceremony is not ready, and leaves it open after any error.
+base::Result<Finished> finish(Folder& folder, const FinishOptions& options, base::Time now,
+                              const prover::Job& job);
+
+}  // namespace zkp::services::ceremony

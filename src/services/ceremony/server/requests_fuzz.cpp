@@ -1,0 +1,18 @@
+#include "services/ceremony/record/limits.h"
+#include "services/ceremony/server/admission.h"
+#include "services/ceremony/server/downloads.h"
+#include "services/ceremony/server/messages.h"
+
+// Reads any text as the body of a visit, and as the headers Range and X-Forwarded-For.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace zkp::services::ceremony;
+  constexpr std::uint64_t kFileBytes = 1000;
+  const std::string_view text = zkp::base::as_text({data, size});
+  const auto visit = server::VisitRequest::parse(text);
+  ZKP_ASSERT(!visit.ok() || check_contributor_name(visit->name).ok());
+  const auto range = server::parse_range(text, kFileBytes);
+  ZKP_ASSERT(!range || (range->offset < kFileBytes && range->size <= kFileBytes - range->offset));
+  const std::string address = server::address_of({"192.0.2.1", text});
+  ZKP_ASSERT(address.empty() || server::address_of({address, ""}).size() <= address.size());
+  return 0;
+}

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "network/http/router.h"
+#include "services/ceremony/server/coordinator.h"
+
+namespace zkp::services::ceremony::server {
+
+// Answers the requests that server.h lists. It must outlive the HTTP server.
+class Routes {
+ public:
+  struct Parts {
+    const Folder& folder;
+    Coordinator& coordinator;
+    Admission& admission;
+    std::string curve;
+    bool trusts_proxy;  // If true, X-Forwarded-For tells the address of the client.
+  };
+  explicit Routes(Parts parts) : parts_(std::move(parts)) {}
+
+  network::http::Router router();
+  // Sets the owner of a request, or refuses one that exceeds the rate of its address.
+  std::optional<network::http::Response> admit(network::http::Request& request);
+  // Waits for the work on the pools. REQUIRES: the HTTP server has stopped.
+  void join();
+
+ private:
+  using Request = network::http::Request;
+  using Reply = base::Result<network::http::Response>;
+
+  base::Result<Caller> identify(const Request& request);
+  Reply status(const Request& request);
+  Reply public_file(const Request& request);
+  Reply leave(const Request& request);
+  Reply challenge(const Request& request);
+  network::http::Awaitable<Reply> turn(const Request& request);
+  network::http::Awaitable<Reply> response(const Request& request, network::http::BodySource& body);
+  network::http::Awaitable<base::Status> receive(const Caller& caller, Upload& upload,
+                                                 std::uint64_t offset,
+                                                 network::http::BodySource& body);
+
+  const Parts parts_;
+  // One check at a time bounds the memory, and each uses all cores.
+  network::http::BlockingPool disk_{4}, checks_{1};
+  Downloads downloads_{disk_};
+};
+
+}  // namespace zkp::services::ceremony::server

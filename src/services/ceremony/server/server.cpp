@@ -1,0 +1,125 @@
+#include "services/ceremony/server/server.h"
+
+#include <condition_variable>
+#include <thread>
+
+#include "base/log/log.h"
+#include "base/os/folder.h"
+#include "network/http/server.h"
+#include "services/ceremony/server/routes.h"
+
+namespace zkp::services::ceremony::server {
+namespace {
+
+namespace http = network::http;
+
+constexpr const char* kUrlFile = "url";
+
+base::Result<http::Server::Options> http_options_of(const ServerOptions& options, Routes& routes) {
+  http::Server::Options http{.listen = options.listen};
+  if (!options.tls_certificate.empty())
+    http.certificate = {options.tls_certificate, options.tls_key};
+  std::vector<std::string> origins;
+  if (!options.public_url.empty()) {
+    const std::size_t host = options.public_url.find("://");
+    origins = {options.public_url.substr(0, options.public_url.find('/', host + 3))};
+  }
+  ZKP_TRY(http.sites, http::Sites::from_urls(origins, {}, http.certificate.has_value()));
+  // A waiting contributor keeps one connection open, and a browser one more.
+  http.max_connections = 2 * options.max_waiting + 2 * Downloads::kMaxTotal;
+  http.max_body_bytes = 4 << 10;
+  http.max_memory_bytes = 64 << 20;
+  http.min_bytes_per_second = 4 << 10;
+  http.write_timeout = std::chrono::seconds(60);
+  http.stop_timeout = std::chrono::seconds(1);
+  http.admit = [&routes](http::Request& request, const http::Router::Route&)
+      -> http::Awaitable<std::optional<http::Response>> { co_return routes.admit(request); };
+  return http;
+}
+
+class RunningServer final : public Server {
+ public:
+  RunningServer(Folder folder, base::FolderLock lock)
+      : lock_(std::move(lock)), folder_(std::move(folder)) {}
+  ~RunningServer() override {
+    ticker_ = {};
+    if (!http_) return;
+    coordinator_->wake_all();
+    http_->stop();
+    routes_->join();
+    coordinator_->save_queue();
+  }
+  RunningServer(const RunningServer&) = delete;
+  RunningServer& operator=(const RunningServer&) = delete;
+
+  base::Status start(const ServerOptions& options, const prover::Job& job) {
+    ZKP_TRY(admission_, Admission::open(folder_, {options.is_open, options.login_header,
+                                                  options.max_per_address}));
+    ZKP_TRY(
+        coordinator_,
+        Coordinator::open(folder_, {options.silence, options.turn_time, options.max_waiting}, job));
+    const bool has_tls = !options.tls_certificate.empty();
+    routes_.emplace(Routes::Parts{folder_, *coordinator_, *admission_,
+                                  folder_.record().beginning().curve,
+                                  /*trusts_proxy=*/!has_tls});
+    ZKP_TRY(http::Server::Options http, http_options_of(options, *routes_));
+    ZKP_TRY(http_, http::Server::start(std::move(http), routes_->router(), job.random));
+    url_ = options.public_url.empty() ? (has_tls ? "https://" : "http://") + http_->address()
+                                      : options.public_url;
+    if (!url_.ends_with('/')) url_ += '/';
+    // A full disk must not keep the server from starting.
+    const base::Status noted =
+        base::write_file(folder_.private_path() / kUrlFile, base::as_bytes(url_));
+    if (!noted.ok())
+      base::log_warning("`zkp ceremony invite` may need --public-url: {}", noted.error().message);
+    ticker_ = std::jthread([this](const std::stop_token& stop) { tick_until(stop); });
+    return {};
+  }
+
+  [[nodiscard]] std::string url() const override { return url_; }
+
+ private:
+  void tick_until(const std::stop_token& stop) {
+    constexpr std::chrono::milliseconds kTick(100);
+    constexpr unsigned kTicksPerSave = 5;
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any never;
+    for (unsigned ticks = 0; !stop.stop_requested(); ++ticks) {
+      coordinator_->tick();
+      if (ticks % kTicksPerSave == 0) coordinator_->save_queue();
+      never.wait_for(lock, stop, kTick, [] { return false; });
+    }
+  }
+
+  const base::FolderLock lock_;
+  Folder folder_;
+  std::unique_ptr<Admission> admission_;
+  std::unique_ptr<Coordinator> coordinator_;
+  std::optional<Routes> routes_;
+  std::unique_ptr<http::Server> http_;
+  std::string url_;
+  std::jthread ticker_;
+};
+
+}  // namespace
+
+base::Result<std::unique_ptr<Server>> Server::start(Folder folder, const ServerOptions& options,
+                                                    const prover::Job& job) {
+  ZKP_TRY(auto lock, base::FolderLock::take(folder.private_path()));
+  auto server = std::make_unique<RunningServer>(std::move(folder), std::move(lock));
+  ZKP_CHECK(server->start(options, job));
+  return {std::move(server)};
+}
+
+std::string last_url_of(const Folder& folder) {
+  const auto url = base::read_file(folder.private_path() / kUrlFile);
+  return url.ok() ? *url : "";
+}
+
+std::optional<std::size_t> count_waiting(const std::filesystem::path& private_folder) {
+  if (base::FolderLock::take(private_folder).ok()) return {};
+  return saved_queue_size(private_folder);
+}
+
+}  // namespace zkp::services::ceremony::server

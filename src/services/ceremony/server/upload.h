@@ -1,0 +1,43 @@
+#pragma once
+
+#include <atomic>
+#include <mutex>
+
+#include "base/os/new_file.h"
+
+namespace zkp::services::ceremony::server {
+
+// Collects what a contributor sends in one turn, in a file without a name. Several requests can
+// bring the parts. It is thread-safe.
+class Upload {
+ public:
+  Upload(base::NewFile file, std::uint64_t turn, std::uint64_t size_bytes)
+      : file_(std::move(file)), turn_(turn), size_bytes_(size_bytes) {}
+
+  [[nodiscard]] std::uint64_t turn() const { return turn_; }
+  [[nodiscard]] std::uint64_t size_bytes() const { return size_bytes_; }
+  [[nodiscard]] std::uint64_t received_bytes() const { return received_bytes_; }
+
+  // Fails with conflict unless the bytes continue the upload, and otherwise like NewFile. So of two
+  // requests with the same part, only one goes on. REQUIRES: they end within size_bytes().
+  base::Status append(std::uint64_t offset, base::ByteView bytes) {
+    const std::lock_guard lock(mutex_);
+    if (offset != received_bytes_) {
+      return base::Error{base::ErrorCode::conflict,
+                         "the upload continues at the offset " + std::to_string(received_bytes_)};
+    }
+    ZKP_CHECK(file_.append(bytes));
+    received_bytes_ += bytes.size();
+    return {};
+  }
+  // REQUIRES: all bytes have been received.
+  [[nodiscard]] base::Result<base::MappedFile> map() const { return file_.map(); }
+
+ private:
+  std::mutex mutex_;
+  base::NewFile file_;
+  const std::uint64_t turn_, size_bytes_;
+  std::atomic<std::uint64_t> received_bytes_ = 0;
+};
+
+}  // namespace zkp::services::ceremony::server

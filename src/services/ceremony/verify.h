@@ -1,0 +1,40 @@
+#pragma once
+
+#include <set>
+
+#include "prover/tools/audit_report.h"
+#include "services/ceremony/public_files.h"
+#include "services/ceremony/record/receipt.h"
+
+// Verifies a hosted ceremony, finished or not, without trusting its coordinator. What is wrong with
+// the ceremony goes into the report. The functions fail only if they are cancelled, cannot read the
+// record, or cannot get a file for another reason than its absence.
+namespace zkp::services::ceremony {
+
+// What a user has from elsewhere than the coordinator. The files must be mapped.
+struct Evidence {
+  struct NamedReceipt {
+    std::string name;
+    Receipt receipt;
+  };
+  std::vector<NamedReceipt> receipts = {};
+  std::vector<prover::tools::audit::File> circuits = {};
+  std::vector<prover::tools::audit::File> keys = {};  // Contributors have received these.
+  std::optional<prover::tools::audit::File> ptau = {};
+  std::optional<base::Bytes> beacon = {};
+  bool trusts_powers = false;  // If true, the powers that phase 2 starts from are not verified.
+};
+
+base::Result<prover::tools::audit::Report> verify(const OpenPublicFile& open,
+                                                  const Evidence& evidence, const prover::Job& job);
+// Does the same for a record that has been read.
+base::Result<prover::tools::audit::Report> verify(const Record& record, const OpenPublicFile& open,
+                                                  const Evidence& evidence, const prover::Job& job);
+
+// Reports each of these circuits that the ceremony is not for. Returns the indices of the others.
+base::Result<std::set<std::size_t>> find_circuits(const Beginning& beginning,
+                                                  std::span<const prover::tools::audit::File> own,
+                                                  const prover::Job& job,
+                                                  prover::tools::audit::Report& report);
+
+}  // namespace zkp::services::ceremony

@@ -1,0 +1,169 @@
+// A ceremony in a scratch folder, with its coordinator as a process, and the programs that take part in it.
+import { strict as assert } from "node:assert";
+import { execFile, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+
+export const top = join(dirname(fileURLToPath(import.meta.url)), "../..");
+export const zkpProgram = resolve(process.env.ZKP ?? join(top, "build/release/bin/zkp"));
+export const snarkjsProgram = [process.execPath, join(top, "test/interop/node_modules/snarkjs/build/cli.cjs")];
+export const data = (name) => join(top, "test/data", name);
+export const BEACON = "0102030405060708090a0b0c0d0e0f10111213141516171819";
+export const randomToken = () => randomBytes(16).toString("hex");
+
+/** Returns the result of `probe` once there is one. */
+export async function eventually(probe) {
+  for (;;) {
+    const value = await probe();
+    if (value) return value;
+    await new Promise((done) => setTimeout(done, 20));
+  }
+}
+
+/** Serves `handler` on a free port until the test ends, and returns the address. */
+export async function serveHttp(t, handler) {
+  const server = createServer(handler).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  t.after(() => server.close().closeAllConnections());
+  return `http://127.0.0.1:${server.address().port}`;
+}
+
+export class Ceremony {
+  log = "";
+  #server;
+
+  /** `t` is a test, or has its function after(). The path has a space, like those of many users. */
+  constructor(t) {
+    this.scratch = mkdtempSync(join(tmpdir(), "zkp ceremony-"));
+    this.folder = this.path("vote");
+    t.after(async () => {
+      await this.kill();
+      rmSync(this.scratch, { recursive: true, force: true });
+    });
+  }
+
+  /** A ceremony for small circuits with these names, whose beacon is announced. */
+  static async of(t, names = ["vote"], ...serveOptions) {
+    const ceremony = new Ceremony(t);
+    await ceremony.init("--ptau", data("product.ptau"), ...names.map((name) => `${name}=${data("product.r1cs")}`));
+    return ceremony.serve(...serveOptions);
+  }
+
+  path = (...names) => join(this.scratch, ...names);
+  published = (name) => join(this.folder, "public", name);
+  entries = () => readFileSync(this.published("record.jsonl"), "utf8").trim().split("\n").map(JSON.parse);
+
+  /** The promise has the process as its member `child`. */
+  run([program, ...args], env = {}) {
+    let child;
+    const ended = new Promise((done) => {
+      const options = { cwd: this.scratch, env: { ...process.env, ...env }, maxBuffer: 1 << 28 };
+      child = execFile(program, args, options, (error, out, err) => done({ status: error ? (error.code ?? error.signal) : 0, out, err }));
+    });
+    return Object.assign(ended, { child });
+  }
+
+  zkp = (...args) => this.run([zkpProgram, ...args]);
+
+  async ok(...args) {
+    const { status, out, err } = await this.zkp(...args);
+    assert.equal(status, 0, `zkp ${args.join(" ")}\n${out}${err}`);
+    return out;
+  }
+
+  /** Expects the exit status 1, and a message that matches. */
+  async fails(pattern, ...args) {
+    const { status, err } = await this.zkp(...args);
+    assert.match(err, pattern);
+    assert.equal(status, 1);
+  }
+
+  async snarkjs(...args) {
+    const { status, out, err } = await this.run([...snarkjsProgram, ...args]);
+    assert.equal(status, 0, `snarkjs ${args.join(" ")}\n${out}${err}`);
+    return out;
+  }
+
+  async init(...args) {
+    await this.ok("ceremony", "init", this.folder, ...args);
+    await this.ok("ceremony", "announce", this.folder, "--beacon", "the hash of block 1000000");
+  }
+
+  /** A second call uses the port of the first. `launcher` is a command that starts the program. */
+  async serve(...options) {
+    const listen = this.url ? new URL(this.url).host : "127.0.0.1:0";
+    const [program, ...args] = [
+      ...(this.launcher ?? []),
+      zkpProgram,
+      "ceremony",
+      "serve",
+      this.folder,
+      "--listen",
+      listen,
+      "--log-json",
+      ...options,
+    ];
+    const server = (this.#server = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"] }));
+    server.stderr.on("data", (text) => (this.log += text));
+    const lines = createInterface(server.stdout).on("line", (line) => (this.log += `${line}\n`));
+    const [first] = await Promise.race([once(lines, "line"), once(server, "close").then(() => [""])]);
+    assert.match(first, /the record is at/, this.log);
+    this.url ??= first.split(" ").at(-1);
+    return this;
+  }
+
+  get pid() {
+    return this.#server.pid;
+  }
+
+  async kill(signal = "SIGKILL") {
+    if (this.#server?.kill(signal)) return (await once(this.#server, "exit"))[0];
+  }
+
+  /** The times that the coordinator has logged for its checks. */
+  checkTimesMs = () => [...this.log.matchAll(/"check_ms":([\d.]+)/g)].map((match) => Number(match[1]));
+
+  invite = async (count = 1) => (await this.ok("ceremony", "invite", this.folder, "--count", count)).trim().split("\n");
+
+  /** Returns the path of the receipt. */
+  async contribute(name, link, ...options) {
+    const receipt = this.path(`${randomToken()}.json`);
+    await this.ok("ceremony", "contribute", link ?? (await this.invite())[0], "--name", name, "--receipt", receipt, ...options);
+    return receipt;
+  }
+
+  finish = (...options) => this.ok("ceremony", "finish", this.folder, "--beacon", BEACON, ...options);
+
+  /** Returns the report, with the kinds of its errors and warnings. */
+  async verify(place = this.folder, ...options) {
+    const { status, out } = await this.zkp("ceremony", "verify", place, "--json", ...options);
+    const report = JSON.parse(out);
+    const kinds = (wanted) => [...new Set(report.findings?.filter(({ severity }) => severity === wanted).map(({ kind }) => kind))].sort();
+    return { ...report, status, errors: kinds("error"), warnings: kinds("warning") };
+  }
+}
+
+/** A contributor who sends the requests of the guide, as with curl. With a session, it is like a program. */
+export class Visitor {
+  constructor(link, headers = {}) {
+    this.url = link.replace(/contribute#.*/, "");
+    this.headers = { "X-Invitation": link.split("#")[1] ?? randomToken(), ...headers };
+  }
+
+  async request(method, path, body, headers = {}) {
+    const response = await fetch(this.url + path, { method, body, headers: { ...this.headers, ...headers } });
+    const bytes = Buffer.from(await response.arrayBuffer());
+    return { status: response.status, bytes, ...(response.headers.get("content-type")?.includes("json") && JSON.parse(bytes)) };
+  }
+
+  ask = (body = {}) => this.request("POST", "api/turn", JSON.stringify(body));
+  send = (bytes, query = "") => this.request("PUT", `api/response${query}`, bytes);
+  turn = (body) => eventually(async () => (await this.ask(body)).turn);
+  download = async (file) => (await this.request("GET", file)).bytes;
+}

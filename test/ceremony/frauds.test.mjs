@@ -1,0 +1,218 @@
+// A dishonest coordinator, which has its signing key and can rewrite its whole folder. `verify` must name each fraud.
+import { strict as assert } from "node:assert";
+import { createHash, createPrivateKey, sign } from "node:crypto";
+import { copyFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { request } from "node:http";
+import { buffer } from "node:stream/consumers";
+import { test } from "node:test";
+
+import { BEACON, Ceremony, data, serveHttp, Visitor } from "./fixture.mjs";
+
+const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
+const digestOf = (path) => ({ sha256: sha256(readFileSync(path)), bytes: readFileSync(path).length });
+const sorted = (value) =>
+  JSON.stringify(value, (_, item) =>
+    item?.constructor === Object ? Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1))) : item,
+  );
+const writeRecord = (ceremony, entries) =>
+  writeFileSync(ceremony.published("record.jsonl"), entries.map((entry) => `${JSON.stringify(entry)}\n`).join(""));
+
+/** Lets `change` edit the entries, and then numbers, chains and signs them again. */
+function rewrite(ceremony, change) {
+  const der = Buffer.concat([
+    Buffer.from("302e020100300506032b657004220420", "hex"),
+    readFileSync(`${ceremony.folder}/private/signing-key`),
+  ]);
+  const key = createPrivateKey({ key: der, format: "der", type: "pkcs8" });
+  const entries = ceremony.entries();
+  change(entries);
+  let previous;
+  for (const [index, entry] of entries.entries()) {
+    const text = sorted({ ...entry, number: index + 1, previous, signature: undefined });
+    entries[index] = { ...JSON.parse(text), signature: sign(null, Buffer.from(text), key).toString("hex") };
+    previous = sha256(text);
+  }
+  writeRecord(ceremony, entries);
+}
+
+/** Returns views of the sections of a .zkey or an .r1cs, with their heads of 12 bytes. */
+function sectionsOf(file) {
+  const sections = new Map();
+  for (let at = 12; at < file.length; at += 12 + file.readUInt32LE(at + 4)) {
+    sections.set(file.readUInt32LE(at), file.subarray(at, at + 12 + file.readUInt32LE(at + 4)));
+  }
+  return sections;
+}
+
+function copyOf(t, ceremony) {
+  const copy = new Ceremony(t);
+  cpSync(ceremony.folder, copy.folder, { recursive: true });
+  return copy;
+}
+
+async function names(kinds, ceremony, ...options) {
+  const { status, errors, findings } = await ceremony.verify(ceremony.folder, ...options);
+  assert.deepEqual([errors, status], [kinds, kinds.length > 0 ? 1 : 0], JSON.stringify(findings));
+}
+
+test("frauds in a ceremony with three contributions", async (t) => {
+  const begun = await Ceremony.of(t);
+  const alice = await begun.contribute("Alice");
+  const afterAlice = copyOf(t, begun);
+  const [bob, carol] = [await begun.contribute("Bob"), await begun.contribute("Carol")];
+  const running = copyOf(t, begun);
+  await begun.finish();
+  const fraud = (name, base, body) => t.test(name, (inner) => body(copyOf(inner, base)));
+  // This circuit has another coefficient, and the same sizes.
+  const other = readFileSync(data("product.r1cs"));
+  other[other.indexOf(Buffer.from(`01${"00".repeat(31)}`, "hex"))] = 2;
+  writeFileSync(begun.path("other.r1cs"), other);
+  await begun.ok("groth16", "setup", "other.r1cs", data("product.ptau"), "other.zkey");
+
+  await fraud("none, if the record is only signed again", begun, async (ceremony) => {
+    rewrite(ceremony, () => {});
+    await names([], ceremony, "--receipt", alice, bob, carol, begun.published("record.jsonl"));
+  });
+  await fraud("another circuit", begun, async (ceremony) => {
+    await names(["wrong_circuit"], ceremony, "--r1cs", begun.path("other.r1cs"));
+    copyFileSync(begun.path("other.r1cs"), ceremony.published("vote.r1cs"));
+    await names(["wrong_circuit"], ceremony);
+    rewrite(ceremony, ([first]) => (first.circuits[0].r1cs = digestOf(ceremony.published("vote.r1cs"))));
+    await names(["wrong_first_key"], ceremony);
+    await names(["two_histories", "wrong_circuit", "wrong_first_key"], ceremony, "--receipt", alice);
+  });
+  await fraud("another first key", running, async (ceremony) => {
+    copyFileSync(begun.path("other.zkey"), ceremony.published("vote_0000.zkey"));
+    await names(["wrong_first_key"], ceremony);
+    rewrite(ceremony, ([first]) => (first.circuits[0].first = digestOf(begun.path("other.zkey"))));
+    await names(["wrong_first_key"], ceremony);
+    await ceremony.ok("zkey", "contribute", begun.path("other.zkey"), ceremony.published("vote_0003.zkey"));
+    await names(["wrong_circuit"], ceremony);
+  });
+  await fraud("other powers", begun, async (ceremony) => {
+    await names(["wrong_powers"], ceremony, "--ptau", data("beacon.ptau"));
+    rmSync(ceremony.published("powers.ptau"));
+    await names(["missing_file"], ceremony);
+  });
+  await fraud("a contribution is dropped from the record, or from the key", running, async (ceremony) => {
+    writeRecord(
+      ceremony,
+      running.entries().filter(({ name }) => name !== "Bob"),
+    );
+    await names(["dropped_contribution"], ceremony);
+    writeRecord(ceremony, running.entries());
+    copyFileSync(afterAlice.published("vote_0001.zkey"), ceremony.published("vote_0003.zkey"));
+    await names(["dropped_contribution"], ceremony);
+  });
+  await fraud("the last contributions are dropped from both", afterAlice, async (ceremony) => {
+    await names([], ceremony, "--receipt", alice);
+    await names(["dropped_contribution"], ceremony, "--receipt", bob);
+    await names(["dropped_contribution"], ceremony, "--receipt", running.entries().at(-1).hash);
+  });
+  await fraud("reordered contributions", running, async (ceremony) => {
+    writeRecord(
+      ceremony,
+      [0, 1, 2, 4, 3].map((index) => running.entries()[index]),
+    );
+    await names(["reordered_contribution"], ceremony);
+    rewrite(ceremony, (entries) => entries.slice(2).forEach((entry, index) => (entry.position = index + 1)));
+    await names(["reordered_contribution"], ceremony);
+    await names(["reordered_contribution", "two_histories"], ceremony, "--receipt", bob);
+  });
+  await fraud("two histories", afterAlice, async (ceremony) => {
+    await ceremony.serve();
+    const dave = await ceremony.contribute("Dave");
+    await names([], ceremony, "--receipt", dave);
+    await names(["dropped_contribution", "two_histories"], ceremony, "--receipt", bob);
+    await names(["dropped_contribution", "two_histories"], begun, "--receipt", ceremony.published("record.jsonl"));
+  });
+  await fraud("a changed name", begun, async (ceremony) => {
+    writeRecord(
+      ceremony,
+      begun.entries().map((entry) => (entry.name === "Bob" ? { ...entry, name: "Vitalik" } : entry)),
+    );
+    await names(["broken_record"], ceremony);
+  });
+  await fraud("a key with another beacon than the record has", begun, async (ceremony) => {
+    await ceremony.ok("zkey", "beacon", ceremony.published("vote_0003.zkey"), ceremony.published("vote_final.zkey"), "ff", "10");
+    await names(["wrong_beacon"], ceremony);
+  });
+  await fraud("a value that is not the announced one, and a changed announcement", begun, async (ceremony) => {
+    await names(["wrong_beacon"], ceremony, "--beacon", "ff");
+    rewrite(ceremony, (entries) => (entries[1].beacon = "the hash of block 999999"));
+    await names(["two_histories", "wrong_beacon"], ceremony, "--receipt", carol);
+    rewrite(ceremony, (entries) => entries.splice(4, 0, ...entries.splice(1, 1)));
+    assert.ok((await ceremony.verify()).warnings.includes("unannounced_beacon"));
+  });
+  await fraud("a round of drand that is not the announced one", running, async (ceremony) => {
+    // The League of Entropy has published this signature of round 1000, so the record must seem to be from before that.
+    const signature = "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
+    const announce = (round) => (entries) => {
+      Object.assign(entries[1], { beacon: `round ${round} of drand's quicknet`, drand_round: round, ends: "2023-08-23T15:30:00.000Z" });
+      for (const entry of entries) entry.time = "2023-08-23T15:00:00.000Z";
+    };
+    rewrite(ceremony, announce(1000));
+    await ceremony.ok("ceremony", "finish", ceremony.folder, "--beacon", signature);
+    assert.equal(ceremony.entries().at(-1).beacon, "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd");
+    assert.ok((await ceremony.verify()).checked.includes("The beacon is round 1000 of drand's quicknet, as announced."));
+    rewrite(ceremony, announce(1001));
+    await names(["wrong_beacon"], ceremony);
+    rewrite(ceremony, (entries) => (announce(1000)(entries), (entries[4].time = "2023-08-23T16:00:00.000Z")));
+    await names(["wrong_beacon"], ceremony);
+  });
+  await fraud("a contract for another key", begun, async (ceremony) => {
+    await ceremony.ok("zkey", "export", "solidityverifier", data("product.zkey"), ceremony.published("vote_verifier.sol"));
+    rewrite(ceremony, (entries) => (entries.at(-1).files["vote_verifier.sol"] = digestOf(ceremony.published("vote_verifier.sol"))));
+    assert.ok((await ceremony.verify()).errors.includes("mismatch"));
+  });
+});
+
+// A wire that no constraint uses has infinity in C. The coordinator puts a point of IC there, and takes it out of the response.
+test("a coordinator that has a contributor divide a point of its choice", async (t) => {
+  const ceremony = new Ceremony(t);
+  const r1cs = readFileSync(data("product.r1cs"));
+  const sections = sectionsOf(r1cs);
+  const wires = sections.get(1).readUInt32LE(12 + 36) + 1;
+  sections.get(1).writeUInt32LE(wires, 12 + 36);
+  sections.set(3, Buffer.concat([sections.get(3), Buffer.alloc(8)]));
+  sections.get(3).writeUInt32LE(8 * wires, 4);
+  writeFileSync(ceremony.path("vote.r1cs"), Buffer.concat([r1cs.subarray(0, 12), ...sections.values()]));
+  await ceremony.init("--ptau", data("product.ptau"), "vote.r1cs");
+  const unusedIn = (key) => sectionsOf(key).get(8).subarray(-64);
+  const honest = readFileSync(ceremony.published("vote_0000.zkey"));
+  const planted = Buffer.from(honest);
+  assert.deepEqual(unusedIn(planted), Buffer.alloc(64));
+  unusedIn(planted).set(sectionsOf(honest).get(3).subarray(-64));
+  writeFileSync(ceremony.published("vote_0000.zkey"), planted);
+  await ceremony.serve();
+  await ceremony.contribute("Alice");
+  await ceremony.kill();
+  writeFileSync(ceremony.published("vote_0000.zkey"), honest);
+  const key = readFileSync(ceremony.published("vote_0001.zkey"));
+  assert.notDeepEqual(unusedIn(key), Buffer.alloc(64));
+  unusedIn(key).fill(0);
+  writeFileSync(ceremony.published("vote_0001.zkey"), key);
+
+  await ceremony.ok("zkey", "verify", "vote.r1cs", data("product.ptau"), ceremony.published("vote_0001.zkey"));
+  await names(["wrong_input"], ceremony);
+  await ceremony.fails(/audit has found errors/, "ceremony", "finish", ceremony.folder, "--beacon", BEACON);
+  rewrite(ceremony, (entries) => delete entries[2].delta_g2);
+  assert.ok((await ceremony.verify()).warnings.includes("no_input_proof"));
+  writeFileSync(ceremony.path("downloaded.zkey"), planted);
+  await names(["wrong_input"], ceremony, "--zkey", "downloaded.zkey");
+});
+
+test("zkp believes no answer that the coordinator has not signed", async (t) => {
+  const ceremony = await Ceremony.of(t);
+  const url = await serveHttp(t, async (incoming, response) => {
+    const { method, headers } = incoming;
+    const answer = await new Promise((done) => incoming.pipe(request(ceremony.url + incoming.url.slice(1), { method, headers }, done)));
+    const bytes = await buffer(answer);
+    response.writeHead(answer.statusCode).end(method === "PUT" ? bytes.toString().replaceAll("Alice", "Eve") : bytes);
+  });
+  const [link] = await ceremony.invite();
+  await ceremony.fails(/lacks its signature/, "ceremony", "contribute", link.replace(ceremony.url, `${url}/`), "--name", "Alice");
+  assert.equal((await new Visitor(link).ask()).state, "done");
+  // The file of the receipt has kept the hash, so the next run knows that the contribution is its own.
+  await ceremony.ok("ceremony", "contribute", link);
+});

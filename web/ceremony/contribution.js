@@ -1,0 +1,177 @@
+// Takes a contributor through the queue and all turns. One loop asks the coordinator for news, which also shows that we are still
+// there. It needs no timer, which browsers slow down in hidden tabs. The work of a turn runs beside that loop.
+import { Client, pause, RequestError } from "./contribution_client.js";
+
+/** @import { Answer, Turn } from "./contribution_client.js" */
+/** @import { Workers } from "./contribution_workers.js" */
+/** @import { Beginning, Contribution as Accepted, Entry } from "./record.js" */
+
+/**
+ * Without `workers`, the user makes the files with another program. `hashes` has those of this browser's contributions.
+ * @typedef {{token: string, name: string, typed: string, beginning: Beginning, workers?: Workers,
+ *   hashes: {has: (hash: string) => boolean, add: (hash: string) => void}, onChange: () => void}} Options
+ */
+
+/** What has been done for one position in one circuit. It outlasts a lost turn, in case we get the same one again. */
+class Work {
+  /** @type {Blob | undefined} */
+  body;
+  wasSent = false;
+  /** It is set while the work runs. @type {AbortController | undefined} */
+  running;
+  /** @type {"compute" | "upload"} */
+  step = "compute";
+  fraction = 0;
+
+  /** @param {Turn} turn */
+  constructor({ circuit, position }) {
+    this.key = `${circuit} ${position}`;
+  }
+}
+
+export class Contribution {
+  /** The latest answer of the coordinator. @type {Answer | undefined} */
+  answer;
+  /** @type {Work | undefined} */
+  work;
+  /** The entries of the receipt, by their numbers. @type {Map<number, Entry>} */
+  entries = new Map();
+  /** Somebody else has made these with our invitation. @type {Map<number, Accepted>} */
+  foreign = new Map();
+  /** Says why we are trying again. */
+  trouble = "";
+
+  #options;
+  #client;
+  #poll = new AbortController();
+  #wantsAnswerNow = false;
+  #workFailures = 0;
+  /** The turns for which the user has sent a file. @type {Set<string>} */
+  #sentByHand = new Set();
+  /** @type {unknown} */
+  #failure;
+
+  /** @param {Options} options */
+  constructor(options) {
+    this.#options = options;
+    this.#client = new Client(options.token);
+    this.entries.set(1, options.beginning);
+  }
+
+  /** Ends when nothing is left to do. */
+  async run() {
+    try {
+      for (let failures = 0; !["done", "closed"].includes(this.answer?.state ?? ""); this.#options.onChange()) {
+        try {
+          this.#take(await this.#ask());
+          failures = 0;
+        } catch (error) {
+          if (this.#failure) throw this.#failure;
+          if (!(error instanceof RequestError && error.mayPass)) throw error;
+          if (this.#poll.signal.aborted) continue;
+          this.trouble = error.message;
+          this.#wantsAnswerNow = true;
+          this.#options.onChange();
+          await pause(failures++);
+        }
+      }
+    } finally {
+      this.work?.running?.abort();
+      this.leave();
+    }
+  }
+
+  leave() {
+    if (this.answer && this.answer.state !== "done") this.#client.leave();
+  }
+
+  /** Sends a file that the user has made for the current turn. @param {Blob} file */
+  send(file) {
+    if (!this.work || this.work.running) return;
+    Object.assign(this.work, { body: file, wasSent: false });
+    this.#sentByHand.add(this.work.key);
+    this.#askAgain();
+  }
+
+  #ask() {
+    if (this.#failure) throw this.#failure;
+    this.#poll = new AbortController();
+    // No answer has the revision "none", so a request with it is not held.
+    const after = this.answer && (this.#wantsAnswerNow ? "none" : this.answer.revision);
+    this.#wantsAnswerNow = false;
+    return this.#client.visit({ name: this.#options.name, by_hand: !this.#options.workers, after }, this.#poll.signal);
+  }
+
+  #askAgain() {
+    this.#wantsAnswerNow = true;
+    this.#poll.abort();
+  }
+
+  /** @param {Answer} answer */
+  #take(answer) {
+    this.answer = answer;
+    if (this.#workFailures === 0) this.trouble = "";
+    for (const entry of answer.entries ?? []) {
+      if (entry.type === "contribution" && this.#sentByHand.has(`${entry.circuit} ${entry.position}`)) this.#options.hashes.add(entry.hash);
+      if (entry.type === "contribution" && !this.#options.hashes.has(entry.hash)) this.foreign.set(entry.number, entry);
+      else this.entries.set(entry.number, entry);
+    }
+    if (answer.state === "checking") return;
+    const wanted = answer.turn && new Work(answer.turn);
+    if (wanted?.key !== this.work?.key) this.work?.running?.abort();
+    if (!answer.turn || !wanted) return;
+    if (wanted.key !== this.work?.key) this.work = wanted;
+    if (!this.work.running && (this.work.body || this.#options.workers)) void this.#do(this.work, answer.turn);
+  }
+
+  /** @type {(work: Work, turn: Turn) => Promise<void>} */
+  async #do(work, turn) {
+    const { signal } = (work.running = new AbortController());
+    const { beginning, workers, typed, hashes, onChange } = this.#options;
+    /** @type {(step: Work["step"]) => (fraction: number) => void} */
+    const progressOf = (step) => (fraction) => {
+      Object.assign(work, { step, fraction });
+      onChange();
+    };
+    try {
+      const circuit = beginning.circuits.find(({ name }) => name === turn.circuit);
+      if (!work.body && workers && circuit) {
+        const read = this.#client.challenge(turn, signal);
+        const { hash, body } = await workers.respond({
+          circuit,
+          headBytes: turn.head_bytes,
+          typed,
+          read,
+          onProgress: progressOf("compute"),
+          signal,
+        });
+        hashes.add(hash);
+        work.body = body;
+      }
+      if (!work.body) throw new Error("the turn is for no circuit of this ceremony");
+      const offset = work.wasSent && turn.received_bytes < work.body.size ? turn.received_bytes : 0;
+      work.wasSent = true;
+      await this.#client.upload(turn, work.body, offset, progressOf("upload"), signal);
+      this.#workFailures = 0;
+    } catch (error) {
+      await this.#handle(error, work, signal);
+    }
+    work.running = undefined;
+    if (work === this.work) this.#askAgain();
+  }
+
+  /** @type {(error: unknown, work: Work, signal: AbortSignal) => Promise<void>} */
+  async #handle(error, work, signal) {
+    if (signal.aborted) {
+      this.#workFailures = 0;
+    } else if (error instanceof RequestError && error.mayPass) {
+      if (error.status !== 409) this.trouble = error.message;
+      this.#options.onChange();
+      await pause(this.#workFailures++);
+    } else if (error instanceof RequestError && error.status === 400 && !this.#options.workers) {
+      work.body = undefined; // The next answer says what was wrong with the file.
+    } else {
+      this.#failure = error;
+    }
+  }
+}
