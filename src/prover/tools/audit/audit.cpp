@@ -43,7 +43,7 @@ base::Status audit_powers(const File& ptau, bool has_alpha_and_beta, Options opt
   const auto record = systems::read_phase_1_record(layout->contributions);
   if (!record.ok()) return ptau.add_name(record.error());
   audit_contributions(ptau, *record, has_alpha_and_beta, report);
-  ZKP_CHECK(audit_public_origin(ptau, layout->power, layout->ceremony_power, job, report));
+  ZKP_CHECK(audit_public_origin(ptau, {layout->power, layout->ceremony_power}, job, report));
   if (options.trusts_powers || record->secret_count == 0) {  // The report has that flaw already.
     report.not_checked.push_back(
         fmt::format("Whether {} is the result of its contributions, in any section.", ptau.name));

@@ -8,6 +8,7 @@ namespace zkp::prover::tools::audit {
 // BLAKE2b-512 of Hermez' files for the powers 8 to 28, from the README of snarkjs 0.7.6.
 inline constexpr unsigned kFirstHermezPower = 8;
 inline constexpr std::string_view kHermezHashes[] = {
+    // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): each hash has two lines
     "d6a8fb3a04feb600096c3b791f936a578c4e664d262e4aa24beed1b7a9a96aa5"
     "eb72864d628db247e9293384b74b36ffb52ca8d148d6e1b8b51e279fdf57b583",
     "94f108a80e81b5d932d8e8c9e8fd7f46cf32457e31462deeeef37af1b71c2c1b"
@@ -84,5 +85,6 @@ inline constexpr std::string_view kPerpetualHashes[] = {
     "a91fd8e8ed3332b5ebafc90bc05329c874133f7d47c6bfe33e26dca0c2d11ee1",
     "b354d098efff1c5ded84124fa9020eb2620b0faa62c2c7989217e062bf387651",
 };
+static_assert(std::size(kHermezHashes) == 21 && std::size(kPerpetualHashes) == 26);
 
 }  // namespace zkp::prover::tools::audit

@@ -30,24 +30,17 @@ base::Result<std::string> hash_in_pieces(base::ByteView file, const Job& job) {
   return base::to_hex(hash.finish());
 }
 
-struct PublicCeremony {
-  const char* title;
-  const char* file_prefix;
-  const char* source;  // Who has published the hashes.
-  unsigned first_power;
-  std::span<const std::string_view> hashes;
-  base::Result<std::string> (*hash)(base::ByteView, const Job&);
+std::string file_name_of(const PublicCeremony& ceremony, std::uint32_t power) {
+  return ceremony.file_prefix + (power == kPublicPower ? "" : fmt::format("_{:02}", power)) +
+         ".ptau";
+}
 
-  [[nodiscard]] std::string file_name(std::uint32_t power) const {
-    return file_prefix + (power == kPublicPower ? "" : fmt::format("_{:02}", power)) + ".ptau";
+bool has_file_named(const PublicCeremony& ceremony, std::string_view name) {
+  for (unsigned i = 0; i < ceremony.hashes.size(); ++i) {
+    if (name == file_name_of(ceremony, ceremony.first_power + i)) return true;
   }
-  [[nodiscard]] bool has_file_named(std::string_view name) const {
-    for (unsigned power = first_power; power < first_power + hashes.size(); ++power) {
-      if (name == file_name(power)) return true;
-    }
-    return false;
-  }
-};
+  return false;
+}
 
 const PublicCeremony kPublicCeremonies[] = {
     {"Hermez' ceremony", "powersOfTau28_hez_final", "snarkjs publishes", kFirstHermezPower,
@@ -57,14 +50,17 @@ const PublicCeremony kPublicCeremonies[] = {
 
 }  // namespace
 
-base::Status audit_public_origin(const File& ptau, std::uint32_t power,
-                                 std::uint32_t ceremony_power, const Job& job, Report& report) {
-  for (const PublicCeremony& ceremony : kPublicCeremonies) {
-    const std::size_t index = power - ceremony.first_power;
-    if (ceremony_power != kPublicPower || index >= ceremony.hashes.size()) continue;
+std::span<const PublicCeremony> public_ceremonies() { return kPublicCeremonies; }
+
+base::Status audit_public_origin(const File& ptau, StatedPowers powers, const Job& job,
+                                 Report& report, std::span<const PublicCeremony> ceremonies) {
+  for (const PublicCeremony& ceremony : ceremonies) {
+    const std::size_t index = powers.of_file - ceremony.first_power;
+    if (powers.of_ceremony != kPublicPower || index >= ceremony.hashes.size()) continue;
     ZKP_TRY(const std::string hash, ceremony.hash(ptau.bytes, job));
     if (hash != ceremony.hashes[index]) continue;
-    report.public_powers = fmt::format("{} of {}", ceremony.file_name(power), ceremony.title);
+    report.public_powers =
+        fmt::format("{} of {}", file_name_of(ceremony, powers.of_file), ceremony.title);
     report.checked.push_back(fmt::format("{} is {}: it has the hash that {}.", ptau.name,
                                          report.public_powers, ceremony.source));
     return {};
@@ -72,8 +68,8 @@ base::Status audit_public_origin(const File& ptau, std::uint32_t power,
   report.not_checked.push_back(fmt::format(
       "Who has contributed to {}. It is none of the public files that zkp knows.", ptau.name));
   const std::string name = std::filesystem::path(ptau.name).filename().string();
-  for (const PublicCeremony& ceremony : kPublicCeremonies) {
-    if (!ceremony.has_file_named(name)) continue;
+  for (const PublicCeremony& ceremony : ceremonies) {
+    if (!has_file_named(ceremony, name)) continue;
     report.warning(
         "not_the_public_file", ptau,
         fmt::format("it has the name of a file of {}, but another hash", ceremony.title));

@@ -52,8 +52,8 @@ std::optional<ByteRange> parse_range(std::string_view header, std::uint64_t size
   if (!header.starts_with(kUnit)) return {};
   std::uint64_t first = 0, last = UINT64_MAX;
   auto read = std::from_chars(header.begin() + kUnit.size(), header.end(), first);
-  if (read.ec != std::errc() || read.ptr == header.end() || *read.ptr++ != '-') return {};
-  if (read.ptr != header.end()) read = std::from_chars(read.ptr, header.end(), last);
+  if (read.ec != std::errc() || read.ptr == header.end() || *read.ptr != '-') return {};
+  if (++read.ptr != header.end()) read = std::from_chars(read.ptr, header.end(), last);
   if (read.ec != std::errc() || read.ptr != header.end() || last < first) return {};
   if (first >= size_bytes) return ByteRange();
   return ByteRange{first, std::min(last, size_bytes - 1) - first + 1};
