@@ -38,8 +38,9 @@ class Members {
   std::string text(const char* name, std::size_t max_bytes = kMaxDescriptionBytes) const {
     const Json& value = member(name, Json::value_t::string, "a text");
     const std::string text = value.is_string() ? value.get<std::string>() : "";
-    check(check_text(text, max_bytes, name));
-    return text;
+    const base::Status fits = check_text(text, max_bytes, name);
+    check(fits);
+    return fits.ok() ? text : "";
   }
   std::string hex(const char* name, std::size_t min_bytes, std::size_t max_bytes) const {
     const std::string digits = text(name, 2 * max_bytes);

@@ -99,6 +99,14 @@ TEST(Record, OfALaterFormatIsNamed) {
   EXPECT_EQ(Entry::from_json(first).error().code, base::ErrorCode::failed_precondition);
 }
 
+TEST(Record, AHashOfAnotherLengthIsRefused) {
+  nlohmann::json first(begun().entries[0].json());
+  for (const std::size_t digits : {126U, 130U, 4000U}) {
+    first["circuits"][0]["hash"] = std::string(digits, 'a');
+    EXPECT_THAT(Entry::from_json(first).error().message, HasSubstr("hash")) << digits;
+  }
+}
+
 TEST(Receipt, HasTheSameEffectInEachForm) {
   const std::vector<Entry> seen = entries_by({1});
   const std::string hash = digits_of(1, 128);
