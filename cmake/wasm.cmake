@@ -60,7 +60,8 @@ endforeach()
 
 # The page of a hosted ceremony loads contribute-CURVE.wasm or contribute-CURVE-relaxed.wasm, with snarkjs' name of the curve.
 file(GLOB bindings CONFIGURE_DEPENDS src/bindings/ceremony/*.cpp)
-set_source_files_properties(src/base/crypto/blake2b_wasm.cpp DIRECTORY src PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # they replace it
+# These modules have their own BLAKE2b, so the linker must be able to leave out the one that calls Node.
+set_source_files_properties(src/base/crypto/blake2b_wasm.cpp DIRECTORY src PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 foreach(curve ${ZKP_CURVES})
   zkp_objects(zkp_bindings_ceremony_${curve} ${curve} ${bindings} src/bindings/wasm/system.cpp)
   target_link_libraries(zkp_bindings_ceremony_${curve} PUBLIC zkp_prover_tools_ceremony_turns)

@@ -106,6 +106,7 @@ test("finish leaves the ceremony open until all is right, can be repeated, and c
   await ceremony.ok("ceremony", "announce", ceremony.folder, "--beacon", "block 7");
   const [late] = await ceremony.invite();
   const receipt = await ceremony.contribute("<b>Carol</b> | `[x](y)`");
+  await ceremony.contribute("{% x %}");
   await ceremony.ok(...finish, "0xabcdef");
   await ceremony.fails(/no more contributions/, "ceremony", "contribute", late);
   await ceremony.fails(/finished with the beacon abcdef.*--replace/, ...finish, BEACON);
@@ -115,7 +116,7 @@ test("finish leaves the ceremony open until all is right, can be repeated, and c
   assert.equal(readFileSync(ceremony.published("record.jsonl"), "utf8"), record);
   const report = await ceremony.verify(ceremony.folder, "--receipt", receipt, "--beacon", BEACON);
   assert.deepEqual([report.errors, report.warnings.filter((kind) => kind !== "single_contributor")], [[], ["finished_again"]]);
-  assert.doesNotMatch(readFileSync(ceremony.published("README.md"), "utf8"), /<b>|\[x\]| \| `\[/);
+  assert.doesNotMatch(readFileSync(ceremony.published("README.md"), "utf8"), /<b>|\{%|\[x\]| \| `\[/);
 });
 
 test("no contribution is accepted after the announced end, until that is moved", async (t) => {
@@ -142,7 +143,7 @@ test("an invitation works once, can fix a name, and can be revoked with an edito
   );
   assert.deepEqual((await status()).invitations, { count: 2, used: 1, unused_names: ["Eve"] });
   await ceremony.fails(/was used before, for contribution 1 to \w+ by "Ada Lovelace"/, "ceremony", "contribute", links[0]);
-  await ceremony.fails(/was used before. Its receipt is/, "ceremony", "contribute", links[0], "--receipt", receipt);
+  await ceremony.fails(/you have contributed to each circuit/, "ceremony", "contribute", links[0], "--receipt", receipt);
   await ceremony.fails(/copied to its end/, "ceremony", "contribute", links[1].slice(0, -1));
   await ceremony.fails(/needs an invitation/, "ceremony", "contribute", ceremony.url);
   await ceremony.fails(/no receipt of this ceremony/, "ceremony", "contribute", links[1], "--receipt", ceremony.published("record.jsonl"));

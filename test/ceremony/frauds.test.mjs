@@ -160,6 +160,35 @@ test("frauds in a ceremony with three contributions", async (t) => {
     rewrite(ceremony, (entries) => (announce(1000)(entries), (entries[4].time = "2023-08-23T16:00:00.000Z")));
     await names(["wrong_beacon"], ceremony);
   });
+  await fraud("an end that had passed, or that is moved after it has passed", begun, async (ceremony) => {
+    const [early, late] = ["2020-01-01T00:00:00.000Z", "2020-01-02T00:00:00.000Z"];
+    rewrite(ceremony, (entries) => entries.splice(1, 0, { ...entries[1], time: late, ends: early }));
+    await names(["wrong_beacon"], ceremony);
+    rewrite(ceremony, (entries) => Object.assign(entries[1], { time: early, ends: late }));
+    assert.ok((await ceremony.verify()).warnings.includes("unannounced_beacon"));
+    assert.ok(!(await ceremony.verify(ceremony.folder, "--receipt", begun.entries()[4].hash)).warnings.includes("unannounced_beacon"));
+  });
+  await fraud("a further result, which nobody would check", begun, async (ceremony) => {
+    rewrite(ceremony, (entries) => (entries.at(-1).files["Verifier.sol"] = digestOf(data("product.r1cs"))));
+    await names(["broken_record"], ceremony);
+  });
+  await fraud("an input proof is left out, and its contributor gets no answer", running, async (ceremony) => {
+    const { hash } = running.entries()[4];
+    writeFileSync(ceremony.path("sent.json"), JSON.stringify({ entries: running.entries().slice(0, 2), sent: [hash] }));
+    await names([], ceremony, "--receipt", "sent.json");
+    rewrite(ceremony, (entries) => delete entries[4].delta_g2);
+    await names(["wrong_input"], ceremony, "--receipt", "sent.json");
+    const warns = async (...options) => (await ceremony.verify(ceremony.folder, ...options)).warnings.includes("no_input_proof");
+    assert.equal(await warns("--receipt", ceremony.published("record.jsonl")), false);
+    assert.equal(await warns("--receipt", hash), true);
+    assert.equal(await warns("--receipt", hash, "--zkey", afterAlice.published("vote_0001.zkey")), true);
+  });
+  await fraud("circuits with each other's names", begun, async (ceremony) => {
+    const swapped = new Ceremony(t);
+    await swapped.init("--ptau", data("product.ptau"), `product=${begun.path("other.r1cs")}`, `other=${data("product.r1cs")}`);
+    await names([], ceremony, "--r1cs", data("product.r1cs"));
+    await names(["wrong_circuit"], swapped, "--r1cs", data("product.r1cs"));
+  });
   await fraud("a contract for another key", begun, async (ceremony) => {
     await ceremony.ok("zkey", "export", "solidityverifier", data("product.zkey"), ceremony.published("vote_verifier.sol"));
     rewrite(ceremony, (entries) => (entries.at(-1).files["vote_verifier.sol"] = digestOf(ceremony.published("vote_verifier.sol"))));
@@ -215,4 +244,19 @@ test("zkp believes no answer that the coordinator has not signed", async (t) => 
   assert.equal((await new Visitor(link).ask()).state, "done");
   // The file of the receipt has kept the hash, so the next run knows that the contribution is its own.
   await ceremony.ok("ceremony", "contribute", link);
+});
+
+test("a coordinator that gives a contributor one circuit twice, and another one never", async (t) => {
+  const ceremony = await Ceremony.of(t, ["vote", "tally"]);
+  const [link, spare] = await ceremony.invite(2);
+  const url = await serveHttp(t, async (incoming, response) => {
+    const hasContributed = ceremony.entries().length > 2;
+    const headers = { ...incoming.headers, "x-invitation": (hasContributed ? spare : link).split("#")[1] };
+    const options = { method: incoming.method, headers };
+    const answer = await new Promise((done) => incoming.pipe(request(ceremony.url + incoming.url.slice(1), options, done)));
+    response.writeHead(answer.statusCode).end(await buffer(answer));
+  });
+  const arguments_ = [link.replace(ceremony.url, `${url}/`), "--receipt", "alice.json"];
+  await ceremony.fails(/asks for a contribution to vote, but alice.json has one/, "ceremony", "contribute", ...arguments_);
+  assert.ok((await ceremony.verify(ceremony.url, "--receipt", "alice.json")).warnings.includes("not_contributed"));
 });

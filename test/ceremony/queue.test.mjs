@@ -1,7 +1,8 @@
 // The coordinator with people who leave, stall or send wrong files, and with proxies and bad networks. The names of tests refer to
 // the public issues of other coordinators in which people have reported such a fault.
 import { strict as assert } from "node:assert";
-import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { appendFileSync, existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { connect } from "node:net";
 import { buffer } from "node:stream/consumers";
@@ -179,5 +180,41 @@ test("an open ceremony limits names, the queue, each address and the rate (ironf
   assert.equal(
     (await local.request("GET", "vote.r1cs", undefined, { Range: "bytes=1-3" })).bytes.toString(),
     readFileSync(data("product.r1cs")).subarray(1, 4).toString(),
+  );
+});
+
+test("in an open ceremony, zkp goes on as the same contributor after it was killed", async (t) => {
+  const ceremony = await Ceremony.of(t, ["vote", "tally"], "--open");
+  const [first, second] = [new Visitor(ceremony.url), new Visitor(ceremony.url)];
+  await first.turn();
+  await second.turn();
+  await first.request("DELETE", "api/turn");
+  const killed = ceremony.zkp("ceremony", "contribute", ceremony.url);
+  await eventually(() => ceremony.entries().length === 3);
+  killed.child.kill("SIGKILL");
+  await killed;
+  await second.request("DELETE", "api/turn");
+  await ceremony.ok("ceremony", "contribute", ceremony.url);
+  const [, , vote, tally, ...more] = ceremony.entries();
+  assert.deepEqual([tally.contributor, more], [vote.contributor, []]);
+  await ceremony.fails(/you have contributed to each circuit/, "ceremony", "contribute", ceremony.url);
+  assert.equal(readdirSync(ceremony.scratch).filter((name) => name.startsWith("receipt")).length, 1);
+});
+
+test("an upload that is begun again frees the disk, although its request has stalled", async (t) => {
+  const ceremony = await Ceremony.of(t);
+  const visitor = new Visitor((await ceremony.invite())[0]);
+  const size = (await visitor.download((await visitor.turn()).file)).length + 392;
+  const isUpload = (name) => readlinkSync(`/proc/${ceremony.pid}/fd/${name}`).includes("(deleted)");
+  for (let attempt = 1; attempt <= 3; attempt += 1) {
+    const socket = connect(new URL(ceremony.url).port, "127.0.0.1");
+    t.after(() => socket.destroy());
+    const headers = `Host: 127.0.0.1\r\nX-Invitation: ${visitor.headers["X-Invitation"]}\r\nContent-Length: ${size}\r\n`;
+    socket.write(`PUT /api/response HTTP/1.1\r\n${headers}Expect: 100-continue\r\n\r\n`);
+    await once(socket, "data");
+  }
+  assert.equal(
+    readdirSync(`/proc/${ceremony.pid}/fd`).filter((name) => existsSync(`/proc/${ceremony.pid}/fd/${name}`) && isUpload(name)).length,
+    1,
   );
 });

@@ -48,6 +48,8 @@ export class Contribution {
   #workFailures = 0;
   /** The turns for which the user has sent a file. @type {Set<string>} */
   #sentByHand = new Set();
+  /** The hashes of our contributions to keys. @type {Set<string>} */
+  #withInputProof = new Set();
   /** @type {unknown} */
   #failure;
 
@@ -115,6 +117,8 @@ export class Contribution {
       if (entry.type === "contribution" && this.#sentByHand.has(`${entry.circuit} ${entry.position}`)) this.#options.hashes.add(entry.hash);
       if (entry.type === "contribution" && !this.#options.hashes.has(entry.hash)) this.foreign.set(entry.number, entry);
       else this.entries.set(entry.number, entry);
+      if (entry.type === "contribution" && this.#withInputProof.has(entry.hash) && !entry.delta_g2)
+        throw new Error("the coordinator has left out your input proof, so it may have sent you wrong points. Do not trust this ceremony");
     }
     if (answer.state === "checking") return;
     const wanted = answer.turn && new Work(answer.turn);
@@ -146,6 +150,7 @@ export class Contribution {
           signal,
         });
         hashes.add(hash);
+        if (beginning.phase === 2) this.#withInputProof.add(hash);
         work.body = body;
       }
       if (!work.body) throw new Error("the turn is for no circuit of this ceremony");

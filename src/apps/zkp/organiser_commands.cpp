@@ -154,7 +154,10 @@ base::Status announce(const AnnounceArguments& arguments, const cli::Environment
   if (!arguments.ends.empty()) {
     ZKP_TRY(announcement.ends, about_file("--ends", hosted::parse_end(arguments.ends, now)));
   }
-  if (arguments.beacon.empty()) announcement = hosted::Announcement::of_drand(*announcement.ends);
+  if (arguments.beacon.empty()) {
+    ZKP_CHECK(hosted::require_drand());
+    announcement = hosted::Announcement::of_drand(*announcement.ends);
+  }
   ZKP_CHECK(hosted::check_text(announcement.beacon, hosted::kMaxTitleBytes, "--beacon"));
   if (announcement.beacon.size() >= 32 && parse_beacon_value(announcement.beacon).ok()) {
     return wrong_arguments(

@@ -10,6 +10,7 @@
 #include "apps/zkp/commands.h"
 #include "base/hex.h"
 #include "base/os/file_calls.h"
+#include "base/os/secret_file.h"
 #include "cli/ceremony/contributor.h"
 #include "cli/output/answer.h"
 #include "cli/output/table.h"
@@ -166,6 +167,27 @@ void print_outcome(const hosted::Receipt& receipt, const std::string& path, bool
       is_for_keys ? " --r1cs YOUR_CIRCUITS" : "");
 }
 
+base::Result<std::string> read_or_make_token(const std::filesystem::path& path,
+                                             base::Random& random) {
+  ZKP_TRY(const base::SecretBytes token, base::read_or_make_secret_file(path, [&] {
+            return base::SecretBytes::copy_of(base::as_bytes(base::random_id(random)));
+          }));
+  if (hosted::is_token(base::as_text(token.reveal()))) return base::to_string(token.reveal());
+  return base::Error{
+      base::ErrorCode::conflict,
+      path.string() + " exists, and has no token. Choose another file with --receipt"};
+}
+
+// A coordinator that knows the beacon could choose a last contribution to fit it.
+void warn_if_late(const cli::CeremonyStatus& status) {
+  if (!status.announcement) return;
+  const auto& ends = status.announcement->as<hosted::Announcement>()->ends;
+  if (!ends || base::SystemClock().now() < *ends) return;
+  cli::warn({"the ceremony",
+             fmt::format("by this machine's clock, it has ended at {}, so its beacon may be known",
+                         base::to_rfc3339(*ends))});
+}
+
 base::Status contribute(const ContributeArguments& arguments, const cli::Environment& environment) {
   std::string text = arguments.place.text;
   if (text == "-") std::getline(std::cin, text);
@@ -205,16 +227,28 @@ base::Status contribute(const ContributeArguments& arguments, const cli::Environ
                   status.beginning().title, status.first.hash,
                   status.announcement ? status.announcement->as<hosted::Announcement>()->beacon
                                       : "not announced yet"));
+  warn_if_late(status);
   ZKP_TRY(const bool knows_circuits, check_ceremony(remote, status, arguments, job));
-  const std::string token = link.token.empty() ? base::random_id(environment.random) : link.token;
-  const std::string path = arguments.receipt.empty()
-                               ? fmt::format("receipt-{:.8}.json", hosted::contributor_of(token))
-                               : arguments.receipt;
-  ZKP_TRY(
-      const auto receipt,
-      cli::contribute(remote, status, {token, arguments.name, arguments.entropy, path, say}, job));
+  const std::string id =
+      link.token.empty() ? status.first.hash : hosted::contributor_of(link.token);
+  const std::string path =
+      arguments.receipt.empty() ? fmt::format("receipt-{:.8}.json", id) : arguments.receipt;
+  // In an open ceremony, a token of our own says who we are. A later run needs it to go on.
+  const std::filesystem::path token_path = path + ".token";
+  const bool has_own_token = link.token.empty() && status.is_open;
+  const bool is_first_run = !base::status_of(token_path);
+  std::string token = link.token;
+  if (has_own_token) {
+    ZKP_TRY(token, read_or_make_token(token_path, environment.random));
+  }
+  const auto receipt =
+      cli::contribute(remote, status, {token, arguments.name, arguments.entropy, path, say}, job);
+  const bool is_refused = !receipt.ok() && receipt.error().code == base::ErrorCode::conflict;
+  const bool can_go_on = !receipt.ok() && base::status_of(path) && !(is_first_run && is_refused);
+  if (has_own_token && !can_go_on) base::remove_name(token_path);
+  ZKP_CHECK(receipt);
   progress.end();
-  print_outcome(receipt, path, knows_circuits);
+  print_outcome(*receipt, path, knows_circuits);
   return {};
 }
 

@@ -47,6 +47,11 @@ Status remove_unfinished_files(const std::filesystem::path& folder) {
   return {};
 }
 
+bool FolderLock::is_taken(const std::filesystem::path& folder) {
+  const Descriptor file = open_file(folder / "lock", Opening::read);
+  return file.get() >= 0 && !try_lock(file) && errno == EWOULDBLOCK;
+}
+
 Result<FolderLock> FolderLock::take(const std::filesystem::path& folder) {
   ZKP_CHECK(make_folder(folder));
   const std::filesystem::path path = folder / "lock";

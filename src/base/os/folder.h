@@ -31,6 +31,8 @@ class FolderLock {
  public:
   // Creates the folder if it does not exist. Fails with unavailable if it is already locked.
   static Result<FolderLock> take(const std::filesystem::path& folder);
+  // Returns whether some process has the lock. A call of take() at the same moment may fail.
+  static bool is_taken(const std::filesystem::path& folder);
 
  private:
   explicit FolderLock(Descriptor file) : file_(std::move(file)) {}

@@ -44,7 +44,8 @@ base::Result<Entry> signed_entry(const nlohmann::json& object, const Beginning* 
 base::Result<CeremonyStatus> CeremonyStatus::from_json(const nlohmann::json& answer) {
   ZKP_TRY(Entry first, signed_entry(member_of(answer, "beginning"), nullptr));
   CeremonyStatus status{.first = std::move(first),
-                        .needs_invitation = text_of(answer, "admission") == "invitation"};
+                        .needs_invitation = text_of(answer, "admission") == "invitation",
+                        .is_open = text_of(answer, "admission") == "open"};
   if (answer.contains("announcement")) {
     ZKP_TRY(status.announcement, signed_entry(answer["announcement"], &status.beginning()));
     if (status.announcement->as<Announcement>() == nullptr)

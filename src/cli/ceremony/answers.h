@@ -16,7 +16,7 @@ struct CeremonyStatus {
 
   services::ceremony::Entry first;
   std::optional<services::ceremony::Entry> announcement = {};
-  bool needs_invitation = false;
+  bool needs_invitation = false, is_open = false;  // An open ceremony admits anybody.
 };
 
 // The answer to POST api/turn.

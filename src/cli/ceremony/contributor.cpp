@@ -33,6 +33,17 @@ base::Result<Receipt> open_receipt(const std::filesystem::path& path,
           " exists, and is no receipt of this ceremony. Choose another file with --receipt"};
 }
 
+bool has_circuit(const Receipt& receipt, const services::ceremony::Circuit& circuit) {
+  return std::ranges::any_of(receipt.entries, [&](const services::ceremony::Entry& entry) {
+    return entry.as<Contribution>() != nullptr && entry.as<Contribution>()->circuit == circuit.name;
+  });
+}
+
+bool is_complete(const Receipt& receipt, const services::ceremony::Beginning& beginning) {
+  return std::ranges::all_of(beginning.circuits,
+                             [&](const auto& circuit) { return has_circuit(receipt, circuit); });
+}
+
 class Session {
  public:
   Session(TurnWork::Context context, const ContributorOptions& options, Receipt receipt)
@@ -113,6 +124,13 @@ class Session {
 
   base::Result<nlohmann::json> take_turn(const TurnAnswer& answer) {
     ahead_ = SIZE_MAX;
+    const services::ceremony::Circuit& circuit = context_.beginning.circuits[answer.turn->circuit];
+    if (has_circuit(receipt_, circuit)) {
+      return base::Error{base::ErrorCode::failed_precondition,
+                         fmt::format("the coordinator asks for a contribution to {}, but {} has "
+                                     "one. With a new invitation, choose another --receipt",
+                                     circuit.name, options_.receipt.string())};
+    }
     const std::jthread heartbeat([&](const std::stop_token& stop) {
       while (sleep_unless_stopped(base::Duration(answer.silence) / 4, stop)) {
         HttpRequest request = visit(/*wants_answer_now=*/true);
@@ -144,13 +162,11 @@ class Session {
         contribution->delta_g2.empty()) {
       return base::Error{base::ErrorCode::failed_precondition,
                          "the coordinator has left out your input proof, so it may have given you "
-                         "other points than "
-                         "those of the key. Do not trust this ceremony"};
+                         "other points than those of the key. Do not trust this ceremony"};
     }
     receipt_.add(entry);
     if (contribution != nullptr) {
       std::erase(receipt_.sent, contribution->hash);
-      ++accepted_count_;
       options_.say("Accepted: " + describe(*contribution));
     }
     return save_receipt();
@@ -164,17 +180,12 @@ class Session {
               "the invitation was used before, for {}{}. If that was not you, tell the organiser",
               *foreign_.begin(), foreign_.size() > 1 ? " and others" : "")};
     }
-    const auto own =
-        std::ranges::count_if(receipt_.entries, &services::ceremony::Entry::as<Contribution>);
-    if (own < std::ssize(context_.beginning.circuits)) {
+    if (!is_complete(receipt_, context_.beginning)) {
       return base::Error{
           base::ErrorCode::failed_precondition,
           "the coordinator says that you are done, but has not signed for each circuit"};
     }
-    if (accepted_count_ > 0) return {};
-    return base::Error{
-        base::ErrorCode::conflict,
-        "the invitation was used before. Its receipt is " + options_.receipt.string()};
+    return {};
   }
 
   base::Status save_receipt() const {
@@ -192,7 +203,7 @@ class Session {
   Receipt receipt_;
   std::optional<TurnWork> work_;
   std::string revision_, problem_, last_said_;
-  std::size_t ahead_ = SIZE_MAX, accepted_count_ = 0;
+  std::size_t ahead_ = SIZE_MAX;
   std::set<std::string> foreign_;  // Somebody else has made these with our invitation.
 };
 
@@ -203,6 +214,13 @@ base::Result<Receipt> contribute(const RemoteCeremony& remote, const CeremonySta
   const services::ceremony::Beginning& beginning = status.beginning();
   ZKP_TRY(const auto* hosting, services::ceremony::hosting_of(beginning));
   ZKP_TRY(Receipt receipt, open_receipt(options.receipt, status));
+  if (is_complete(receipt, beginning)) {
+    return base::Error{
+        base::ErrorCode::conflict,
+        fmt::format("{} shows that you have contributed to each circuit. With a new invitation, "
+                    "choose another --receipt",
+                    options.receipt.string())};
+  }
   receipt.url = remote.server().url + "/";
   if (status.announcement) receipt.add(*status.announcement);
   std::vector headers = {"X-Invitation: " + options.token,

@@ -32,6 +32,17 @@ const Announcement* announcement_of(const Record& record) {
   return record.announcement() == nullptr ? nullptr : record.announcement()->as<Announcement>();
 }
 
+bool was_announced_after_an_end(const Record& record) {
+  std::optional<base::Time> end;
+  for (const Entry& entry : record.entries()) {
+    const auto* const announced = entry.as<Announcement>();
+    if (announced == nullptr) continue;
+    if (end && *end <= entry.time) return true;
+    end = announced->ends;
+  }
+  return false;
+}
+
 }  // namespace
 
 base::Result<base::Time> parse_end(std::string_view text, base::Time now) {
@@ -47,6 +58,12 @@ base::Result<base::Time> parse_end(std::string_view text, base::Time now) {
                        "want a time within five years after " + base::to_rfc3339(now)};
   }
   return base::Time(std::chrono::ceil<std::chrono::seconds>(*time));
+}
+
+base::Status require_drand() {
+  if (drand::kCanCheck) return {};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     "this build cannot check drand's beacon, because it lacks BLS12-381"};
 }
 
 std::optional<std::string> find_unannounced(const Record& record) {
@@ -73,6 +90,7 @@ base::Result<Ending> ending_for(const Record& record, base::ByteView value) {
         {{value.begin(), value.end()}, kBeaconIterationsLog2}));
     return Ending{.beacon = base::to_hex(value)};
   }
+  ZKP_CHECK(require_drand());
   const std::uint64_t round = *announced->drand_round;
   if (!drand::is_signature_of(round, value)) {
     return base::Error{
@@ -86,14 +104,24 @@ base::Result<Ending> ending_for(const Record& record, base::ByteView value) {
                 .drand_signature = base::to_hex(value)};
 }
 
-void check_beacon(const Record& record, const std::optional<base::Bytes>& known,
+void check_beacon(const Record& record, const BeaconEvidence& evidence,
                   prover::tools::audit::Report& report) {
+  const std::optional<base::Bytes>& known = evidence.value;
   const prover::tools::audit::File file{kRecordFile, {}};
   const Ending& ending = *record.ending()->as<Ending>();
   const Announcement* const announced = announcement_of(record);
   if (const auto fault = find_unannounced(record)) {
     report.warning("unannounced_beacon", file,
                    *fault + ", so the coordinator could choose among several");
+  } else if (!evidence.has_contributed_later) {
+    if (was_announced_after_an_end(record)) {
+      report.warning("unannounced_beacon", file,
+                     "the beacon was announced again after an earlier end, so the coordinator "
+                     "could choose among several");
+    }
+    report.not_checked.emplace_back(
+        "Whether the beacon was announced before it was known. The times are the coordinator's "
+        "word, so give the --receipt of a contribution after the announcement.");
   }
   if (record.entries()[record.entries().size() - 2].as<Ending>() != nullptr) {
     report.warning("finished_again", file,
@@ -105,7 +133,7 @@ void check_beacon(const Record& record, const std::optional<base::Bytes>& known,
         "wrong_beacon", file,
         fmt::format("the beacon is {}, and not the value that you gave", ending.beacon));
   }
-  if (announced != nullptr && announced->drand_round) {
+  if (announced != nullptr && announced->drand_round && drand::kCanCheck) {
     const auto expected = ending_for(record, base::from_hex(ending.drand_signature).value());
     if (!expected.ok() || expected->beacon != ending.beacon) {
       return report.error("wrong_beacon", file,

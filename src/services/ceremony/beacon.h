@@ -14,6 +14,9 @@ inline constexpr std::uint8_t kBeaconIterationsLog2 =
 // Fails with invalid_argument, also unless the time is within the next five years.
 base::Result<base::Time> parse_end(std::string_view text, base::Time now);
 
+// Fails with failed_precondition in a build that cannot check the beacons of drand.
+base::Status require_drand();
+
 // Returns what is wrong if some circuit has had no contribution since the last announcement. No
 // contributor could then tell that the beacon was chosen before its value was known.
 std::optional<std::string> find_unannounced(const Record& record);
@@ -22,8 +25,13 @@ std::optional<std::string> find_unannounced(const Record& record);
 // drand, that must be its signature. Fails with invalid_argument.
 base::Result<Ending> ending_for(const Record& record, base::ByteView value);
 
-// Compares the ending of the record with its announcement, and with a value that the user knows.
-void check_beacon(const Record& record, const std::optional<base::Bytes>& known,
+// What a user knows about the beacon from elsewhere than the record.
+struct BeaconEvidence {
+  std::optional<base::Bytes> value;
+  bool has_contributed_later;  // The user has contributed after the last announcement.
+};
+// Compares the ending of the record with its announcement, and with the evidence.
+void check_beacon(const Record& record, const BeaconEvidence& evidence,
                   prover::tools::audit::Report& report);
 
 }  // namespace zkp::services::ceremony

@@ -164,8 +164,10 @@ base::Result<Finished> finish(Folder& folder, const FinishOptions& options, base
   finished.has_ended =
       options.allows_insecure || finished.report.count(prover::tools::audit::Severity::error) == 0;
   if (finished.has_ended) {
-    ZKP_CHECK(results.publish());
+    // No result is public while the ceremony is open. After a crash between these two steps, a
+    // repeated call makes the same files.
     if (!is_repeated) ZKP_CHECK(folder.write(lock, ended.entries().back()));
+    ZKP_CHECK(results.publish());
     ZKP_CHECK(folder.refresh(lock));
     ZKP_CHECK(base::write_file(folder.public_path() / kSummaryFile,
                                base::as_bytes(summary_of(ended, finished.report))));

@@ -23,10 +23,11 @@ std::string as_markdown_text(std::string_view text) {
   return escaped;
 }
 
-// In a code span, a name cannot become a link either, as addresses do on GitHub.
+// In a code span, a name cannot become a link either, as addresses do on GitHub. Jekyll reads
+// braces even there.
 std::string as_code_in_table(std::string_view name) {
   if (name.empty()) return "no name";
-  if (name.find_first_of("`|\\") == std::string_view::npos) return fmt::format("`{}`", name);
+  if (name.find_first_of("`|\\{") == std::string_view::npos) return fmt::format("`{}`", name);
   return "<code>" + as_markdown_text(name) + "</code>";
 }
 

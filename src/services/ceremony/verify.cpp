@@ -13,12 +13,17 @@ namespace {
 using prover::tools::audit::Report;
 using prover::tools::audit::Severity;
 
-void check_receipts(const Record& record, const Evidence& evidence, Report& report) {
+using Contributions = std::vector<const Contribution*>;
+
+// Returns the contributions that the receipts claim as their own.
+Contributions check_receipts(const Record& record, const Evidence& evidence, Report& report) {
+  Contributions own;
   for (const auto& [name, receipt] : evidence.receipts) {
     const Comparison comparison = compare(receipt, record);
     for (const Fault& fault : comparison.faults) report.error(fault.kind, {name, {}}, fault.text);
     if (!comparison.faults.empty()) continue;
     const auto& found = comparison.found;
+    if (!receipt.is_record) own.insert(own.end(), found.begin(), found.end());
     if (found.empty()) {
       report.not_checked.push_back(
           fmt::format("Any contribution of {}, because it has none that was accepted.", name));
@@ -34,6 +39,45 @@ void check_receipts(const Record& record, const Evidence& evidence, Report& repo
         "Whether a contribution was dropped, or others were shown another history: give "
         "--receipt.");
   }
+  return own;
+}
+
+// Returns whether the user has brought the key that this contribution was made from.
+bool has_input_of(const Contribution& own, const Record& record, const Evidence& evidence) {
+  const auto& turns = hosting_of(record.beginning()).value()->turns(Phase::key);
+  const Circuit& circuit = record.circuits()[record.find_circuit(own.circuit).value()];
+  return std::ranges::any_of(evidence.keys, [&](const prover::tools::audit::File& key) {
+    const auto start = turns.start_of(key.bytes);
+    const auto layout = turns.layout_of(key.bytes);
+    return start.ok() && start->hash == circuit.start.hash && layout.ok() &&
+           layout->contribution_count + 1 == own.position;
+  });
+}
+
+// Warns about each key that the user's own contributions do not protect.
+// REQUIRES: the files have passed.
+void check_protection(const Contributions& own, const Record& record, const Evidence& evidence,
+                      Report& report) {
+  if (own.empty() || record.beginning().phase == Phase::powers) return;
+  for (const Circuit& circuit : record.circuits()) {
+    if (std::ranges::count(own, circuit.name, &Contribution::circuit) > 0) continue;
+    report.warning("not_contributed", {circuit.name, {}},
+                   "your receipts have no contribution to it, so it depends on the others");
+  }
+  for (const Contribution* one : own) {
+    if (!one->delta_g2.empty() || has_input_of(*one, record, evidence)) continue;
+    report.warning("no_input_proof", {one->circuit, {}},
+                   describe(*one) +
+                       " does not show which points it was given. Give --zkey with the key that "
+                       "was downloaded for it. If it was made by the page or by `zkp ceremony`, "
+                       "do not trust this ceremony");
+  }
+}
+
+bool follows_announcement(const Contribution& own, const Record& record) {
+  const Record::Entries entries = record.contributions_to(record.find_circuit(own.circuit).value());
+  return record.announcement() != nullptr &&
+         entries[own.position - 1]->number > record.announcement()->number;
 }
 
 // Says what the contributions vouch for, once the files have passed.
@@ -75,7 +119,13 @@ base::Result<std::set<std::size_t>> find_circuits(const Beginning& beginning,
       found.insert(i);
       names.push_back(beginning.circuits[i].name);
     }
-    if (names.empty()) {
+    const std::string stem = std::filesystem::path(file.name).stem().string();
+    const bool names_another = std::ranges::count(beginning.circuits, stem, &Circuit::name) > 0 &&
+                               std::ranges::count(names, stem) == 0;
+    if (!names.empty() && names_another) {
+      report.error("wrong_circuit", file,
+                   fmt::format("the ceremony calls it {}, and has another {}", names[0], stem));
+    } else if (names.empty()) {
       report.error(
           "wrong_circuit", file,
           fmt::format("the ceremony is for other circuits. {}", prover::circom::kOtherCompilation));
@@ -105,16 +155,22 @@ base::Result<Report> verify(const Record& record, const OpenPublicFile& open,
   report.checked.push_back(
       fmt::format("The {} entries of the record form one signed chain, which ends with {}.",
                   record.entries().size(), record.entries().back().hash));
-  check_receipts(record, evidence, report);
+  const Contributions own = check_receipts(record, evidence, report);
   ZKP_TRY(const auto known, find_circuits(record.beginning(), evidence.circuits, job, report));
   ZKP_CHECK(verify_files(record, open, evidence, job, report));
   if (record.ending() != nullptr) {
-    check_beacon(record, evidence.beacon, report);
+    const auto is_late = [&](const Contribution* one) {
+      return follows_announcement(*one, record);
+    };
+    check_beacon(record, {evidence.beacon, std::ranges::any_of(own, is_late)}, report);
   } else {
     report.warning("unfinished", {kRecordFile, {}},
                    "the ceremony is not finished. Do not use its files yet");
   }
-  if (report.count(Severity::error) == 0) describe_contributions(record, report);
+  if (report.count(Severity::error) == 0) {
+    check_protection(own, record, evidence, report);
+    describe_contributions(record, report);
+  }
   if (record.beginning().phase == Phase::powers) return report;
   if (known.size() < record.circuits().size()) {
     report.not_checked.push_back(fmt::format(

@@ -51,6 +51,7 @@ class FileVerifier {
         report_(report) {}
 
   base::Status run() {
+    report_further_results();
     if (record_.beginning().phase == Phase::powers) return unless_reported(check_powers());
     ZKP_CHECK(unless_reported(check_starting_powers()));
     if (!ptau_) return {};
@@ -64,6 +65,23 @@ class FileVerifier {
   }
 
  private:
+  // The public page offers all results, so none may escape the checks.
+  void report_further_results() {
+    if (record_.ending() == nullptr) return;
+    auto files = record_.ending()->as<Ending>()->files;
+    for (std::size_t i = 0; i < record_.circuits().size(); ++i) {
+      const FileNames names(record_.beginning(), i);
+      files.erase(names.result());
+      if (record_.beginning().phase == Phase::powers) continue;
+      files.erase(names.verification_key());
+      files.erase(names.contract());
+    }
+    for (const auto& [name, digest] : files) {
+      report_.error("broken_record", {name, {}},
+                    "the record lists it as a result, but a ceremony makes no such file");
+    }
+  }
+
   // Reports a finding, and returns an error that only ends the checks of this circuit.
   base::Error fault(const char* kind, const std::string& file, std::string text) {
     report_.error(kind, {file, {}}, std::move(text));

@@ -54,8 +54,8 @@ inline constexpr std::string_view kHermezHashes[] = {
 };
 
 // SHA-256 of the files of the Perpetual Powers of Tau after contribution 80, for the powers 1 to 26.
-// That ceremony publishes no hashes of them. These were taken from the files in its bucket by the
-// project Nightfall 4. Unrelated projects pin the same ones for the powers 12, 13, 14 and 24.
+// That ceremony publishes no hashes of them. These were taken from the files in its bucket for
+// primitives/src/pcs/univariate_kzg/ptau_digests.rs of github.com/EYBlockchain/nightfish_CE.
 inline constexpr unsigned kFirstPerpetualPower = 1;
 inline constexpr std::string_view kPerpetualHashes[] = {
     "c6874ee66aed417f1c6e8472f0851ae3125756c5855b7254f58e6c08b3fa6056",

@@ -20,8 +20,14 @@ inline constexpr std::uint64_t kMaxRound = std::uint64_t{1} << 36;
 // Returns where a relay publishes the round as JSON, with the member "signature".
 std::string url_of(std::uint64_t round);
 
-// Returns whether this is the signature of the round. It is always false in a build without
-// BLS12-381.
+// Signatures need a build with BLS12-381.
+#if defined(ZKP_HAS_DRAND)
+inline constexpr bool kCanCheck = true;
+#else
+inline constexpr bool kCanCheck = false;
+#endif
+
+// Returns whether this is the signature of the round. REQUIRES: kCanCheck.
 bool is_signature_of(std::uint64_t round, base::ByteView signature);
 
 }  // namespace zkp::prover::tools::drand

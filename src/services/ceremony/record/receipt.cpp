@@ -72,11 +72,21 @@ class Comparer {
     }
   }
 
-  void compare_hash(const std::string& hash, bool was_accepted) {
+  void compare_hash(const std::string& hash) {
     if (const auto found = by_hash_.find(hash); found != by_hash_.end()) {
       result.found.push_back(found->second);
-    } else if (was_accepted) {
+    } else {
       fail("dropped_contribution", fmt::format("the record has no contribution {:.16}...", hash));
+    }
+  }
+
+  // The coordinator may never have got it. But it was sent with an input proof.
+  void compare_sent(const std::string& hash) {
+    const auto found = by_hash_.find(hash);
+    if (found == by_hash_.end()) return;
+    result.found.push_back(found->second);
+    if (record_.beginning().phase == Phase::key && found->second->delta_g2.empty()) {
+      fail("wrong_input", describe(*found->second) + " has lost its input proof");
     }
   }
 
@@ -171,7 +181,7 @@ base::Result<Receipt> Receipt::parse(std::string_view text) {
   if (whole.ok()) return receipt_from_json(*whole);
   if (!base::parse_json(text.substr(0, text.find('\n', start))).ok()) return whole.error();
   ZKP_TRY(std::vector<Entry> entries, parse_entry_lines(text));
-  return Receipt{.entries = std::move(entries)};
+  return Receipt{.entries = std::move(entries), .is_record = true};
 }
 
 std::string Receipt::text() const {
@@ -190,8 +200,8 @@ Comparison compare(const Receipt& receipt, const Record& record) {
   for (const Entry& entry : receipt.entries) {
     if (!comparer.compare_entry(entry)) break;
   }
-  for (const std::string& hash : receipt.hashes) comparer.compare_hash(hash, /*was_accepted=*/true);
-  for (const std::string& hash : receipt.sent) comparer.compare_hash(hash, /*was_accepted=*/false);
+  for (const std::string& hash : receipt.hashes) comparer.compare_hash(hash);
+  for (const std::string& hash : receipt.sent) comparer.compare_sent(hash);
   return std::move(comparer.result);
 }
 

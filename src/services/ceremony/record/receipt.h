@@ -21,6 +21,7 @@ struct Receipt {
   // A program writes the hash of its contribution here before it sends that, so that it knows its
   // own entry after a crash. Nothing says that the coordinator has accepted it.
   std::vector<std::string> sent = {};
+  bool is_record = false;  // A copy of the record does not say which contributions are the user's.
 };
 
 struct Comparison {

@@ -55,6 +55,10 @@ std::optional<Fault> Record::find_fault(const Entry& next) const {
   if (ending_ != nullptr && next.as<Ending>() == nullptr) {
     return fault("broken_record", "comes after the end of the ceremony");
   }
+  if (const auto* announced = next.as<Announcement>();
+      announced != nullptr && announced->ends && *announced->ends <= next.time) {
+    return fault("wrong_beacon", "announces an end that had passed");
+  }
   return next.as<Contribution>() != nullptr ? find_fault_of_contribution(next) : std::nullopt;
 }
 

@@ -131,7 +131,9 @@ void Coordinator::advance() {
   for (std::size_t circuit = 0; circuit < lanes_.size(); ++circuit) {
     const Queue::Person* const holder = queue_.holder_of(circuit);
     std::shared_ptr<Upload>& upload = lanes_[circuit].upload;
-    if (upload && (holder == nullptr || holder->turn->number != upload->turn())) upload.reset();
+    if (upload && (holder == nullptr || holder->turn->number != upload->turn())) {
+      std::exchange(upload, {})->discard();
+    }
   }
 }
 
@@ -335,6 +337,7 @@ base::Result<std::shared_ptr<Upload>> Coordinator::begin_part(const Caller& call
                      whole.size, file, sizes.offset, sizes.offset + sizes.size - 1)});
   }
   if (whole.offset == 0) {
+    if (lane.upload) std::exchange(lane.upload, {})->discard();
     auto file = base::NewFile::create_unnamed(folder_.private_path());
     if (!file.ok()) return end_with(*person, file.error());
     lane.upload = std::make_shared<Upload>(*std::move(file), person->turn->number, whole.size);

@@ -106,8 +106,15 @@ class RunningServer final : public Server {
 
 base::Result<std::unique_ptr<Server>> Server::start(Folder folder, const ServerOptions& options,
                                                     const prover::Job& job) {
-  ZKP_TRY(auto lock, base::FolderLock::take(folder.private_path()));
-  auto server = std::make_unique<RunningServer>(std::move(folder), std::move(lock));
+  // count_waiting() takes this lock for a moment.
+  constexpr int kAttempts = 5;
+  auto lock = base::FolderLock::take(folder.private_path());
+  for (int attempt = 1; !lock.ok() && attempt < kAttempts; ++attempt) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    lock = base::FolderLock::take(folder.private_path());
+  }
+  if (!lock.ok()) return lock.error();
+  auto server = std::make_unique<RunningServer>(std::move(folder), *std::move(lock));
   ZKP_CHECK(server->start(options, job));
   return {std::move(server)};
 }
@@ -118,7 +125,7 @@ std::string last_url_of(const Folder& folder) {
 }
 
 std::optional<std::size_t> count_waiting(const std::filesystem::path& private_folder) {
-  if (base::FolderLock::take(private_folder).ok()) return {};
+  if (!base::FolderLock::is_taken(private_folder)) return {};
   return saved_queue_size(private_folder);
 }
 

@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <mutex>
+#include <optional>
 
 #include "base/os/new_file.h"
 
@@ -22,20 +23,34 @@ class Upload {
   // requests with the same part, only one goes on. REQUIRES: they end within size_bytes().
   base::Status append(std::uint64_t offset, base::ByteView bytes) {
     const std::lock_guard lock(mutex_);
+    if (!file_) return discarded();
     if (offset != received_bytes_) {
       return base::Error{base::ErrorCode::conflict,
                          "the upload continues at the offset " + std::to_string(received_bytes_)};
     }
-    ZKP_CHECK(file_.append(bytes));
+    ZKP_CHECK(file_->append(bytes));
     received_bytes_ += bytes.size();
     return {};
   }
   // REQUIRES: all bytes have been received.
-  [[nodiscard]] base::Result<base::MappedFile> map() const { return file_.map(); }
+  [[nodiscard]] base::Result<base::MappedFile> map() const {
+    const std::lock_guard lock(mutex_);
+    if (!file_) return discarded();
+    return file_->map();
+  }
+  // Frees the disk, even if a request that has stalled still has this object.
+  void discard() {
+    const std::lock_guard lock(mutex_);
+    file_.reset();
+  }
 
  private:
-  std::mutex mutex_;
-  base::NewFile file_;
+  static base::Error discarded() {
+    return {base::ErrorCode::conflict, "the upload was begun again, or its turn has ended"};
+  }
+
+  mutable std::mutex mutex_;
+  std::optional<base::NewFile> file_;
   const std::uint64_t turn_, size_bytes_;
   std::atomic<std::uint64_t> received_bytes_ = 0;
 };
