@@ -83,6 +83,8 @@ test("init refuses wrong arguments at once, and leaves no folder", async (t) => 
   await refuses(/needs the power 2, but small01.ptau has the power 1/, "--ptau", "small01.ptau", data("product.r1cs"));
   await refuses(/prepare/, "--ptau", "new.ptau", data("product.r1cs"));
   await refuses(/no contribution/, "--ptau", "unsafe.ptau", data("product.r1cs"));
+  await ceremony.ok("powersoftau", "new", "bn128", "4", "new.ptau");
+  await refuses(/Run `zkp powersoftau prepare phase2`/, "--ptau", "new.ptau", data("product.r1cs"));
   await refuses(/the title has the control character U\+202E/, ...INIT, "--title", "a\u202eb");
   await ceremony.fails(/is a file/, "ceremony", "init", "my circuit.r1cs", ...INIT);
   await ceremony.init(...INIT);
@@ -100,14 +102,16 @@ test("finish leaves the ceremony open until all is right, can be repeated, and c
   await ceremony.fails(/not a value/, "ceremony", "announce", ceremony.folder, "--beacon", BEACON);
   await ceremony.fails(/with its zone/, "ceremony", "announce", ceremony.folder, "--ends", "2031-01-01T12:00");
   assert.match(await ceremony.ok("ceremony", "announce", ceremony.folder, "--ends", "3h"), /round \d+ of drand's quicknet/);
-  await ceremony.fails(/only after the last contribution to product/, ...finish, BEACON);
+  await ceremony.fails(/only after the last contribution to product. Let somebody new/, ...finish, BEACON);
   await ceremony.contribute("Bob");
   await ceremony.fails(/signature of round \d+.*api\.drand\.sh/, ...finish, BEACON);
-  await ceremony.ok("ceremony", "announce", ceremony.folder, "--beacon", "block 7");
+  await ceremony.ok("ceremony", "announce", ceremony.folder, "--beacon", "the hash of block 7");
   const [late] = await ceremony.invite();
   const receipt = await ceremony.contribute("<b>Carol</b> | `[x](y)`");
   await ceremony.contribute("{% x %}");
-  await ceremony.ok(...finish, "0xabcdef");
+  await ceremony.fails(/no usual hash has 62 digits/, ...finish, BEACON.slice(2));
+  await ceremony.fails(/not its name/, ...finish, "the hash of block 7");
+  await ceremony.ok(...finish, `0xabcdef${BEACON.slice(6)}`);
   await ceremony.fails(/no more contributions/, "ceremony", "contribute", late);
   await ceremony.fails(/finished with the beacon abcdef.*--replace/, ...finish, BEACON);
   await ceremony.finish("--replace");

@@ -14,7 +14,7 @@ export const top = join(dirname(fileURLToPath(import.meta.url)), "../..");
 export const zkpProgram = resolve(process.env.ZKP ?? join(top, "build/release/bin/zkp"));
 export const snarkjsProgram = [process.execPath, join(top, "test/interop/node_modules/snarkjs/build/cli.cjs")];
 export const data = (name) => join(top, "test/data", name);
-export const BEACON = "0102030405060708090a0b0c0d0e0f10111213141516171819";
+export const BEACON = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20";
 export const randomToken = () => randomBytes(16).toString("hex");
 
 /** Returns the result of `probe` once there is one. */

@@ -116,6 +116,15 @@ test("three circuits get contributions from Chromium, Firefox, zkp and snarkjs, 
     await tabTo(record, "#check button");
     await record.keyboard.press("Enter");
     await shows(record, "#verdict", "no contribution with this hash");
+    const saved = readFileSync(receipt, "utf8");
+    for (const [text, verdict] of [
+      [`My receipt:\n${saved}\nThanks`, "to cube, by"],
+      [saved.slice(1), "is damaged"],
+    ]) {
+      await record.$eval("#receipt", (field, value) => (field.value = value), text);
+      await record.keyboard.press("Enter");
+      await shows(record, "#verdict", verdict);
+    }
     await tabTo(record, "summary");
     await record.keyboard.press("Enter");
     await shows(record, "#circuits ol", "Firefox 🦊");
@@ -146,11 +155,18 @@ test("the page shows the queue, outlasts a restart, and says that a link was use
   await holder.request("DELETE", "api/turn");
   await hasContributed(page);
   await page.reload();
-  await begin(page, "");
   await hasContributed(page);
-  const other = await openPage(browser, second);
-  await begin(other, "Eve");
-  await shows(other, "#problem", 'was used before by "Alice"');
+  for (const link of [second, second.replace("#", "%23"), second.replace("#", "/#")])
+    await shows(await openPage(browser, link), "#problem", 'was used before by "Alice"');
+  const cut = await openPage(browser, first.slice(0, -1));
+  await shows(cut, "#problem", "copied to its end?");
+  assert.deepEqual(await cut.evaluate(() => [document.forms[0].checkVisibility(), document.body.textContent.includes("?.")]), [
+    false,
+    false,
+  ]);
+  const named = await openPage(browser, (await ceremony.ok("ceremony", "invite", ceremony.folder, "--name", "Carol")).split("\t")[0]);
+  const name = await named.waitForSelector("#name", { visible: true });
+  assert.deepEqual(await name.evaluate(({ value, readOnly }) => [value, readOnly]), ["Carol", true]);
   await shows(await openPage(browser, `${ceremony.url}contribute`), "#problem", "need an invitation");
   assert.equal(ceremony.entries().length, 3);
 });

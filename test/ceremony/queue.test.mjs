@@ -8,7 +8,7 @@ import { connect } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 
-import { Ceremony, data, eventually, randomToken, serveHttp, Visitor } from "./fixture.mjs";
+import { Ceremony, data, eventually, randomToken, serveHttp, top, Visitor } from "./fixture.mjs";
 
 const program = (link) => new Visitor(link, { "X-Session": randomToken() });
 
@@ -217,4 +217,37 @@ test("an upload that is begun again frees the disk, although its request has sta
     readdirSync(`/proc/${ceremony.pid}/fd`).filter((name) => existsSync(`/proc/${ceremony.pid}/fd/${name}`) && isUpload(name)).length,
     1,
   );
+});
+
+test("status names who has a turn, and revoking that invitation ends the turn", async (t) => {
+  const ceremony = await Ceremony.of(t);
+  const [gone, next] = await ceremony.invite(2);
+  await new Visitor(gone).turn();
+  const holder = await eventually(
+    async () => (await ceremony.ok("ceremony", "status", ceremony.folder)).match(/turn with vote +(\w+)/)?.[1],
+  );
+  const file = `${ceremony.folder}/private/invitations`;
+  writeFileSync(file, readFileSync(file, "utf8").replace(new RegExp(`^${holder}.*\n`), ""));
+  await ceremony.contribute("Bob", next);
+  assert.match(ceremony.log, /its invitation was revoked/);
+});
+
+test("the guide's loop for snarkjs ends at a failure, and gives up the turn", async (t) => {
+  const ceremony = await Ceremony.of(t);
+  const links = await ceremony.invite(2);
+  writeFileSync(ceremony.path("links.txt"), links.join("\n"));
+  const loop = readFileSync(`${top}/docs/guides/ceremony.md`, "utf8").match(/```sh\n(link=[^`]+)```/)[1];
+  await ceremony.run(["sh", "-c", `snarkjs() { echo run >>runs; [ "$(wc -l <runs)" = 1 ] || kill $$; false; }\n${loop}`]);
+  assert.equal(readFileSync(ceremony.path("runs"), "utf8"), "run\n");
+  assert.equal((await new Visitor(links[0]).ask()).state, "turn");
+});
+
+test("a link whose # has become %23 is repaired, and its token is not logged", async (t) => {
+  const ceremony = await Ceremony.of(t, ["vote"], "--log-level", "debug");
+  const [link] = await ceremony.invite();
+  const { headers } = await fetch(link.replace("#", "%23"), { redirect: "manual" });
+  assert.equal(new URL(headers.get("location"), link).href, link);
+  await ceremony.contribute("Alice", link.replace("#", "%23"));
+  await eventually(() => ceremony.log.includes("was accepted"));
+  assert.ok(!ceremony.log.includes(link.split("#")[1]));
 });

@@ -1,6 +1,6 @@
 // The page for contributors. It shows the state of a Contribution.
 import { Contribution } from "./contribution.js";
-import { randomToken, request } from "./contribution_client.js";
+import { lookAtTurn, randomToken, request } from "./contribution_client.js";
 import { Workers } from "./contribution_workers.js";
 import {
   beaconFacts,
@@ -21,7 +21,7 @@ import {
 /** @param {string} id */
 const input = (id) => /** @type {HTMLInputElement} */ (byId(id));
 /** @param {string} text */
-const sentence = (text) => text && `${text[0].toUpperCase()}${text.slice(1).replace(/\.$/, "")}.`;
+const sentence = (text) => text && `${text[0].toUpperCase()}${text.slice(1)}${/[.?]$/.test(text) ? "" : "."}`;
 
 /** @param {number} seconds */
 function durationText(seconds) {
@@ -223,7 +223,11 @@ async function load() {
   // Mail and chats add punctuation to the end of a link.
   const invitation = location.hash.slice(1).replace(/[.,;!)>]+$/, "");
   if (!invitation && admission === "invitation") throw new Error("you need an invitation. Open the whole link that you were sent");
-  const token = invitation || stored("sessionStorage", status.id) || stored("sessionStorage", status.id, randomToken());
+  const knownToken = invitation || stored("sessionStorage", status.id);
+  const token = knownToken || stored("sessionStorage", status.id, randomToken());
+  // Somebody who only reads the page of an open ceremony does not count as a contributor.
+  const known = knownToken || admission === "login" ? await lookAtTurn(token) : undefined;
+  if (known?.name) Object.assign(input("name"), { value: known.name, readOnly: true });
   const megabytes = beginning.circuits.reduce((sum, { point_bytes }) => sum + point_bytes, 0) / 1e6;
   showFacts("facts", [
     [beginning.phase === 2 ? "Circuits" : "File", beginning.circuits.map(({ name }) => name).join(", ")],
@@ -243,7 +247,9 @@ async function load() {
     starting = starting?.catch(() => Workers.start(beginning));
     void contribute(status, token, event.submitter === byId("by-hand") ? undefined : starting);
   };
-  byId("start").hidden = false;
+  // With a used link, this only shows the receipt, or who has used it.
+  if (known?.state === "done") void contribute(status, token, starting);
+  else byId("start").hidden = false;
 }
 
 byId("insecure").hidden = isSecureContext;

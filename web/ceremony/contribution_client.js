@@ -4,7 +4,7 @@ import { digitsOf } from "./contribution_workers.js";
 /** @import { Entry } from "./record.js" */
 /** @typedef {{circuit: string, position: number, file: string, head_bytes: number, received_bytes: number, left_s: number}} Turn */
 /**
- * @typedef {{state: "waiting" | "turn" | "checking" | "done" | "closed", revision: string, problem?: string, ahead?: number,
+ * @typedef {{state: "waiting" | "turn" | "checking" | "done" | "closed", revision: string, name?: string, problem?: string, ahead?: number,
  *   wait_s?: number, turn?: Turn, entries?: Entry[]}} Answer
  */
 
@@ -41,6 +41,16 @@ export async function request(path, options = {}) {
   if (response.ok) return response;
   const problem = await response.json().catch(() => ({}));
   throw new RequestError(response.status, problem.detail ?? `the server answers with the status ${response.status}`);
+}
+
+/** Asks about an invitation without joining the queue, and throws if it is refused. @type {(token: string) => Promise<Answer | undefined>} */
+export async function lookAtTurn(token) {
+  try {
+    return await (await request("api/turn", { headers: { "X-Invitation": token } })).json();
+  } catch (error) {
+    if (error instanceof RequestError && !error.mayPass) throw error;
+    return undefined;
+  }
 }
 
 export class Client {

@@ -122,7 +122,9 @@ function verdictsOn(text) {
   const good = (/** @type {Contribution} */ one) =>
     element("p", { className: "good" }, `The record has contribution ${one.position} to ${one.circuit}, by `, nameOf(one), ".");
   const bad = (/** @type {string} */ line) => element("p", { className: "bad" }, line);
-  const seen = entriesIn(text);
+  // A copy from a chat or a web page has other text around it.
+  const seen = entriesIn(text.slice(text.indexOf("{"), text.lastIndexOf("}") + 1));
+  if (seen.length === 0 && text.includes("signature") && /[{}]/.test(text)) return [bad("This receipt is damaged. Choose its file.")];
   if (seen.length === 0) {
     // snarkjs prints the hash of a contribution after that of the circuit, and before that of the next challenge.
     const own = text.toLowerCase().split("next challenge")[0];

@@ -136,7 +136,12 @@ base::Status init(const InitArguments& arguments, const cli::Environment& enviro
     ZKP_TRY(auto r1cs, R1csFile::open(path));
     plan.circuits.push_back({name, {path, files.emplace_back(std::move(r1cs)).bytes()}});
   }
-  return create_ceremony(plan, arguments, environment);
+  base::Status created = create_ceremony(plan, arguments, environment);
+  if (created.ok() || created.error().reason != base::Reason::unprepared_powers) return created;
+  return base::Error{
+      created.error().code,
+      arguments.ptau + ": the powers are not prepared. Run `zkp powersoftau prepare phase2` first",
+      base::Reason::unprepared_powers};
 }
 
 struct AnnounceArguments {
@@ -308,6 +313,9 @@ struct FinishArguments {
 
 base::Status finish(const FinishArguments& arguments, const cli::Environment& environment) {
   hosted::FinishOptions options = arguments.options;
+  if (arguments.beacon.find(' ') != std::string::npos) {
+    return wrong_arguments("--beacon: want the value in hexadecimal, and not its name");
+  }
   ZKP_TRY(options.beacon, parse_beacon_value(arguments.beacon));
   ZKP_TRY(auto folder, hosted::Folder::open(arguments.folder));
   cli::ProgressLine progress("finish");

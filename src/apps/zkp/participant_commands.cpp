@@ -284,17 +284,23 @@ std::string status_text(const cli::Json& status, std::size_t width) {
     facts.add_value("invitations",
                     count(invitations, "used") + " of " + count(invitations, "count") + " used");
   facts.add_value("not yet", cli::joined(cli::list_at(invitations, "unused_names")));
-  for (const cli::Json& circuit : cli::list_at(status, "circuits"))
+  for (const cli::Json& circuit : cli::list_at(status, "circuits")) {
     circuits.add({text_at(circuit, "name"), count(circuit, "contributions")});
+    facts.add_value("turn with " + text_at(circuit, "name"), text_at(circuit, "turn"));
+  }
   return facts.text(width) + "\n" + circuits.text(width);
 }
 
 // Adds what only the organiser can know.
 base::Status add_private_status(const hosted::Record& record,
                                 const std::filesystem::path& private_folder, cli::Json& status) {
-  const std::optional<std::size_t> waiting = hosted::server::count_waiting(private_folder);
-  status["is_served"] = waiting.has_value();
-  if (waiting) status["waiting"] = *waiting;
+  const auto queue = hosted::server::queue_of_server(private_folder);
+  status["is_served"] = queue.has_value();
+  if (queue) status["waiting"] = queue->size();
+  for (const auto& [contributor, circuit] : queue.value_or(hosted::server::SavedQueue())) {
+    if (circuit && *circuit < record.circuits().size())
+      status["circuits"][*circuit]["turn"] = contributor;
+  }
   ZKP_TRY(const hosted::Invitations invitations, hosted::read_invitations(private_folder));
   std::size_t used = 0;
   std::vector<std::string> unused_names;

@@ -48,8 +48,10 @@ base::Result<CeremonyLink> CeremonyLink::parse(std::string_view text) {
                        "want a link that begins with https:// or http://"};
   }
   CeremonyLink link;
-  if (const std::size_t mark = text.find('#'); mark != std::string_view::npos) {
-    const std::string_view rest = text.substr(mark + 1);
+  // Some mail programs write the # as %23.
+  const std::size_t mark = std::min(text.find('#'), text.find("%23"));
+  if (mark != std::string_view::npos) {
+    const std::string_view rest = text.substr(mark + (text[mark] == '#' ? 1 : 3));
     link.token = rest.substr(0, rest.find_last_not_of(".,;!") + 1);
     if (!link.token.empty() && !services::ceremony::is_token(link.token)) {
       return base::Error{
@@ -57,7 +59,7 @@ base::Result<CeremonyLink> CeremonyLink::parse(std::string_view text) {
           "want 32 hexadecimal digits after the # of the link. Was it copied to its end?"};
     }
   }
-  text = text.substr(0, text.find_first_of("?#"));
+  text = text.substr(0, std::min(mark, text.find('?')));
   for (const std::string_view end : {"/", "/contribute", "/index.html", "/record.jsonl"}) {
     if (text.ends_with(end)) text.remove_suffix(end.size());
   }

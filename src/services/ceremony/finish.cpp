@@ -26,9 +26,11 @@ base::Status check_ready(const Record& record, const FinishOptions& options, bas
   }
   if (record.ending() != nullptr || options.allows_unannounced) return {};
   if (const auto fault = find_unannounced(record)) {
-    return not_ready(*fault +
-                     ". Run `zkp ceremony announce`, and get one more contribution. Or give "
-                     "--unannounced, and verifiers will see a warning");
+    const char* const step =
+        record.announcement() == nullptr ? "Run `zkp ceremony announce`, and let" : "Let";
+    return not_ready(fmt::format(
+        "{}. {} somebody new contribute. Or give --unannounced, and verifiers will see a warning",
+        *fault, step));
   }
   const Announcement& announced = *record.announcement()->as<Announcement>();
   if (!announced.drand_round && announced.ends && now < *announced.ends) {

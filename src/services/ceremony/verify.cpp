@@ -81,14 +81,17 @@ bool follows_announcement(const Contribution& own, const Record& record) {
 }
 
 // Says what the contributions vouch for, once the files have passed.
-void describe_contributions(const Record& record, Report& report) {
+void describe_contributions(const Record& record, const Evidence& evidence, Report& report) {
   std::size_t without_proof = 0;
   for (std::size_t i = 0; i < record.circuits().size() && record.beginning().phase == Phase::key;
        ++i) {
     const Record::Entries entries = record.contributions_to(i);
     const auto count = static_cast<std::size_t>(std::ranges::count_if(
         entries, [](const Entry* entry) { return entry->as<Contribution>()->delta_g2.empty(); }));
-    without_proof += count;
+    for (const Entry* entry : entries) {
+      const Contribution& one = *entry->as<Contribution>();
+      without_proof += one.delta_g2.empty() && !has_input_of(one, record, evidence) ? 1 : 0;
+    }
     if (count == 0 || count < entries.size()) continue;
     report.warning("no_input_proof", {record.circuits()[i].name, {}},
                    "no contribution shows which points it was given. The key is only safe from the "
@@ -169,7 +172,7 @@ base::Result<Report> verify(const Record& record, const OpenPublicFile& open,
   }
   if (report.count(Severity::error) == 0) {
     check_protection(own, record, evidence, report);
-    describe_contributions(record, report);
+    describe_contributions(record, evidence, report);
   }
   if (record.beginning().phase == Phase::powers) return report;
   if (known.size() < record.circuits().size()) {

@@ -43,6 +43,14 @@ std::vector<std::string> find_hashes(std::string_view text) {
   return hashes;
 }
 
+// Also a damaged receipt counts, or its signatures would be taken for lost contributions.
+bool has_json(std::string_view text) {
+  constexpr std::size_t kNone = std::string_view::npos;
+  const std::size_t brace = text.find_first_of("{}");
+  return brace != kNone &&
+         (brace == text.find_first_not_of(" \t\r\n") || text.find("signature") != kNone);
+}
+
 base::Result<Receipt> receipt_from_json(const nlohmann::json& object) {
   Receipt receipt;
   if (!object.is_object()) return no_receipt();
@@ -171,15 +179,17 @@ class Comparer {
 }  // namespace
 
 base::Result<Receipt> Receipt::parse(std::string_view text) {
-  const std::size_t start = text.find_first_not_of(" \t\r\n");
-  if (start == std::string_view::npos || text[start] != '{') {
+  if (!has_json(text)) {
     Receipt receipt{.hashes = find_hashes(text)};
     if (receipt.hashes.empty()) return no_receipt();
     return receipt;
   }
+  // A copy from a chat or a web page has other text around it.
+  text.remove_prefix(std::min(text.size(), text.find('{')));
+  text = text.substr(0, text.rfind('}') + 1);
   const auto whole = base::parse_json(text);
   if (whole.ok()) return receipt_from_json(*whole);
-  if (!base::parse_json(text.substr(0, text.find('\n', start))).ok()) return whole.error();
+  if (!base::parse_json(text.substr(0, text.find('\n'))).ok()) return whole.error();
   ZKP_TRY(std::vector<Entry> entries, parse_entry_lines(text));
   return Receipt{.entries = std::move(entries), .is_record = true};
 }

@@ -112,8 +112,10 @@ TEST(Receipt, HasTheSameEffectInEachForm) {
   const std::string hash = digits_of(1, 128);
   std::string printed = "Circuit Hash:\n" + digits_of(7, 128) + "\nContribution Hash:";
   for (std::size_t i = 0; i < hash.size(); i += 8) printed += "\t" + hash.substr(i, 8);
-  for (const std::string& text : {Receipt{.entries = seen}.text(), lines_of(seen),
-                                  seen.back().json().dump(2), printed, "0x" + hash}) {
+  for (const std::string& text :
+       {Receipt{.entries = seen}.text(), lines_of(seen), seen.back().json().dump(2), printed,
+        "0x" + hash, "My receipt:\n```json\n" + Receipt{.entries = seen}.text() + "```\n",
+        "# A copy\n" + lines_of(seen)}) {
     SCOPED_TRACE(text);
     EXPECT_THAT(faults_of(text, entries_by({1, 2})), IsEmpty());
     EXPECT_THAT(faults_of(text, entries_by({})), ElementsAre("dropped_contribution"));
@@ -121,6 +123,7 @@ TEST(Receipt, HasTheSameEffectInEachForm) {
   EXPECT_THAT(faults_of(lines_of(seen), entries_by({2, 1})),
               ElementsAre("reordered_contribution", "two_histories"));
   EXPECT_FALSE(Receipt::parse(hash.substr(1)).ok());
+  EXPECT_FALSE(Receipt::parse(Receipt{.entries = seen}.text().substr(1)).ok());
 }
 
 TEST(Receipt, AHashThatWasOnlySentProvesNothing) {

@@ -37,6 +37,19 @@ base::Status Admission::read_if_changed() {
   return {};
 }
 
+void Admission::follow_invitations() {
+  if (const base::Status read = read_if_changed(); !read.ok()) {
+    base::log_error("The earlier invitations stay valid: {}", read.error().message);
+  }
+}
+
+bool Admission::is_admitted(const std::string& contributor) {
+  if (options_.is_open || !options_.login_header.empty()) return true;
+  const std::lock_guard lock(mutex_);
+  follow_invitations();
+  return invitations_.contains(contributor);
+}
+
 base::Status Admission::count_request(const std::string& address, Time now) {
   if (address.empty()) return {};
   const std::lock_guard lock(mutex_);
@@ -77,9 +90,7 @@ base::Result<Caller> Admission::identify(const Credentials& credentials, Time no
   Caller caller{.id = contributor_of(credentials.token),
                 .session = std::string(credentials.session)};
   const std::lock_guard lock(mutex_);
-  if (const base::Status read = read_if_changed(); !read.ok()) {
-    base::log_error("The earlier invitations stay valid: {}", read.error().message);
-  }
+  follow_invitations();
   if (const auto invitation = invitations_.find(caller.id); invitation != invitations_.end()) {
     caller.fixed_name = invitation->second;
   } else if (!options_.login_header.empty()) {

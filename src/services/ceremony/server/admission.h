@@ -45,12 +45,15 @@ class Admission {
   base::Status count_request(const std::string& address, Time now);
   // Fails with permission_denied, invalid_argument, or resource_exhausted.
   base::Result<Caller> identify(const Credentials& credentials, Time now);
+  // Returns false if the contributor needs an invitation, and has none any more.
+  bool is_admitted(const std::string& contributor);
 
  private:
   Admission(const Folder& folder, Options options)
       : folder_(folder), options_(std::move(options)) {}
 
   base::Status read_if_changed();
+  void follow_invitations();
   base::Status count_stranger(const std::string& id, const std::string& address, Time now);
 
   const Folder& folder_;

@@ -1,20 +1,16 @@
 #include "services/ceremony/server/coordinator.h"
 
-#include <sstream>
-
 #include <fmt/format.h>
 
 #include "base/hex.h"
 #include "base/log/log.h"
 #include "base/os/folder.h"
+#include "services/ceremony/server/saved_queue.h"
 
 namespace zkp::services::ceremony::server {
 namespace {
 
 using std::chrono::steady_clock;
-
-// Each line of this private file has a contributor, and then the circuit of their turn or -1.
-constexpr const char* kQueueFile = "queue";
 
 // A phone on a slow network needs about a third of this.
 Queue::TimeLimits time_limits_of(const Circuit& circuit) {
@@ -153,37 +149,42 @@ void Coordinator::tick() {
   std::erase_if(waiting_, [&](const auto& item) { return queue_.find(item.first) == nullptr; });
 }
 
+void Coordinator::end_turns_unless(const std::function<bool(const std::string&)>& is_admitted) {
+  const std::lock_guard lock(mutex_);
+  for (std::size_t circuit = 0; circuit < lanes_.size(); ++circuit) {
+    const Queue::Person* const holder = queue_.holder_of(circuit);
+    if (holder == nullptr || holder->turn->is_checking || is_admitted(holder->id)) continue;
+    base::log_info({{"contributor", holder->id}, {"name", holder->name}},
+                   "A turn has ended, because its invitation was revoked");
+    queue_.leave(holder->id);
+    wake(holder->id);
+  }
+}
+
 void Coordinator::save_queue() {
-  std::string text;
+  SavedQueue queue;
   {
     const std::lock_guard lock(mutex_);
     for (const Queue::Person* person : queue_.present(steady_clock::now())) {
-      text += fmt::format("{} {}\n", person->id,
-                          person->turn ? static_cast<int>(person->turn->circuit) : -1);
+      queue.push_back(
+          {person->id, person->turn ? std::optional(person->turn->circuit) : std::nullopt});
     }
   }
   // A queue that cannot be saved only changes its order at a restart.
-  if (text != saved_queue_ &&
+  if (std::string text = text_of(queue);
+      text != saved_queue_ &&
       base::write_file(folder_.private_path() / kQueueFile, base::as_bytes(text)).ok()) {
     saved_queue_ = std::move(text);
   }
 }
 
 void Coordinator::restore_queue() {
-  const auto text = base::read_file(folder_.private_path() / kQueueFile);
-  saved_queue_ = text.ok() ? *text : "";
-  std::istringstream lines(saved_queue_);
-  std::string id;
-  for (int circuit = 0; lines >> id >> circuit;) {
-    const auto index = static_cast<std::size_t>(circuit);
-    queue_.restore(id, needs_of(id), index < lanes_.size() ? std::optional(index) : std::nullopt,
+  const SavedQueue queue = read_saved_queue(folder_.private_path());
+  saved_queue_ = text_of(queue);
+  for (const auto& [id, circuit] : queue) {
+    queue_.restore(id, needs_of(id), circuit < lanes_.size() ? circuit : std::nullopt,
                    steady_clock::now());
   }
-}
-
-std::size_t saved_queue_size(const std::filesystem::path& private_folder) {
-  const auto text = base::read_file(private_folder / kQueueFile);
-  return text.ok() ? static_cast<std::size_t>(std::ranges::count(*text, '\n')) : 0;
 }
 
 nlohmann::ordered_json Coordinator::status() {

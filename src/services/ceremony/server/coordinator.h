@@ -35,6 +35,8 @@ class Coordinator {
 
   // Reads what other commands have added to the record, and moves the queue on.
   void tick();
+  // Takes the turns away from contributors who are no longer admitted.
+  void end_turns_unless(const std::function<bool(const std::string&)>& is_admitted);
   // Writes the order of the queue if that has changed, for the next process.
   void save_queue();
 
@@ -101,8 +103,5 @@ class Coordinator {
   bool was_open_ = true;
   std::string logged_failure_, saved_queue_;
 };
-
-// Returns how many contributors were present when a coordinator last saved its queue.
-std::size_t saved_queue_size(const std::filesystem::path& private_folder);
 
 }  // namespace zkp::services::ceremony::server

@@ -9,7 +9,7 @@ namespace zkp::services::ceremony::server {
 Queue::Queue(Options options) : options_(std::move(options)) {
   // Most contributors are far faster than the limit.
   for (const TimeLimits& limits : options_.circuits)
-    lanes_.push_back({.usual_time = limits.by_program / 20});
+    lanes_.push_back({.usual_times = {limits.by_program / 20, limits.by_hand / 5}});
 }
 
 base::Status Queue::visit(Visit visit, Time now) {
@@ -82,7 +82,9 @@ void Queue::complete(const std::string& id, Time now) {
   const Turn turn = person.turn.value();
   const auto time =
       std::chrono::duration_cast<base::Duration>(std::min(now, deadline_of(person)) - turn.began);
-  lanes_[turn.circuit].usual_time = (2 * lanes_[turn.circuit].usual_time + time) / 3;
+  TimeLimits& times = lanes_[turn.circuit].usual_times;
+  base::Duration& usual = person.works_by_hand ? times.by_hand : times.by_program;
+  usual = (2 * usual + time) / 3;
   person.needs[turn.circuit] = false;
   person.problem.clear();
   person.last_seen = now;
@@ -181,20 +183,33 @@ std::vector<const Queue::Person*> Queue::present(Time now) const {
   return list;
 }
 
+base::Duration Queue::time_needed(const Person& person, std::size_t circuit, Time now) const {
+  const TimeLimits& times = lanes_[circuit].usual_times;
+  const base::Duration usual = person.works_by_hand ? times.by_hand : times.by_program;
+  if (!person.turn || person.turn->circuit != circuit) return usual;
+  // A turn that has taken long will probably take as long again, but not beyond its limit.
+  const auto passed = std::chrono::duration_cast<base::Duration>(now - person.turn->began);
+  const auto left = std::chrono::duration_cast<base::Duration>(deadline_of(person) - now);
+  return std::min(std::max(usual - passed, passed), std::max(left, base::Duration()));
+}
+
 // People pass through the circuits like through a pipeline, so the slowest circuit sets the pace.
 Queue::Place Queue::place_of(const Person& person, Time now) const {
+  std::optional<std::size_t> slowest;
+  for (std::size_t circuit = 0; circuit < lanes_.size(); ++circuit) {
+    const bool is_slower = !slowest || lanes_[circuit].usual_times.by_program >
+                                           lanes_[*slowest].usual_times.by_program;
+    if (person.needs[circuit] && is_slower) slowest = circuit;
+  }
   Place place;
   bool is_before = true;
   for (const Person& other : people_) {
     is_before = is_before && &other != &person;
     const bool is_in_the_way = other.turn && &other != &person && person.needs[other.turn->circuit];
-    if (is_present(other, now) && (is_before || is_in_the_way)) ++place.ahead;
+    if (!is_present(other, now) || !(is_before || is_in_the_way)) continue;
+    ++place.ahead;
+    if (slowest) place.wait += time_needed(other, *slowest, now);
   }
-  base::Duration slowest{};
-  for (std::size_t circuit = 0; circuit < lanes_.size(); ++circuit) {
-    if (person.needs[circuit]) slowest = std::max(slowest, lanes_[circuit].usual_time);
-  }
-  place.wait = static_cast<std::int64_t>(place.ahead) * slowest;
   return place;
 }
 

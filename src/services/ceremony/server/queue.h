@@ -102,10 +102,13 @@ class Queue {
  private:
   struct Lane {
     Person* holder = nullptr;
-    base::Duration usual_time{};  // A moving average of the completed turns.
+    TimeLimits usual_times{};  // These are moving averages of the completed turns.
   };
 
   [[nodiscard]] bool is_present(const Person& person, Time now) const;
+  // Estimates how long somebody will keep a circuit from now on.
+  [[nodiscard]] base::Duration time_needed(const Person& person, std::size_t circuit,
+                                           Time now) const;
   [[nodiscard]] bool can_be_taken(std::size_t circuit, Time now) const;
   base::Status make_room(Time now);
   Person& add(const std::string& id);

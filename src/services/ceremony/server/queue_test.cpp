@@ -49,6 +49,15 @@ TEST(CeremonyQueue, SomebodyAtAShellMayBeSilentDuringTheTurn) {
   EXPECT_EQ(holder_after(queue, {"b"}, 100), "b");
 }
 
+TEST(CeremonyQueue, TheEstimateAllowsForATurnByHandAndForOneThatTakesLong) {
+  Queue queue = queue_of(1);
+  ASSERT_TRUE(visit(queue, "a", 0, "").ok());
+  for (const auto& [second, wait] : {std::pair(0, 20), {5, 15}, {40, 40}, {90, 10}}) {
+    ASSERT_EQ(holder_after(queue, {"b"}, second), "a");
+    EXPECT_EQ(queue.place_of(*queue.find("b"), at(second)).wait, seconds(wait)) << second;
+  }
+}
+
 TEST(CeremonyQueue, AnAbsentContributorIsPassedAndKeepsThePlace) {
   Queue queue = queue_of(1);
   EXPECT_EQ(holder_after(queue, {"a", "b", "c", "d"}, 0), "a");

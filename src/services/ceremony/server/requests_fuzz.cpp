@@ -2,8 +2,9 @@
 #include "services/ceremony/server/admission.h"
 #include "services/ceremony/server/downloads.h"
 #include "services/ceremony/server/messages.h"
+#include "services/ceremony/server/saved_queue.h"
 
-// Reads any text as the body of a visit, and as the headers Range and X-Forwarded-For.
+// Reads any text as the body of a visit, as the headers Range and X-Forwarded-For, and as a saved queue.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp::services::ceremony;
   constexpr std::uint64_t kFileBytes = 1000;
@@ -14,5 +15,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   ZKP_ASSERT(!range || (range->offset < kFileBytes && range->size <= kFileBytes - range->offset));
   const std::string address = server::address_of({"192.0.2.1", text});
   ZKP_ASSERT(address.empty() || server::address_of({address, ""}).size() <= address.size());
+  const std::string saved = server::text_of(server::parse_saved_queue(std::string(text)));
+  ZKP_ASSERT(server::text_of(server::parse_saved_queue(saved)) == saved);
   return 0;
 }

@@ -51,6 +51,13 @@ base::Result<http::Response> page(std::string_view name, const http::Request& re
   return embedded_file(page_files(), name, request, http::Scripts::with_webassembly);
 }
 
+http::Response redirect_to(const std::string& location) {
+  return {.status = 302,
+          .content_type = "text/plain",
+          .headers = {{"Location", location}},
+          .is_logged = true};
+}
+
 }  // namespace
 
 http::Router Routes::router() {
@@ -64,11 +71,13 @@ http::Router Routes::router() {
   for (const char* path : {"/", "/index.html"})
     add("GET", path, std::bind_front(page, "index.html"));
   add("GET", "/contribute", std::bind_front(page, "contribute.html"));
+  add("GET", "/contribute/", [](const Request&) { return redirect_to("../contribute"); });
   add("GET", "/assets/{file}",
       [](const Request& request) { return page(request.parameter("file"), request); });
   add("GET", "/{file}", std::bind_front(&Routes::public_file, this));
   add("GET", "/api/status", std::bind_front(&Routes::status, this));
   router.add("POST", "/api/turn", std::bind_front(&Routes::turn, this));
+  add("GET", "/api/turn", std::bind_front(&Routes::look, this));
   add("DELETE", "/api/turn", std::bind_front(&Routes::leave, this));
   add("GET", "/api/challenge", std::bind_front(&Routes::challenge, this));
   router.add_streamed("PUT", "/api/response", kMaxFileBytes,
@@ -77,6 +86,8 @@ http::Router Routes::router() {
 }
 
 std::optional<http::Response> Routes::admit(Request& request) {
+  // The path is logged, and may end with the token of a mangled link.
+  request.path = request.path.substr(0, request.path.find("%23"));
   // A proxy adds its own address to the last of these headers.
   std::string_view forwarded_for;
   for (const auto& [name, value] : request.headers) {
@@ -122,6 +133,9 @@ Routes::Reply Routes::status(const Request& /*request*/) {
 
 Routes::Reply Routes::public_file(const Request& request) {
   const std::string& name = request.parameter("file");
+  // Some mail programs write the # of a link as %23.
+  if (name.starts_with("contribute#") && is_token(name.substr(name.find('#') + 1)))
+    return redirect_to(name);
   const base::Error missing{base::ErrorCode::not_found, "there is no such file"};
   if (!is_public_file_name(name) || name.ends_with(base::kUnfinishedSuffix)) return missing;
   auto file = base::File::open(parts_.folder.public_path() / name);
@@ -141,6 +155,13 @@ Routes::Reply Routes::public_file(const Request& request) {
     response.content_type = "text/plain; charset=utf-8";
   }
   return response;
+}
+
+Routes::Reply Routes::look(const Request& request) {
+  ZKP_TRY(const Caller caller, identify(request));
+  View view = parts_.coordinator.view(caller);
+  view.name = caller.fixed_name;
+  return json_response(view.json({}));
 }
 
 Routes::Reply Routes::leave(const Request& request) {

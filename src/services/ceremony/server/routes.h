@@ -30,6 +30,7 @@ class Routes {
   base::Result<Caller> identify(const Request& request);
   Reply status(const Request& request);
   Reply public_file(const Request& request);
+  Reply look(const Request& request);
   Reply leave(const Request& request);
   Reply challenge(const Request& request);
   network::http::Awaitable<Reply> turn(const Request& request);

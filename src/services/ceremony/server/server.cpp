@@ -87,7 +87,10 @@ class RunningServer final : public Server {
     std::condition_variable_any never;
     for (unsigned ticks = 0; !stop.stop_requested(); ++ticks) {
       coordinator_->tick();
-      if (ticks % kTicksPerSave == 0) coordinator_->save_queue();
+      if (ticks % kTicksPerSave == 0) {
+        coordinator_->end_turns_unless(std::bind_front(&Admission::is_admitted, admission_.get()));
+        coordinator_->save_queue();
+      }
       never.wait_for(lock, stop, kTick, [] { return false; });
     }
   }
@@ -106,7 +109,7 @@ class RunningServer final : public Server {
 
 base::Result<std::unique_ptr<Server>> Server::start(Folder folder, const ServerOptions& options,
                                                     const prover::Job& job) {
-  // count_waiting() takes this lock for a moment.
+  // queue_of_server() takes this lock for a moment.
   constexpr int kAttempts = 5;
   auto lock = base::FolderLock::take(folder.private_path());
   for (int attempt = 1; !lock.ok() && attempt < kAttempts; ++attempt) {
@@ -124,9 +127,9 @@ std::string last_url_of(const Folder& folder) {
   return url.ok() ? *url : "";
 }
 
-std::optional<std::size_t> count_waiting(const std::filesystem::path& private_folder) {
+std::optional<SavedQueue> queue_of_server(const std::filesystem::path& private_folder) {
   if (!base::FolderLock::is_taken(private_folder)) return {};
-  return saved_queue_size(private_folder);
+  return read_saved_queue(private_folder);
 }
 
 }  // namespace zkp::services::ceremony::server

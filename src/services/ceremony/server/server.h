@@ -8,6 +8,7 @@
 #include "base/time.h"
 #include "prover/job.h"
 #include "services/ceremony/folder.h"
+#include "services/ceremony/server/saved_queue.h"
 
 // The HTTP server of a hosted ceremony. All paths are relative, so a proxy can add a prefix.
 //
@@ -15,12 +16,13 @@
 //   GET     FILE                         a file of the public folder, also with Range
 //   GET     api/status                   the state, with the first entry and the announcement
 //   POST    api/turn                     joins the queue, and stays in it (messages.h)
+//   GET     api/turn                     gives the same answer, without joining
 //   DELETE  api/turn                     leaves it
 //   GET     api/challenge                the challenge of the turn (prover/tools/turns.h), also with Range
 //   PUT     api/response                 a response or a whole file, or with ?offset=&size= a part of one.
 //                                        The answer to the last part is that of api/turn, after the check
 //
-// The last four need the header X-Invitation, which leaves Authorization to a proxy's login.
+// The last five need the header X-Invitation, which leaves Authorization to a proxy's login.
 // Programs add X-Session, and name their turn with ?circuit=&position=. The status 409 means to ask
 // api/turn again, 429 and 5xx mean to wait, and others mean to stop.
 namespace zkp::services::ceremony::server {
@@ -50,7 +52,7 @@ class Server {
 
 // Returns the URL at which the folder was last served, or an empty text.
 std::string last_url_of(const Folder& folder);
-// Returns how many contributors are in the queue, or nothing if no server has the folder.
-std::optional<std::size_t> count_waiting(const std::filesystem::path& private_folder);
+// Returns who is in the queue, or nothing if no server has the folder.
+std::optional<SavedQueue> queue_of_server(const std::filesystem::path& private_folder);
 
 }  // namespace zkp::services::ceremony::server
