@@ -111,7 +111,7 @@ test("finish leaves the ceremony open until all is right, can be repeated, and c
   await ceremony.contribute("{% x %}");
   await ceremony.fails(/no usual hash has 62 digits/, ...finish, BEACON.slice(2));
   await ceremony.fails(/not its name/, ...finish, "the hash of block 7");
-  await ceremony.ok(...finish, `0xabcdef${BEACON.slice(6)}`);
+  await ceremony.ok(...finish, "0xabcdef", "--any-length");
   await ceremony.fails(/no more contributions/, "ceremony", "contribute", late);
   await ceremony.fails(/finished with the beacon abcdef.*--replace/, ...finish, BEACON);
   await ceremony.finish("--replace");

@@ -166,7 +166,9 @@ test("frauds in a ceremony with three contributions", async (t) => {
     await names(["wrong_beacon"], ceremony);
     rewrite(ceremony, (entries) => Object.assign(entries[1], { time: early, ends: late }));
     assert.ok((await ceremony.verify()).warnings.includes("unannounced_beacon"));
-    assert.ok(!(await ceremony.verify(ceremony.folder, "--receipt", begun.entries()[4].hash)).warnings.includes("unannounced_beacon"));
+    writeFileSync(ceremony.path("signed.json"), JSON.stringify({ entries: [ceremony.entries()[5]] }));
+    const warns = async (receipt) => (await ceremony.verify(ceremony.folder, "--receipt", receipt)).warnings.includes("unannounced_beacon");
+    assert.deepEqual([await warns(ceremony.entries()[5].hash), await warns("signed.json")], [true, false]);
   });
   await fraud("a further result, which nobody would check", begun, async (ceremony) => {
     rewrite(ceremony, (entries) => (entries.at(-1).files["Verifier.sol"] = digestOf(data("product.r1cs"))));

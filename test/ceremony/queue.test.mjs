@@ -220,16 +220,18 @@ test("an upload that is begun again frees the disk, although its request has sta
 });
 
 test("status names who has a turn, and revoking that invitation ends the turn", async (t) => {
-  const ceremony = await Ceremony.of(t);
-  const [gone, next] = await ceremony.invite(2);
-  await new Visitor(gone).turn();
-  const holder = await eventually(
-    async () => (await ceremony.ok("ceremony", "status", ceremony.folder)).match(/turn with vote +(\w+)/)?.[1],
-  );
-  const file = `${ceremony.folder}/private/invitations`;
-  writeFileSync(file, readFileSync(file, "utf8").replace(new RegExp(`^${holder}.*\n`), ""));
-  await ceremony.contribute("Bob", next);
-  assert.match(ceremony.log, /its invitation was revoked/);
+  for (const options of [[], ["--open"], ["--login-header", "X-User"]]) {
+    const ceremony = await Ceremony.of(t, ["vote"], ...options);
+    const [gone, next] = await ceremony.invite(2);
+    await new Visitor(gone).turn();
+    const holder = await eventually(
+      async () => (await ceremony.ok("ceremony", "status", ceremony.folder)).match(/turn with vote +(\w+)/)?.[1],
+    );
+    const file = `${ceremony.folder}/private/invitations`;
+    writeFileSync(file, readFileSync(file, "utf8").replace(new RegExp(`^${holder}.*\n`), ""));
+    await ceremony.contribute("Bob", next);
+    assert.match(ceremony.log, /its invitation was revoked/);
+  }
 });
 
 test("the guide's loop for snarkjs ends at a failure, and gives up the turn", async (t) => {
@@ -245,7 +247,8 @@ test("the guide's loop for snarkjs ends at a failure, and gives up the turn", as
 test("a link whose # has become %23 is repaired, and its token is not logged", async (t) => {
   const ceremony = await Ceremony.of(t, ["vote"], "--log-level", "debug");
   const [link] = await ceremony.invite();
-  const { headers } = await fetch(link.replace("#", "%23"), { redirect: "manual" });
+  const { headers } = await fetch(`${link.replace("#", "%23")}.`, { redirect: "manual" });
+  assert.equal((await fetch(link.replace("#", "/%23"))).status, 404);
   assert.equal(new URL(headers.get("location"), link).href, link);
   await ceremony.contribute("Alice", link.replace("#", "%23"));
   await eventually(() => ceremony.log.includes("was accepted"));

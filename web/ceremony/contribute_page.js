@@ -138,11 +138,13 @@ class Display {
     const text = `${JSON.stringify({ url: ceremonyUrl, entries }, null, 2)}\n`;
     /** @type {HTMLAnchorElement} */ (byId("save")).href = URL.createObjectURL(new Blob([text], { type: "application/json" }));
     const { beginning } = this.#status;
-    const keys = this.#isByHand && beginning.phase === 2 ? " --zkey YOUR_DOWNLOADS" : "";
+    // After a reload, only the missing input proof tells that a key came from another program.
+    const isByHand = beginning.phase === 2 ? accepted.some(({ delta_g2 }) => !delta_g2) : this.#isByHand;
+    const keys = isByHand && beginning.phase === 2 ? " --zkey YOUR_DOWNLOADS" : "";
     setText("command", verifyCommand(beginning) + keys);
     setText(
       "receipt-text",
-      this.#isByHand ? `Compare each hash with the one that snarkjs has printed.${keys && " Keep the keys that you have downloaded."}` : "",
+      isByHand ? `Compare each hash with the one that snarkjs has printed.${keys && " Keep the keys that you have downloaded."}` : "",
     );
     byId("receipt").hidden = false;
   }
@@ -162,7 +164,7 @@ function showEnd({ answer, foreign }) {
   }
 }
 
-/** @type {(status: Status, token: string, starting: Promise<Workers> | undefined) => Promise<void>} */
+/** @type {(status: Status, token: string, starting: Promise<Workers | undefined> | undefined) => Promise<void>} */
 async function contribute(status, token, starting) {
   const typed = input("entropy").value;
   input("entropy").value = "";
@@ -224,7 +226,7 @@ async function load() {
   const invitation = location.hash.slice(1).replace(/[.,;!)>]+$/, "");
   if (!invitation && admission === "invitation") throw new Error("you need an invitation. Open the whole link that you were sent");
   const knownToken = invitation || stored("sessionStorage", status.id);
-  const token = knownToken || stored("sessionStorage", status.id, randomToken());
+  const token = knownToken || randomToken();
   // Somebody who only reads the page of an open ceremony does not count as a contributor.
   const known = knownToken || admission === "login" ? await lookAtTurn(token) : undefined;
   if (known?.name) Object.assign(input("name"), { value: known.name, readOnly: true });
@@ -244,11 +246,17 @@ async function load() {
   starting?.catch(() => {});
   byId("form").onsubmit = (event) => {
     event.preventDefault();
+    if (!invitation) stored("sessionStorage", status.id, token);
     starting = starting?.catch(() => Workers.start(beginning));
     void contribute(status, token, event.submitter === byId("by-hand") ? undefined : starting);
   };
   // With a used link, this only shows the receipt, or who has used it.
-  if (known?.state === "done") void contribute(status, token, starting);
+  if (known?.state === "done")
+    void contribute(
+      status,
+      token,
+      starting?.catch(() => undefined),
+    );
   else byId("start").hidden = false;
 }
 

@@ -408,6 +408,8 @@ void add_commands(CLI::App& ceremony, cli::Chosen& chosen) {
                            "The announced value in hexadecimal; for drand, the round's signature");
         command.add_flag("--unannounced", arguments.options.allows_unannounced,
                          "Accept a beacon that was not announced before the last contribution");
+        command.add_flag("--any-length", arguments.options.allows_any_length,
+                         "Accept a beacon that was announced as a hash, but has no usual length");
         command.add_flag("--replace", arguments.options.replaces,
                          "Correct the beacon of a finished ceremony");
         declare_leniency(command, arguments.options.trusts_powers,

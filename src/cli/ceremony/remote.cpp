@@ -49,7 +49,7 @@ base::Result<CeremonyLink> CeremonyLink::parse(std::string_view text) {
   }
   CeremonyLink link;
   // Some mail programs write the # as %23.
-  const std::size_t mark = std::min(text.find('#'), text.find("%23"));
+  const std::size_t mark = text.find(text.find('#') != std::string_view::npos ? "#" : "%23");
   if (mark != std::string_view::npos) {
     const std::string_view rest = text.substr(mark + (text[mark] == '#' ? 1 : 3));
     link.token = rest.substr(0, rest.find_last_not_of(".,;!") + 1);

@@ -10,7 +10,7 @@ const std::string kToken = "0123456789abcdef0123456789abcdef";
 TEST(CeremonyLink, IsFoundInWhatMailAndChatsMakeOfIt) {
   const std::string link = "https://example.org/vote/contribute#" + kToken;
   for (const std::string& text : {link, "<" + link + ">", link + ".", link + "\tAlice\r\n",
-                                  "https://example.org/vote/contribute?utm=1#" + kToken,
+                                  "https://example.org/vote/contribute?utm=a%23b#" + kToken,
                                   "https://example.org/vote/contribute%23" + kToken}) {
     const CeremonyLink read = CeremonyLink::parse(text).value();
     EXPECT_EQ(read.url, "https://example.org/vote") << text;

@@ -154,10 +154,12 @@ void log_exchange(base::LogLevel level, const Exchange& exchange, const Request&
                   const std::string& error) {
   if (!base::log_enabled(level)) return;
   const bool is_answered = exchange.status != 0;
+  // The fragment of a link may be a secret, and arrives here if a mail program has encoded its #.
+  const std::string path = request.path.substr(0, request.path.find("%23"));
   base::log_line(
       level, is_answered ? "HTTP request" : "HTTP request aborted by the client",
       {{"method", exchange.method},
-       {"path", request.path},
+       {"path", path},
        {"route", exchange.route},
        is_answered ? base::LogField("status", exchange.status) : base::LogField("status", ""),
        {"duration_ms", static_cast<double>(exchange.duration.count()) / 1000},

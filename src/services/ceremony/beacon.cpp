@@ -32,17 +32,6 @@ const Announcement* announcement_of(const Record& record) {
   return record.announcement() == nullptr ? nullptr : record.announcement()->as<Announcement>();
 }
 
-// A hash that has lost some digits would end the ceremony with a beacon that nobody can confirm.
-base::Status check_length(const Announcement& announced, base::ByteView value) {
-  constexpr std::array<std::size_t, 6> kHashBytes = {16, 20, 28, 32, 48, 64};
-  const bool is_hash = announced.beacon.find("hash") != std::string::npos;
-  if (!is_hash || std::ranges::count(kHashBytes, value.size()) > 0) return {};
-  return base::Error{base::ErrorCode::invalid_argument,
-                     fmt::format("--beacon: want {}, but no usual hash has {} digits. Was it "
-                                 "copied whole, with its leading zeros?",
-                                 announced.beacon, 2 * value.size())};
-}
-
 bool was_announced_after_an_end(const Record& record) {
   std::optional<base::Time> end;
   for (const Entry& entry : record.entries()) {
@@ -97,7 +86,6 @@ base::Result<Ending> ending_for(const Record& record, base::ByteView value) {
                          fmt::format("give --beacon with the value of {}, in hexadecimal",
                                      announced != nullptr ? announced->beacon : "the beacon")};
     }
-    if (announced != nullptr) ZKP_CHECK(check_length(*announced, value));
     ZKP_CHECK(prover::tools::ceremony::check_beacon(
         {{value.begin(), value.end()}, kBeaconIterationsLog2}));
     return Ending{.beacon = base::to_hex(value)};
@@ -133,7 +121,7 @@ void check_beacon(const Record& record, const BeaconEvidence& evidence,
     }
     report.not_checked.emplace_back(
         "Whether the beacon was announced before it was known. The times are the coordinator's "
-        "word, so give the --receipt of a contribution after the announcement.");
+        "word, so give the signed --receipt of a contribution after the announcement.");
   }
   if (record.entries()[record.entries().size() - 2].as<Ending>() != nullptr) {
     report.warning("finished_again", file,

@@ -40,6 +40,19 @@ base::Status check_ready(const Record& record, const FinishOptions& options, bas
   return {};
 }
 
+// A hash that has lost some digits would end the ceremony with a beacon that nobody can confirm.
+base::Status check_length(const Record& record, base::ByteView value) {
+  constexpr std::array<std::size_t, 6> kHashBytes = {16, 20, 28, 32, 48, 64};
+  if (record.announcement() == nullptr || std::ranges::count(kHashBytes, value.size()) > 0)
+    return {};
+  const std::string& name = record.announcement()->as<Announcement>()->beacon;
+  if (name.find("hash") == std::string::npos) return {};
+  return base::Error{base::ErrorCode::invalid_argument,
+                     fmt::format("--beacon: want {}, but no usual hash has {} digits. Copy it "
+                                 "whole, with its leading zeros, or give --any-length",
+                                 name, 2 * value.size())};
+}
+
 // Writes the results into a private folder, where they stay until they are verified.
 class Results {
  public:
@@ -137,6 +150,7 @@ base::Result<Finished> finish(Folder& folder, const FinishOptions& options, base
   const Record& record = folder.record();
   ZKP_CHECK(check_ready(record, options, now));
   ZKP_TRY(Ending ending, ending_for(record, options.beacon));
+  if (!options.allows_any_length) ZKP_CHECK(check_length(record, options.beacon));
   const Ending* const earlier =
       record.ending() != nullptr ? record.ending()->as<Ending>() : nullptr;
   if (earlier != nullptr && earlier->beacon != ending.beacon && !options.replaces) {

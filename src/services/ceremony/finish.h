@@ -8,6 +8,7 @@ namespace zkp::services::ceremony {
 struct FinishOptions {
   base::Bytes beacon;               // Its value, or the signature of the announced round of drand.
   bool allows_unannounced = false;  // The beacon need not have been announced in time.
+  bool allows_any_length = false;   // The beacon was announced as a hash, but has no usual length.
   bool replaces = false;            // A finished ceremony may get another beacon.
   bool allows_insecure = false;     // The ceremony ends even if the report has errors.
   bool trusts_powers = false;

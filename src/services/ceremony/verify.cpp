@@ -74,10 +74,16 @@ void check_protection(const Contributions& own, const Record& record, const Evid
   }
 }
 
-bool follows_announcement(const Contribution& own, const Record& record) {
-  const Record::Entries entries = record.contributions_to(record.find_circuit(own.circuit).value());
+// Only a signed entry shows what came before a contribution. A mere hash does not.
+bool has_contributed_after_announcement(const Record& record, const Evidence& evidence) {
+  const auto is_later = [&](const Entry& entry) {
+    return entry.as<Contribution>() != nullptr && entry.number > record.announcement()->number;
+  };
   return record.announcement() != nullptr &&
-         entries[own.position - 1]->number > record.announcement()->number;
+         std::ranges::any_of(evidence.receipts, [&](const auto& named) {
+           const auto& [name, receipt] = named;
+           return !receipt.is_record && std::ranges::any_of(receipt.entries, is_later);
+         });
 }
 
 // Says what the contributions vouch for, once the files have passed.
@@ -162,10 +168,8 @@ base::Result<Report> verify(const Record& record, const OpenPublicFile& open,
   ZKP_TRY(const auto known, find_circuits(record.beginning(), evidence.circuits, job, report));
   ZKP_CHECK(verify_files(record, open, evidence, job, report));
   if (record.ending() != nullptr) {
-    const auto is_late = [&](const Contribution* one) {
-      return follows_announcement(*one, record);
-    };
-    check_beacon(record, {evidence.beacon, std::ranges::any_of(own, is_late)}, report);
+    check_beacon(record, {evidence.beacon, has_contributed_after_announcement(record, evidence)},
+                 report);
   } else {
     report.warning("unfinished", {kRecordFile, {}},
                    "the ceremony is not finished. Do not use its files yet");

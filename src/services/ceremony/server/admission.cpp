@@ -33,7 +33,10 @@ base::Status Admission::read_if_changed() {
     return {};
   }
   read_file_ = file;
-  ZKP_TRY(invitations_, read_invitations(folder_.private_path()));
+  ZKP_TRY(Invitations read, read_invitations(folder_.private_path()));
+  for (const auto& [contributor, name] : std::exchange(invitations_, std::move(read))) {
+    if (!invitations_.contains(contributor)) revoked_.insert(contributor);
+  }
   return {};
 }
 
@@ -44,10 +47,11 @@ void Admission::follow_invitations() {
 }
 
 bool Admission::is_admitted(const std::string& contributor) {
-  if (options_.is_open || !options_.login_header.empty()) return true;
   const std::lock_guard lock(mutex_);
   follow_invitations();
-  return invitations_.contains(contributor);
+  const bool needs_invitation = !options_.is_open && options_.login_header.empty();
+  return invitations_.contains(contributor) ||
+         (!needs_invitation && !revoked_.contains(contributor));
 }
 
 base::Status Admission::count_request(const std::string& address, Time now) {
@@ -105,6 +109,7 @@ base::Result<Caller> Admission::identify(const Credentials& credentials, Time no
     return denied("this ceremony does not know your invitation, or it was revoked");
   } else {
     ZKP_CHECK(count_stranger(caller.id, credentials.address, now));
+    revoked_.erase(caller.id);
   }
   return caller;
 }

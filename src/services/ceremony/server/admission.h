@@ -45,7 +45,7 @@ class Admission {
   base::Status count_request(const std::string& address, Time now);
   // Fails with permission_denied, invalid_argument, or resource_exhausted.
   base::Result<Caller> identify(const Credentials& credentials, Time now);
-  // Returns false if the contributor needs an invitation, and has none any more.
+  // Returns false if the contributor's invitation was revoked.
   bool is_admitted(const std::string& contributor);
 
  private:
@@ -60,6 +60,7 @@ class Admission {
   const Options options_;
   std::mutex mutex_;
   Invitations invitations_;
+  std::set<std::string> revoked_;
   std::optional<base::FileStatus> read_file_;
   Time second_ = {}, hour_ = {};  // The counts below began at these times.
   std::unordered_map<std::string, unsigned> requests_;

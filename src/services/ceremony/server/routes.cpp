@@ -86,8 +86,6 @@ http::Router Routes::router() {
 }
 
 std::optional<http::Response> Routes::admit(Request& request) {
-  // The path is logged, and may end with the token of a mangled link.
-  request.path = request.path.substr(0, request.path.find("%23"));
   // A proxy adds its own address to the last of these headers.
   std::string_view forwarded_for;
   for (const auto& [name, value] : request.headers) {
@@ -134,8 +132,10 @@ Routes::Reply Routes::status(const Request& /*request*/) {
 Routes::Reply Routes::public_file(const Request& request) {
   const std::string& name = request.parameter("file");
   // Some mail programs write the # of a link as %23.
-  if (name.starts_with("contribute#") && is_token(name.substr(name.find('#') + 1)))
-    return redirect_to(name);
+  if (constexpr std::string_view kLink = "contribute#"; name.starts_with(kLink)) {
+    const std::string token = name.substr(kLink.size(), 32);
+    return redirect_to(std::string(kLink) + (is_token(token) ? token : ""));
+  }
   const base::Error missing{base::ErrorCode::not_found, "there is no such file"};
   if (!is_public_file_name(name) || name.ends_with(base::kUnfinishedSuffix)) return missing;
   auto file = base::File::open(parts_.folder.public_path() / name);
