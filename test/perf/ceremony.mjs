@@ -4,7 +4,7 @@
 //   node test/perf/ceremony.mjs [--power N] [--rounds N] [--alone] [--folder DIR] [--count N] [--browser firefox]
 //     --count   goes on until so many have contributed, and compares the first checks with the last
 //
-// It needs docs/site/add-prover, and `scripts/setup test browsers dashboard`.
+// It needs docs/site/add-prover, `scripts/setup test browsers dashboard` and the target prover_systems_groth16_powers_bench.
 import { once } from "node:events";
 import { readFileSync, statSync } from "node:fs";
 import { connect, createServer } from "node:net";
