@@ -42,8 +42,9 @@ export async function checkCounterparts() {
     const commands = commandsOfSnarkjs();
     assert.equal(commands.length, 42);
     for (const [name, ...aliases] of commands) {
-      const row = table.find(([first]) => first[0] === name);
-      assert.deepEqual(row?.[1].sort(), aliases.sort(), `the line of ${name} in the guide`);
+      const [, group, rest] = name.match(/(\S+) (.*)/);
+      const listed = guide().match(new RegExp(`^\\| \`${group}\` \\|.* \`${rest}\` \\((.*?)\\)`, "m"))?.[1];
+      assert.deepEqual(listed?.replaceAll("`", "").split(", ").sort(), aliases.sort(), `${name} in the guide`);
       const [help, ...others] = [name, ...aliases].map((words) => zkp(...words.split(" "), "a.file", "--help"));
       assert.equal(help.status, 0, `${name}: ${help.stderr}`);
       assert.ok(help.stdout.includes(`zkp ${name.replace("verify r1cs", "verify")} `), `${name}: ${help.stdout}`);
