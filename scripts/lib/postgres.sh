@@ -62,6 +62,7 @@ promote() {
 follow() {
   want_standby "$1"
   stop_node "$1"
-  rm -rf "${dir:?}/$1/data"
+  # PostgreSQL respects the lock of a killed server until the system has reaped its process.
+  rm -rf "${dir:?}/$1/data" "$dir/$1/.s.PGSQL.5432.lock"
   start_node "$1"
 }
