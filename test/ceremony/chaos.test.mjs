@@ -56,7 +56,7 @@ async function run(t, ceremony, disk) {
     const { status, err } = await running;
     assert.equal(status, 0, err);
   };
-  const insist = (attempt) => eventually(() => attempt().catch(() => {}));
+  const insist = (attempt) => eventually(() => attempt().catch(() => ceremony.signal.throwIfAborted()));
   const takeTurn = async (link) => {
     const visitor = new Visitor(link, { "X-Session": randomToken() });
     await insist(async () => (await sleep(200), (await visitor.ask()).turn));
@@ -90,6 +90,15 @@ async function run(t, ceremony, disk) {
       assert.ok(status === 0 || /you have contributed to each circuit/.test(err), err);
     },
   };
+  let latecomer;
+  // The others may all have finished by now, so one more contributor makes sure that the coordinator has something to write.
+  const fillDisk = async () => {
+    const [link] = await ceremony.invite();
+    await disk.fill();
+    latecomer = start(link);
+    await eventually(async () => (await disk.fill(), /No space left|too large/.test(ceremony.log)));
+    await disk.free();
+  };
   const links = await ceremony.invite(COUNT);
   const kinds = Object.values(misbehaviours);
   let isOver = false;
@@ -102,16 +111,14 @@ async function run(t, ceremony, disk) {
   people.catch(() => {});
 
   let kills = 0;
-  for (let wasFull = false; !isOver; kills += 1) {
+  for (; !isOver; kills += 1) {
     await sleep(300 + random() * 3500); // A restart renews the turns, so some pauses must be longer than a turn.
-    if (!wasFull) {
-      wasFull = await eventually(async () => (await disk.fill(), /No space left|too large/.test(ceremony.log)));
-      await disk.free();
-    }
+    if (kills === 0) await fillDisk();
     await ceremony.kill();
     await ceremony.serve(...options);
   }
   await people;
+  await mustSucceed(latecomer);
 
   await mustSucceed(start((await ceremony.invite())[0]));
   await ceremony.finish();
@@ -128,6 +135,6 @@ async function run(t, ceremony, disk) {
     for (const { hash } of accepted.filter((entry) => entry.circuit === circuit)) assert.ok(printed.includes(hash));
   }
   t.diagnostic(
-    `${kills} kills; ${listed.length} contributions, of which ${accepted.length} have a receipt; ${ceremony.log.match(/A turn was lost/g)?.length} turns were lost`,
+    `${kills} kills; ${listed.length} contributions, of which ${accepted.length} have a receipt; ${ceremony.log.match(/A turn was lost/g)?.length ?? 0} turns were lost`,
   );
 }

@@ -173,13 +173,14 @@ test("neither a token nor the typed entropy is in a file or a log", async (t) =>
   const { status, out, err } = await contribution;
   assert.equal(status, 0, err);
   await ceremony.finish();
+  for (const path of ["..%2Fprivate%2Fsigning-key", "private/signing-key", "assets"]) {
+    assert.equal((await new Visitor(link).request("GET", path)).status, 404);
+  }
+  await ceremony.kill("SIGTERM");
   const found = await ceremony.run(["grep", "-rF", "-e", "planted entropy", "-e", link.split("#")[1], "."]);
   assert.equal(found.status, 1, found.out);
   assert.doesNotMatch(out + err + ceremony.log, new RegExp(`planted|${link.split("#")[1]}`));
   assert.equal(statSync(`${ceremony.folder}/private`).mode & 0o77, 0);
-  for (const path of ["..%2Fprivate%2Fsigning-key", "private/signing-key", "assets"]) {
-    assert.equal((await new Visitor(link).request("GET", path)).status, 404);
-  }
 });
 
 test("a static server can publish the folder, even one that redirects, breaks off and knows no ranges", async (t) => {

@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert";
 import { execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { once } from "node:events";
+import { once, setMaxListeners } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
@@ -17,13 +17,14 @@ export const data = (name) => join(top, "test/data", name);
 export const BEACON = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20";
 export const randomToken = () => randomBytes(16).toString("hex");
 
-/** Returns the result of `probe` once there is one. */
+/** Returns the result of `probe` once there is one. After ten minutes, it names the probe instead of hanging. */
 export async function eventually(probe) {
-  for (;;) {
+  for (const end = Date.now() + 600_000; Date.now() < end;) {
     const value = await probe();
     if (value) return value;
     await new Promise((done) => setTimeout(done, 20));
   }
+  assert.fail(`this never held: ${probe}`);
 }
 
 /** Serves `handler` on a free port until the test ends, and returns the address. */
@@ -42,7 +43,12 @@ export class Ceremony {
   constructor(t) {
     this.scratch = mkdtempSync(join(tmpdir(), "zkp ceremony-"));
     this.folder = this.path("vote");
+    // After a failure, contributors would otherwise wait an hour for their coordinator.
+    const end = new AbortController();
+    this.signal = end.signal;
+    setMaxListeners(0, this.signal);
     t.after(async () => {
+      end.abort();
       await this.kill();
       rmSync(this.scratch, { recursive: true, force: true });
     });
@@ -63,7 +69,7 @@ export class Ceremony {
   run([program, ...args], env = {}) {
     let child;
     const ended = new Promise((done) => {
-      const options = { cwd: this.scratch, env: { ...process.env, ...env }, maxBuffer: 1 << 28 };
+      const options = { cwd: this.scratch, env: { ...process.env, ...env }, maxBuffer: 1 << 28, signal: this.signal };
       child = execFile(program, args, options, (error, out, err) => done({ status: error ? (error.code ?? error.signal) : 0, out, err }));
     });
     return Object.assign(ended, { child });
@@ -157,7 +163,8 @@ export class Visitor {
   }
 
   async request(method, path, body, headers = {}) {
-    const response = await fetch(this.url + path, { method, body, headers: { ...this.headers, ...headers } });
+    const signal = AbortSignal.timeout(120_000); // Node's fetch can miss that a server was killed.
+    const response = await fetch(this.url + path, { method, body, headers: { ...this.headers, ...headers }, signal });
     const bytes = Buffer.from(await response.arrayBuffer());
     return { status: response.status, bytes, ...(response.headers.get("content-type")?.includes("json") && JSON.parse(bytes)) };
   }
