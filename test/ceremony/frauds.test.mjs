@@ -46,7 +46,7 @@ function sectionsOf(file) {
 
 function copyOf(t, ceremony) {
   const copy = new Ceremony(t);
-  cpSync(ceremony.folder, copy.folder, { recursive: true });
+  cpSync(ceremony.folder, copy.folder, { recursive: true, filter: (path) => !path.endsWith(".unfinished") });
   return copy;
 }
 
@@ -125,6 +125,11 @@ test("frauds in a ceremony with three contributions", async (t) => {
     await names([], ceremony, "--receipt", dave);
     await names(["dropped_contribution", "two_histories"], ceremony, "--receipt", bob);
     await names(["dropped_contribution", "two_histories"], begun, "--receipt", ceremony.published("record.jsonl"));
+  });
+  await fraud("a receipt whose number lies beyond the end of the record", begun, async (ceremony) => {
+    rewrite(ceremony, (entries) => entries.splice(2, 0, ...Array(10).fill(entries[1])));
+    writeFileSync(ceremony.path("late.json"), JSON.stringify({ entries: [ceremony.entries()[12]] }));
+    await names(["two_histories"], begun, "--receipt", ceremony.path("late.json"));
   });
   await fraud("a changed name", begun, async (ceremony) => {
     writeRecord(

@@ -2,7 +2,7 @@
 // the public issues of other coordinators in which people have reported such a fault.
 import { strict as assert } from "node:assert";
 import { once } from "node:events";
-import { appendFileSync, existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
+import { appendFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { connect } from "node:net";
 import { buffer } from "node:stream/consumers";
@@ -198,14 +198,13 @@ test("in an open ceremony, zkp goes on as the same contributor after it was kill
   const [, , vote, tally, ...more] = ceremony.entries();
   assert.deepEqual([tally.contributor, more], [vote.contributor, []]);
   await ceremony.fails(/you have contributed to each circuit/, "ceremony", "contribute", ceremony.url);
-  assert.equal(readdirSync(ceremony.scratch).filter((name) => name.startsWith("receipt")).length, 1);
+  assert.equal(readdirSync(ceremony.scratch).filter((name) => /^receipt.*\.json$/.test(name)).length, 1);
 });
 
 test("an upload that is begun again frees the disk, although its request has stalled", async (t) => {
   const ceremony = await Ceremony.of(t);
   const visitor = new Visitor((await ceremony.invite())[0]);
   const size = (await visitor.download((await visitor.turn()).file)).length + 392;
-  const isUpload = (name) => readlinkSync(`/proc/${ceremony.pid}/fd/${name}`).includes("(deleted)");
   for (let attempt = 1; attempt <= 3; attempt += 1) {
     const socket = connect(new URL(ceremony.url).port, "127.0.0.1");
     t.after(() => socket.destroy());
@@ -213,10 +212,8 @@ test("an upload that is begun again frees the disk, although its request has sta
     socket.write(`PUT /api/response HTTP/1.1\r\n${headers}Expect: 100-continue\r\n\r\n`);
     await once(socket, "data");
   }
-  assert.equal(
-    readdirSync(`/proc/${ceremony.pid}/fd`).filter((name) => existsSync(`/proc/${ceremony.pid}/fd/${name}`) && isUpload(name)).length,
-    1,
-  );
+  const { out } = await ceremony.run(["ls", "-l", `/proc/${ceremony.pid}/fd`]);
+  assert.equal(out.match(/\(deleted\)/g)?.length, 1, out);
 });
 
 test("status names who has a turn, and revoking that invitation ends the turn", async (t) => {
@@ -229,6 +226,7 @@ test("status names who has a turn, and revoking that invitation ends the turn", 
     );
     const file = `${ceremony.folder}/private/invitations`;
     writeFileSync(file, readFileSync(file, "utf8").replace(new RegExp(`^${holder}.*\n`), ""));
+    assert.equal((await new Visitor(gone).ask()).status, 403);
     await ceremony.contribute("Bob", next);
     assert.match(ceremony.log, /its invitation was revoked/);
   }
@@ -248,7 +246,8 @@ test("a link whose # has become %23 is repaired, and its token is not logged", a
   const ceremony = await Ceremony.of(t, ["vote"], "--log-level", "debug");
   const [link] = await ceremony.invite();
   const { headers } = await fetch(`${link.replace("#", "%23")}.`, { redirect: "manual" });
-  assert.equal((await fetch(link.replace("#", "/%23"))).status, 404);
+  for (const mark of ["/%23", "%2523"]) assert.equal((await fetch(link.replace("#", mark))).status, 404);
+  await once(request(ceremony.url, { path: `/contribute${new URL(link).hash}`, agent: false }).end(), "response");
   assert.equal(new URL(headers.get("location"), link).href, link);
   await ceremony.contribute("Alice", link.replace("#", "%23"));
   await eventually(() => ceremony.log.includes("was accepted"));

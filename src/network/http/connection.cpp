@@ -155,7 +155,9 @@ void log_exchange(base::LogLevel level, const Exchange& exchange, const Request&
   if (!base::log_enabled(level)) return;
   const bool is_answered = exchange.status != 0;
   // The fragment of a link may be a secret, and arrives here if a mail program has encoded its #.
-  const std::string path = request.path.substr(0, request.path.find("%23"));
+  const std::string& whole = request.path;
+  const std::string path =
+      whole.substr(0, std::min({whole.find('#'), whole.find("%23"), whole.find("%2523")}));
   base::log_line(
       level, is_answered ? "HTTP request" : "HTTP request aborted by the client",
       {{"method", exchange.method},

@@ -114,18 +114,22 @@ class Comparer {
                entry.number));
       return false;
     }
+    const auto* contribution = entry.as<Contribution>();
     if (entry.as<Beginning>() != nullptr) {
       fail("wrong_circuit",
            "the ceremony has begun with other circuits, powers or first keys than "
            "the record has");
-    } else if (const auto* contribution = entry.as<Contribution>()) {
+    } else if (contribution != nullptr) {
       compare_contribution(*contribution);
     } else {
       compare_beacon(entry);
     }
-    if (entry.number <= entries.size() && !std::exchange(has_two_histories_, true)) {
-      fail("two_histories", fmt::format("the coordinator has signed two different entries with the "
-                                        "number {}, so it has shown two histories",
+    // An entry may lie beyond the end of the record, but then the record cannot have its content.
+    const bool conflicts = entry.number <= entries.size() ||
+                           (contribution != nullptr && by_hash_.contains(contribution->hash));
+    if (conflicts && !std::exchange(has_two_histories_, true)) {
+      fail("two_histories", fmt::format("the coordinator has signed an entry {} that the record "
+                                        "contradicts, so it has shown two histories",
                                         entry.number));
     }
     return true;

@@ -105,11 +105,10 @@ base::Result<Caller> Admission::identify(const Credentials& credentials, Time no
   } else if (!is_token(credentials.token)) {
     return denied(options_.is_open ? "want X-Invitation with 32 random hexadecimal digits"
                                    : "you need an invitation. Was the link copied to its end?");
-  } else if (!options_.is_open) {
+  } else if (!options_.is_open || revoked_.contains(caller.id)) {
     return denied("this ceremony does not know your invitation, or it was revoked");
   } else {
     ZKP_CHECK(count_stranger(caller.id, credentials.address, now));
-    revoked_.erase(caller.id);
   }
   return caller;
 }
