@@ -80,7 +80,7 @@ find_package(Boost 1.81 CONFIG REQUIRED)
 find_package(Protobuf REQUIRED)
 find_package(gRPC CONFIG REQUIRED)
 find_package(prometheus-cpp REQUIRED)
-find_package(CURL 7.88 REQUIRED)  # only its header: see src/network/curl/libcurl.h
+find_package(CURL 7.88 REQUIRED)  # only its header: see src/io/curl/libcurl.h
 find_package(EXPAT 2.5 REQUIRED)
 zkp_want_versions(FATAL_ERROR spdlog 1.10 CLI11 2.1 Protobuf 3.21 gRPC 1.51 prometheus-cpp 1.0)
 find_package(PkgConfig REQUIRED)

@@ -14,10 +14,12 @@ function(zkp_precompile target)
     <fmt/format.h> <instances.h>)
   set(libraries fmt::fmt nlohmann_json::nlohmann_json)
   # These headers have static objects, so they are only for targets that use their libraries.
-  if(target MATCHES "^(zkp_)?(services_(worker|coordinator|gateway)|testing_simulation|zkp-(network|coord|worker|api))")
+  if(target MATCHES "^(zkp_)?(cluster_(worker|coordinator|gateway|simulation)|zkp-(network|coord|worker|api))"
+      AND NOT target MATCHES "machine|sandbox|scheduler")
     list(APPEND headers <utility> <boost/asio.hpp> <grpcpp/grpcpp.h> <google/protobuf/message.h>)
     list(APPEND libraries asio gRPC::grpc++)
-  elseif(target MATCHES "^((zkp_)?cli_|zkp$|zkp-load|zkp-commands)" AND NOT target MATCHES "cli_(sandbox|output_files|node)")
+  elseif(target MATCHES "^((zkp_)?(cli_|cluster_(client|settings)|ceremony_contributor)|zkp$|zkp-load|zkp-commands)"
+      AND NOT target MATCHES "output_files")
     list(APPEND headers <CLI/CLI.hpp>)
     list(APPEND libraries CLI11::CLI11)
   endif()

@@ -59,20 +59,20 @@ foreach(curve ${ZKP_CURVES})
 endforeach()
 
 # The page of a hosted ceremony loads contribute-CURVE.wasm or contribute-CURVE-relaxed.wasm, with snarkjs' name of the curve.
-file(GLOB bindings CONFIGURE_DEPENDS src/bindings/ceremony/*.cpp)
+file(GLOB bindings CONFIGURE_DEPENDS src/ceremony/browser/*.cpp)
 # These modules have their own BLAKE2b, so the linker must be able to leave out the one that calls Node.
 set_source_files_properties(src/base/crypto/blake2b_wasm.cpp DIRECTORY src PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 foreach(curve ${ZKP_CURVES})
-  zkp_objects(zkp_bindings_ceremony_${curve} ${curve} ${bindings} src/bindings/wasm/system.cpp)
-  target_link_libraries(zkp_bindings_ceremony_${curve} PUBLIC zkp_prover_tools_ceremony_turns)
-  target_compile_options(zkp_bindings_ceremony_${curve} PRIVATE ${ZKP_QUICK})
-  zkp_precompile(zkp_bindings_ceremony_${curve})
+  zkp_objects(zkp_ceremony_browser_${curve} ${curve} ${bindings} src/bindings/wasm/system.cpp)
+  target_link_libraries(zkp_ceremony_browser_${curve} PUBLIC zkp_ceremony_turns)
+  target_compile_options(zkp_ceremony_browser_${curve} PRIVATE ${ZKP_QUICK})
+  zkp_precompile(zkp_ceremony_browser_${curve})
   string(REPLACE bn254 bn128 name contribute-${curve})
   string(REPLACE _ "" name ${name})
   zkp_reactor(${name} ${curve} simd128)
   zkp_reactor(${name}-relaxed ${curve} relaxed)
   foreach(module ${name}.wasm ${name}-relaxed.wasm)
-    target_link_libraries(${module} PRIVATE zkp_bindings_ceremony_${curve})
+    target_link_libraries(${module} PRIVATE zkp_ceremony_browser_${curve})
   endforeach()
 endforeach()
 
@@ -101,12 +101,12 @@ add_executable(zkp-commands ${sources})
 set_target_properties(zkp-commands PROPERTIES SUFFIX .cjs RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 target_compile_options(zkp-commands PRIVATE ${ZKP_QUICK})
 zkp_precompile(zkp-commands)
-zkp_targets(modules cli/command cli/node prover/tools/chains prover/tools/per_curve)
+zkp_targets(modules cli/command apps/zkp/node prover/tools/chains prover/tools/per_curve)
 list(TRANSFORM ZKP_CURVES PREPEND zkp_simd128_ OUTPUT_VARIABLE kernels)
 target_link_libraries(zkp-commands PRIVATE zkp_simd128 ${kernels} ${modules})
-target_link_options(zkp-commands PRIVATE -Wl,--whole-archive,$<TARGET_FILE:zkp_cli_node>,--no-whole-archive
+target_link_options(zkp-commands PRIVATE -Wl,--whole-archive,$<TARGET_FILE:zkp_apps_zkp_node>,--no-whole-archive
   -pthread -Wno-pthreads-mem-growth -sPROXY_TO_PTHREAD -sENVIRONMENT=node -sMIN_NODE_VERSION=180000 -sMODULARIZE -sFILESYSTEM=0
   -sEXPORTED_RUNTIME_METHODS=wasmMemory)
-# src/cli/node/main_thread.cpp replaces emscripten_proxy_sync, to avoid a race in emscripten_proxy_finish. That function
+# src/apps/zkp/node/main_thread.cpp replaces emscripten_proxy_sync, to avoid a race in emscripten_proxy_finish. That function
 # gets no replacement, so the link fails if any other code still calls it.
 target_link_options(zkp-commands PRIVATE LINKER:--wrap=emscripten_proxy_sync,--wrap=emscripten_proxy_finish)

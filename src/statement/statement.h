@@ -102,7 +102,7 @@ struct Statement {
 // proof_json is a string with the encrypted answer in base64, and there are no public signals.
 struct Proof {
   std::string proof_json, public_signals_json;
-  // The worker's signed receipt (services/receipts/receipt.h). It is empty if the worker has no key
+  // The worker's signed receipt (cluster/receipts/receipt.h). It is empty if the worker has no key
   // for receipts, or if the receipt is inside the encrypted answer.
   std::string receipt = {};
   friend bool operator==(const Proof&, const Proof&) = default;

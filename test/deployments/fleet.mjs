@@ -1,7 +1,7 @@
 // What workers, their pools and their autoscalers must keep to.
 import { environmentOf, mebibytes, podsOf } from "./pods.mjs";
 
-const kSecondsPerSlot = 60; // see services/gateway/cluster/pools.cpp
+const kSecondsPerSlot = 60; // see cluster/gateway/cluster/pools.cpp
 
 // {workload, pool, seconds} of each autoscaler that follows a pool.
 function scalersOf(objects) {

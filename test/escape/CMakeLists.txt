@@ -1,4 +1,4 @@
-# What a compromised worker would try. The unit test of cli/sandbox links it, and other tests preload it into zkp-worker.
+# What a compromised worker would try. The unit test of cluster/worker/sandbox links it, and other tests preload it into zkp-worker.
 add_library(escape STATIC attempts.cpp)
 target_include_directories(escape PUBLIC ${PROJECT_SOURCE_DIR})
 

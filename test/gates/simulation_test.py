@@ -5,7 +5,7 @@ import re
 import pytest
 
 pytestmark = pytest.mark.timeout(3600)
-PLACEMENT = "src/network/scheduler/placement.cpp"
+PLACEMENT = "src/cluster/coordinator/scheduler/placement.cpp"
 # The scheduler gets here if no worker can take the first task of a queue.
 NO_WORKER = "        return queue;\n      }"
 FAIL_LARGE_TASKS = """
@@ -32,6 +32,6 @@ FAULTS = {
 def test_the_simulation_finds_that(copy, fault):
     right, wrong, finding = FAULTS[fault]
     with copy.planted(PLACEMENT, wrong, instead_of=right), copy.planted(PLACEMENT, READ_ALL_QUEUES, instead_of=ABILITIES):
-        copy.passes("scripts/ci", "unit", "build", "release", "testing_simulation_test")
-        report = copy.fails("build/release/bin/testing_simulation_test", "--gtest_filter=*WhateverFails*")
+        copy.passes("scripts/ci", "unit", "build", "release", "cluster_simulation_test")
+        report = copy.fails("build/release/bin/cluster_simulation_test", "--gtest_filter=*WhateverFails*")
     assert re.search(f"Which is: .*({finding})", report), report

@@ -10,7 +10,7 @@ def unit(preset, module):
     return ["scripts/ci", "unit", preset, "--only", module]
 
 
-@pytest.mark.parametrize(("preset", "module"), [("asan", "prover/circom/formats"), ("tsan", "services/worker"), ("tsan", "prover/engine")])
+@pytest.mark.parametrize(("preset", "module"), [("asan", "prover/circom/formats"), ("tsan", "cluster/worker"), ("tsan", "prover/engine")])
 def test_it_passes_without_a_fault(copy, preset, module):
     copy.passes(*unit(preset, module))
 
@@ -39,8 +39,8 @@ def test_a_heap_overflow_in_a_file_reader(copy):
 @pytest.mark.parametrize("unlocked", ["      feed(machine::Progress{", "      if (const auto* assigned"])
 def test_a_race_in_the_worker(copy, unlocked):
     """The first is on a thread of the worker, and the second in a callback of gRPC."""
-    with copy.planted("src/services/worker/worker.cpp", unlocked, instead_of=f"      {LOCK}{unlocked}"):
-        assert "ThreadSanitizer: data race" in copy.fails(*unit("tsan", "services/worker"))
+    with copy.planted("src/cluster/worker/worker.cpp", unlocked, instead_of=f"      {LOCK}{unlocked}"):
+        assert "ThreadSanitizer: data race" in copy.fails(*unit("tsan", "cluster/worker"))
 
 
 def test_a_race_in_a_parallel_loop_of_the_prover(copy):

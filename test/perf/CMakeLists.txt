@@ -12,7 +12,7 @@ zkp_precompile(zkp-load)
 
 # The workers of fleet.py.
 add_executable(zkp-stand-ins stand_ins.cpp)
-target_link_libraries(zkp-stand-ins PRIVATE zkp_services_worker CLI11::CLI11)
+target_link_libraries(zkp-stand-ins PRIVATE zkp_cluster_worker CLI11::CLI11)
 target_compile_options(zkp-stand-ins PRIVATE ${ZKP_QUICK})
 
 add_executable(perf_test percentiles_test.cpp bodies_test.cpp load_test.cpp)

@@ -15,16 +15,16 @@
 
 #include "base/log/log.h"
 #include "base/os/file.h"
-#include "network/certificates/authority.h"
-#include "network/rpc/coordinator_link.h"
-#include "services/worker/messages.h"
+#include "cluster/rpc/coordinator_link.h"
+#include "cluster/worker/messages.h"
+#include "io/certificates/authority.h"
 
 namespace zkp::test::perf {
 namespace {
 
-namespace certificates = network::certificates;
-namespace machine = network::worker;
-namespace rpc = network::rpc;
+namespace certificates = io::certificates;
+namespace machine = cluster::worker::machine;
+namespace rpc = cluster::rpc;
 using Clock = std::chrono::steady_clock;
 
 struct Settings {
@@ -42,7 +42,7 @@ class Fleet {
 
   const statement::Proof& next_proof() { return proofs_[used_++ % proofs_.size()]; }
   [[nodiscard]] std::size_t joined() const { return joined_; }
-  void count_welcome(network::task::Term term, bool is_first) {
+  void count_welcome(cluster::task::Term term, bool is_first) {
     if (is_first) ++joined_;
     const std::lock_guard lock(mutex_);
     if (++welcomed_[term] == size_) std::cout << term.value << '\n' << std::flush;
@@ -53,7 +53,7 @@ class Fleet {
   const std::vector<statement::Proof> proofs_;
   std::atomic<std::size_t> used_ = 0, joined_ = 0;
   std::mutex mutex_;
-  std::map<network::task::Term, std::size_t> welcomed_;
+  std::map<cluster::task::Term, std::size_t> welcomed_;
 };
 
 class StandIn final : public rpc::LinkHandler {
@@ -71,15 +71,15 @@ class StandIn final : public rpc::LinkHandler {
 
   v1::Hello hello() override {
     const std::lock_guard lock(mutex_);
-    return services::worker::write_hello(machine_.hello({}));
+    return cluster::worker::write_hello(machine_.hello({}));
   }
   void on_instruction(v1::Instruction instruction) override {
-    const network::task::Term term{instruction.welcome().term()};
+    const cluster::task::Term term{instruction.welcome().term()};
     if (term > term_) {
       fleet_.count_welcome(term, term_.value == 0);
       term_ = term;
     }
-    auto event = services::worker::read_instruction(instruction);
+    auto event = cluster::worker::read_instruction(instruction);
     if (event.ok()) feed(*std::move(event));
   }
   void on_disconnected(const std::string& /*reason*/) override { feed(machine::Disconnected{}); }
@@ -91,7 +91,7 @@ class StandIn final : public rpc::LinkHandler {
     for (; !events.empty(); events.pop_front()) {
       for (const machine::Effect& effect : machine_.on(std::move(events.front()), Clock::now())) {
         if (const auto* send = std::get_if<machine::Send>(&effect)) {
-          link_->send(services::worker::write_message(send->message));
+          link_->send(cluster::worker::write_message(send->message));
         } else if (const auto* start = std::get_if<machine::StartAttempt>(&effect)) {
           events.emplace_back(
               machine::AttemptEnded{start->ref, machine::Success{fleet_.next_proof()}});
@@ -104,7 +104,7 @@ class StandIn final : public rpc::LinkHandler {
   }
 
   Fleet& fleet_;
-  network::task::Term term_;  // Only the link's thread uses this term of the last welcome.
+  cluster::task::Term term_;  // Only the link's thread uses this term of the last welcome.
   std::mutex mutex_;
   machine::StateMachine machine_;
   std::unique_ptr<rpc::CoordinatorLink> link_;

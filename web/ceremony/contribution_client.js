@@ -1,4 +1,4 @@
-// The requests of a contributor, which src/services/ceremony/server/server.h describes.
+// The requests of a contributor, which src/ceremony/server/server.h describes.
 import { digitsOf } from "./contribution_workers.js";
 
 /** @import { Entry } from "./record.js" */

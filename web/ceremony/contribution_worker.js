@@ -1,4 +1,4 @@
-// A web worker with one instance of the module src/bindings/ceremony. It answers each message, in their order.
+// A web worker with one instance of the module src/ceremony/browser. It answers each message, in their order.
 
 /**
  * @typedef {{module: WebAssembly.Module, phase: number, startHash: Uint8Array, pointBytes: number, head: Uint8Array,

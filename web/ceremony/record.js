@@ -1,4 +1,4 @@
-// What both pages of a ceremony share: the entries of its record (src/services/ceremony/record/entry.h), and how to show them.
+// What both pages of a ceremony share: the entries of its record (src/ceremony/record/entry.h), and how to show them.
 
 /** @typedef {{sha256: string, bytes: number}} Digest */
 /** @typedef {{name: string, hash: string, point_bytes: number, first: Digest, r1cs?: Digest}} Circuit */

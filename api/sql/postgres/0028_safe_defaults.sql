@@ -1,4 +1,4 @@
--- `protocol` and `functions_revision` are explained in src/network/store/postgres/migrations.h. The programs of releases 2 to 5
+-- `protocol` and `functions_revision` are explained in src/cluster/store/postgres/migrations.h. The programs of releases 2 to 5
 -- do not read them, but they refuse a database whose `least_known` is higher than their number of migrations.
 ALTER TABLE schema_version DROP IF EXISTS least_known, ADD least_known bigint NOT NULL DEFAULT 28,
   ADD protocol bigint NOT NULL DEFAULT 0, ADD functions_revision bigint NOT NULL DEFAULT 0;
@@ -17,7 +17,7 @@ DROP TABLE release_2_terms;
 -- All workers know the timing `uniform`, so it needs no queues of its own.
 UPDATE queued_tasks SET proof_system = replace(proof_system, '+uniform', '') WHERE proof_system LIKE '%+uniform';
 
--- While this row exists, the tasks after this id can have a plain idempotency key (src/network/store/request_identity.h).
+-- While this row exists, the tasks after this id can have a plain idempotency key (src/cluster/store/request_identity.h).
 CREATE TABLE plain_keys (only_row boolean PRIMARY KEY DEFAULT true CHECK (only_row), after_id uuid NOT NULL);
 INSERT INTO plain_keys VALUES (true, '00000000-0000-0000-0000-000000000000');
 

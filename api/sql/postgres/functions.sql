@@ -1,5 +1,5 @@
 -- All functions and triggers. Programs apply this file after the migrations, in the same transaction, and replace whatever
--- those have defined. src/network/store/postgres/migrations.h says when, and how to change a function.
+-- those have defined. src/cluster/store/postgres/migrations.h says when, and how to change a function.
 --
 -- Each transition checks the state that it expects. Those of the leader also check its term, and fail with ZK001 if a newer
 -- term has taken over. Transactions run at READ COMMITTED, so the statement after a lock sees the changes of the lock's
@@ -123,13 +123,13 @@ BEGIN
      AND has_proof = (status = 'completed') AND has_failure = (status = 'failed');
 END $$;
 
--- See is_claimable() in src/network/task/transitions.h.
+-- See is_claimable() in src/cluster/task/transitions.h.
 CREATE OR REPLACE FUNCTION is_claimable(t tasks, now timestamptz) RETURNS boolean LANGUAGE sql IMMUTABLE AS $$
   SELECT t.status = 'pending' AND (t.not_before <= now OR t.not_before = t.created_at)
      AND (t.deadline_at IS NULL OR t.deadline_at > now)
 $$;
 
--- See min_memory_bytes() in src/network/task/queue.h.
+-- See min_memory_bytes() in src/cluster/task/queue.h.
 CREATE OR REPLACE FUNCTION least_memory_bytes(predicted_bytes bigint, floor_bytes bigint) RETURNS bigint
 LANGUAGE sql IMMUTABLE AS $$
   SELECT greatest(predicted_bytes, floor_bytes + (floor_bytes BETWEEN 1 AND 9223372036854775806)::integer)
@@ -314,7 +314,7 @@ BEGIN
   WHERE is_claimable(found.t, now) LIMIT most;
 END $$;
 
--- Returns the first claimable tasks of each queue of queues_of(). See TaskStore::queue_heads() in src/network/store/tasks.h.
+-- Returns the first claimable tasks of each queue of queues_of(). See TaskStore::queue_heads() in src/cluster/store/tasks.h.
 CREATE OR REPLACE FUNCTION heads_of(only_project text, max_tasks bigint, now timestamptz, systems text[], memories bigint[])
 RETURNS TABLE (task tasks, has_key boolean, key_digest text, memory_bytes bigint, weight bigint, most_slots bigint,
   proof_system text, is_partial boolean)
@@ -352,7 +352,7 @@ END $$;
 
 -- --- Finding tasks ---------------------------------------------------------------------------------------------------------
 
--- The rows that a task has in task_labels. src/network/store/search.h explains 'upload'.
+-- The rows that a task has in task_labels. src/cluster/store/search.h explains 'upload'.
 CREATE OR REPLACE FUNCTION indexed_labels(labels text, has_upload boolean) RETURNS text[] LANGUAGE sql IMMUTABLE AS $$
   SELECT string_to_array(labels, E'\n') || CASE WHEN has_upload THEN ARRAY['upload'] END
 $$;
@@ -541,7 +541,7 @@ END $$;
 
 -- --- Uploads ---------------------------------------------------------------------------------------------------------------
 
--- See UploadCounts::held_bytes in src/network/store/upload_store.h.
+-- See UploadCounts::held_bytes in src/cluster/store/upload_store.h.
 CREATE OR REPLACE FUNCTION held_input_bytes(of_project text) RETURNS bigint LANGUAGE plpgsql STABLE SET enable_seqscan = off AS $$
 BEGIN
   RETURN (SELECT coalesce(sum(u.size_bytes), 0) FROM uploads u
@@ -664,7 +664,7 @@ LANGUAGE sql IMMUTABLE AS $$
   SELECT request_digest = split_part(digests, ' ', 1) OR (values_digest <> '' AND values_digest = split_part(digests, ' ', 2))
 $$;
 
--- The limits are those of check_room() in src/network/store/store.h. An earlier submission is looked for last, so that a
+-- The limits are those of check_room() in src/cluster/store/store.h. An earlier submission is looked for last, so that a
 -- repeated request is never refused because of the first one. The outcomes are:
 --   created       the task is new
 --   earlier       the same request was submitted before with this idempotency key, as task earlier_id
@@ -1247,7 +1247,7 @@ BEGIN
 END $$;
 
 -- Updates `proven` and `failure` of a circuit when one of its tasks ends, but not for shares, whose results nobody here can
--- verify. See blames_circuit() in src/network/store/circuits.h.
+-- verify. See blames_circuit() in src/cluster/store/circuits.h.
 CREATE OR REPLACE FUNCTION rate_circuit() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   rated circuits;
@@ -1418,7 +1418,7 @@ CREATE OR REPLACE FUNCTION input_bytes_of(task uuid, own_bytes bigint) RETURNS b
   SELECT coalesce((SELECT size_bytes FROM uploads WHERE id = task), own_bytes)
 $$;
 
--- The time for which the task's attempts had a worker: see worker_time() in src/network/store/usage.h. Attempts that a worker
+-- The time for which the task's attempts had a worker: see worker_time() in src/cluster/store/usage.h. Attempts that a worker
 -- has declined are not the project's fault, so they cost nothing.
 CREATE OR REPLACE FUNCTION worker_ms_of(of_task uuid) RETURNS SETOF numeric LANGUAGE sql STABLE AS $$
   SELECT coalesce(sum(greatest(0, round(1000 * date_part('epoch', a.ended_at - coalesce(

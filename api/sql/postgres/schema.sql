@@ -1,6 +1,6 @@
 -- The schema after all migrations, for reading only. The migrations beside it have the comments.
 -- This file is generated. After a change of a migration, build the test and run:
---   ZKP_WRITE_SCHEMA=1 build/release/bin/network_store_postgres_test --gtest_filter='*SchemaFile*'
+--   ZKP_WRITE_SCHEMA=1 build/release/bin/cluster_store_postgres_test --gtest_filter='*SchemaFile*'
 
 CREATE TYPE new_task AS (id uuid, circuit_type text, circuit_id text, input_kind text, sealed bytea, expected_signals text,
   priority bigint, max_attempts bigint, queue_rank bigint, created_at timestamptz, deadline_at timestamptz,

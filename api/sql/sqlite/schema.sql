@@ -1,6 +1,6 @@
 -- The schema after all migrations, for reading only. The migrations beside it have the comments.
 -- This file is generated. After a change of a migration, build the test and run:
---   ZKP_WRITE_SCHEMA=1 build/release/bin/network_store_sqlite_test --gtest_filter='*SchemaFile*'
+--   ZKP_WRITE_SCHEMA=1 build/release/bin/cluster_store_sqlite_test --gtest_filter='*SchemaFile*'
 
 CREATE TABLE allowances (project TEXT PRIMARY KEY NOT NULL, weight INTEGER NOT NULL CHECK (weight > 0),
   most_slots INTEGER NOT NULL CHECK (most_slots >= 0)) STRICT, WITHOUT ROWID;

@@ -6,41 +6,42 @@
 #include "base/log/log.h"
 #include "base/os/file.h"
 #include "base/os/system_random.h"
-#include "cli/certificates/certificate_settings.h"
-#include "cli/certificates/key_file.h"
-#include "cli/cluster/database.h"
+#include "base/version/version.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
-#include "cli/program/version.h"
-#include "cli/storage/storage_settings.h"
+#include "cluster/format_1/conversion.h"
+#include "cluster/gateway/gateway.h"
+#include "cluster/gateway/lookup/remote_cluster.h"
+#include "cluster/proofs/checking/circom_checker.h"
+#include "cluster/protocol_version/protocol_version.h"
+#include "cluster/rpc/channel.h"
+#include "cluster/settings/certificate_settings.h"
+#include "cluster/settings/database/database.h"
+#include "cluster/settings/key_file.h"
+#include "cluster/settings/storage/storage_settings.h"
+#include "cluster/status/process_metrics.h"
+#include "cluster/store/network_clock.h"
+#include "cluster/store/postgres/postgres_artifacts.h"
+#include "cluster/store/postgres/unconverted.h"
 #include "files/user_file.h"
-#include "network/http/server.h"
-#include "network/protocol_version/protocol_version.h"
-#include "network/rpc/channel.h"
-#include "network/store/network_clock.h"
-#include "network/store/postgres/postgres_artifacts.h"
-#include "network/store/postgres/unconverted.h"
+#include "io/http/server.h"
 #include "prover/math/kernels/kernels.h"
-#include "services/format_1/conversion.h"
-#include "services/gateway/gateway.h"
-#include "services/gateway/lookup/remote_cluster.h"
-#include "services/proofs/checking/circom_checker.h"
-#include "services/status/process_metrics.h"
 
 namespace zkp::apps {
 namespace {
 
-using services::gateway::Fingerprints;
+using cluster::gateway::Fingerprints;
 
 struct Settings {
   std::string listen = "127.0.0.1:8080";
   std::vector<std::string> coordinators{"127.0.0.1:9090"};
   std::string database;
   bool allows_unverified_database = false, allows_plaintext = false;
-  cli::StorageSettings storage;
-  cli::KeySetting inputs_public_key{.name = "inputs-public-key",
-                                    .default_file = cli::kInputsPublicFile};
-  cli::KeySetting fingerprint_key{.name = "fingerprint-key", .default_file = cli::kFingerprintFile};
+  cluster::settings::StorageSettings storage;
+  cluster::settings::KeySetting inputs_public_key{
+      .name = "inputs-public-key", .default_file = cluster::settings::kInputsPublicFile};
+  cluster::settings::KeySetting fingerprint_key{
+      .name = "fingerprint-key", .default_file = cluster::settings::kFingerprintFile};
   std::string inputs_key;
   std::size_t max_pending = 10'000;
   std::uint64_t max_body_kib = 5 << 10;
@@ -63,27 +64,27 @@ struct Settings {
 };
 
 void declare(CLI::App& app, Settings& settings) {
-  cli::add_protocol_to_version(app, network::protocol_version());
+  cli::add_protocol_to_version(app, cluster::protocol_version());
   cli::add_setting(app, "listen", settings.listen,
                    "HOST:PORT for the HTTP API; ignored if systemd passes a socket");
   cli::add_setting(app, "coordinators", settings.coordinators,
                    "HOST:PORT of each coordinator (--worker-listen), separated by commas")
       ->delimiter(',');
-  cli::add_database_setting(app, settings.database);
-  cli::add_unverified_database_switch(app, settings.allows_unverified_database);
-  cli::add_bucket_settings(app, settings.storage);
-  cli::add_key_setting(
+  cluster::settings::add_database_setting(app, settings.database);
+  cluster::settings::add_unverified_database_switch(app, settings.allows_unverified_database);
+  cluster::settings::add_bucket_settings(app, settings.storage);
+  cluster::settings::add_key_setting(
       app, settings.inputs_public_key,
       "PEM file with the X25519 public key that encrypts private inputs; the workers "
       "have the private key");
-  cli::add_key_setting(
+  cluster::settings::add_key_setting(
       app, settings.fingerprint_key,
       "File with 32 random bytes, mode 0600, the same for all gateways: the key of the "
       "hashes that compare requests with the same Idempotency-Key, and of the signatures "
       "of sessions, tokens and webhooks. Whoever has it can use the API like any key, so replace "
       "it "
       "if somebody else may have it");
-  cli::add_shared_key_setting(
+  cluster::settings::add_shared_key_setting(
       app, settings.inputs_key,
       "Opens its stored inputs, and replaces the two other keys if they are not set");
   cli::add_setting(
@@ -130,8 +131,8 @@ void declare(CLI::App& app, Settings& settings) {
       "How long a connection stays open between two requests, in s. It must be longer than "
       "that of a load balancer")
       ->check(CLI::Range(1, 86'400));
-  cli::add_certificates_setting(app, settings.certificates);
-  cli::add_plaintext_switch(app, settings.allows_plaintext);
+  cluster::settings::add_certificates_setting(app, settings.certificates);
+  cluster::settings::add_plaintext_switch(app, settings.allows_plaintext);
   cli::add_setting(
       app, "tls-certificate", settings.tls_certificate,
       "Certificate for HTTPS with its chain, as a PEM file. Changed files are used without a "
@@ -164,7 +165,7 @@ base::Result<std::optional<int>> find_socket(const Settings& settings) {
   const auto socket = count == 1 ? std::optional(SD_LISTEN_FDS_START) : std::nullopt;
   std::string address = settings.listen;
   if (socket) {
-    ZKP_TRY(address, network::http::address_of(*socket));
+    ZKP_TRY(address, io::http::address_of(*socket));
   }
   if (settings.tls_certificate.empty()) {
     ZKP_CHECK(cli::check_api_exposure(address, settings.api));
@@ -172,8 +173,8 @@ base::Result<std::optional<int>> find_socket(const Settings& settings) {
   return socket;
 }
 
-base::Result<std::optional<network::http::CertificateFiles>> https_files(const Settings& settings) {
-  std::optional<network::http::CertificateFiles> files;
+base::Result<std::optional<io::http::CertificateFiles>> https_files(const Settings& settings) {
+  std::optional<io::http::CertificateFiles> files;
   if (settings.tls_certificate.empty() != settings.tls_key.empty()) {
     return base::Error{base::ErrorCode::invalid_argument,
                        "HTTPS needs both --tls-certificate and --tls-key"};
@@ -184,10 +185,10 @@ base::Result<std::optional<network::http::CertificateFiles>> https_files(const S
   return files;
 }
 
-base::Result<services::InputSeal> read_seal(const Settings& settings,
-                                            const std::optional<services::SharedKey>& shared) {
-  const auto file = cli::file_of(settings.inputs_public_key, settings.certificates);
-  if (file.ok()) return services::InputSeal::read_file(*file);
+base::Result<cluster::InputSeal> read_seal(const Settings& settings,
+                                           const std::optional<cluster::SharedKey>& shared) {
+  const auto file = cluster::settings::file_of(settings.inputs_public_key, settings.certificates);
+  if (file.ok()) return cluster::InputSeal::read_file(*file);
   if (!shared) return file.error();
   base::log_warning(
       "Inputs are encrypted with --inputs-key, so all workers need it. Whoever has it can also use "
@@ -196,67 +197,68 @@ base::Result<services::InputSeal> read_seal(const Settings& settings,
 }
 
 base::Result<Fingerprints> read_fingerprints(const Settings& settings,
-                                             const std::optional<services::SharedKey>& shared) {
-  const auto file = cli::file_of(settings.fingerprint_key, settings.certificates);
+                                             const std::optional<cluster::SharedKey>& shared) {
+  const auto file = cluster::settings::file_of(settings.fingerprint_key, settings.certificates);
   if (file.ok()) return Fingerprints::read_file(*file);
   if (!shared) return file.error();
   return Fingerprints(shared->fingerprint_key());
 }
 
 base::Status run(const Settings& settings, cli::SignalStop& signals) {
-  ZKP_TRY(const auto pools, services::gateway::Pools::parse(settings.pools));
+  ZKP_TRY(const auto pools, cluster::gateway::Pools::parse(settings.pools));
   ZKP_TRY(const auto destinations,
-          services::gateway::WebhookDestinations::parse(settings.webhook_destinations));
+          cluster::gateway::WebhookDestinations::parse(settings.webhook_destinations));
   ZKP_TRY(const auto socket, find_socket(settings));
   ZKP_CHECK(cli::start_logging(settings.log, "zkp-api-gateway"));
   const bool insecure = settings.api.insecure;
-  ZKP_CHECK(
-      cli::check_database(settings.database, settings.allows_unverified_database || insecure));
-  ZKP_CHECK(cli::check_coordinators(settings.coordinators,
-                                    {settings.certificates, settings.allows_plaintext, insecure}));
-  ZKP_TRY(const auto certificates,
-          cli::open_certificates(settings.certificates, network::certificates::Role::gateway));
+  ZKP_CHECK(cluster::settings::check_database(settings.database,
+                                              settings.allows_unverified_database || insecure));
+  ZKP_CHECK(cluster::settings::check_coordinators(
+      settings.coordinators, {settings.certificates, settings.allows_plaintext, insecure}));
+  ZKP_TRY(const auto certificates, cluster::settings::open_certificates(
+                                       settings.certificates, io::certificates::Role::gateway));
   ZKP_TRY(const auto https, https_files(settings));
   ZKP_TRY(const auto* kernels, prover::math::choose_kernels());
   base::SystemRandom random;
-  ZKP_TRY(auto shared, cli::read_shared_key(settings.inputs_key));
+  ZKP_TRY(auto shared, cluster::settings::read_shared_key(settings.inputs_key));
   ZKP_TRY(const auto seal, read_seal(settings, shared));
   ZKP_TRY(auto fingerprints, read_fingerprints(settings, shared));
-  ZKP_TRY(const auto bucket, cli::open_bucket(settings.storage, insecure));
-  ZKP_TRY(const auto store, cli::open_database(settings.database, signals.token()));
-  ZKP_TRY(const auto artifacts, cli::from_database(signals.token(), [&] {
-            return network::store::open_postgres_artifacts(
+  ZKP_TRY(const auto bucket, cluster::settings::open_bucket(settings.storage, insecure));
+  ZKP_TRY(const auto store, cluster::settings::open_database(settings.database, signals.token()));
+  ZKP_TRY(const auto artifacts, cluster::settings::from_database(signals.token(), [&] {
+            return cluster::store::open_postgres_artifacts(
                 {.connection = settings.database},
                 {.bucket = bucket, .program = "the gateway on " + cli::host_name()});
           }));
-  ZKP_TRY(const auto clock, cli::from_database(signals.token(), [&] {
-            return network::store::FollowedClock::start(store->clock());
+  ZKP_TRY(const auto clock, cluster::settings::from_database(signals.token(), [&] {
+            return cluster::store::FollowedClock::start(store->clock());
           }));
   std::optional<files::UserFile> powers;
   if (!settings.trusted_powers.empty()) {
     ZKP_TRY(powers, files::UserFile::open(settings.trusted_powers, files::Kind::ptau));
   }
-  const services::proofs::CircomChecker checker(
+  const cluster::proofs::CircomChecker checker(
       {.kernels = *kernels,
        .random = random,
        .trusted_powers = powers ? powers->bytes() : base::ByteView()});
-  ZKP_CHECK(cli::wait_for_database(signals.token(), [&]() -> base::Status {
+  ZKP_CHECK(cluster::settings::wait_for_database(signals.token(), [&]() -> base::Status {
     ZKP_TRY(auto unconverted,
-            network::store::open_postgres_unconverted({.connection = settings.database}));
-    return services::format_1::finish_conversion(
+            cluster::store::open_postgres_unconverted({.connection = settings.database}));
+    return cluster::format_1::finish_conversion(
         {*store, std::move(unconverted), *artifacts, checker, shared, seal, random},
         signals.token());
   }));
   fingerprints.set_format_1_key(std::move(shared));
-  const services::gateway::RemoteCluster cluster(
+  const cluster::gateway::RemoteCluster cluster(
       {.coordinators = settings.coordinators,
-       .make_channel = network::rpc::open_channels(certificates)},
+       .make_channel = cluster::rpc::open_channels(certificates)},
       certificates, artifacts.get());
-  services::status::Process process{.version = cli::version(),
-                                    .data_folder = settings.upload_dir,
-                                    .certificates = cli::certificate_files(settings.certificates)};
+  cluster::status::Process process{
+      .version = base::version(),
+      .data_folder = settings.upload_dir,
+      .certificates = cluster::settings::certificate_files(settings.certificates)};
   if (https) process.certificates.push_back(https->certificate);
-  ZKP_TRY(const auto gateway, services::gateway::Gateway::start(
+  ZKP_TRY(const auto gateway, cluster::gateway::Gateway::start(
                                   {.listen = settings.listen,
                                    .listen_socket = socket,
                                    .certificate = https,
@@ -264,7 +266,7 @@ base::Status run(const Settings& settings, cli::SignalStop& signals) {
                                    .idle_grace = std::chrono::milliseconds(settings.idle_grace_ms),
                                    .public_urls = settings.api.public_urls,
                                    .cors_origins = settings.api.cors_origins,
-                                   .version = cli::version(),
+                                   .version = base::version(),
                                    .max_pending = settings.max_pending,
                                    .max_body_bytes = settings.max_body_kib << 10,
                                    .max_witness_bytes = settings.max_witness_mib << 20,

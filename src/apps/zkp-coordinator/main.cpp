@@ -7,22 +7,22 @@
 
 #include "base/log/log.h"
 #include "base/os/system_random.h"
-#include "cli/certificates/certificate_settings.h"
-#include "cli/certificates/key_file.h"
-#include "cli/cluster/database.h"
-#include "cli/cluster/members.h"
+#include "base/version/version.h"
 #include "cli/program/program.h"
-#include "cli/program/version.h"
-#include "cli/storage/storage_settings.h"
-#include "network/consensus/raft/raft.h"
-#include "network/protocol_version/protocol_version.h"
-#include "network/rpc/coordinator_server.h"
-#include "network/store/postgres/postgres_artifacts.h"
+#include "cluster/consensus/raft/raft.h"
+#include "cluster/coordinator/coordinator.h"
+#include "cluster/coordinator/status_pages.h"
+#include "cluster/proofs/checking/circom_checker.h"
+#include "cluster/protocol_version/protocol_version.h"
+#include "cluster/rpc/coordinator_server.h"
+#include "cluster/settings/certificate_settings.h"
+#include "cluster/settings/database/database.h"
+#include "cluster/settings/key_file.h"
+#include "cluster/settings/members.h"
+#include "cluster/settings/storage/storage_settings.h"
+#include "cluster/store/postgres/postgres_artifacts.h"
+#include "cluster/tracing/task_tracer.h"
 #include "prover/math/kernels/kernels.h"
-#include "services/coordinator/coordinator.h"
-#include "services/coordinator/status_pages.h"
-#include "services/proofs/checking/circom_checker.h"
-#include "services/tracing/task_tracer.h"
 
 namespace zkp::apps {
 namespace {
@@ -37,18 +37,18 @@ struct Settings {
   std::string data_dir = "/var/lib/zkp/coordinator";
   std::string database;
   bool allows_unverified_database = false;
-  cli::StorageSettings storage;
+  cluster::settings::StorageSettings storage;
   std::string inputs_key;
   unsigned election_ms = 500, raft_heartbeat_ms = 100, connect_retry_ms = 250;
   unsigned heartbeat_ms = 2000, heartbeats_missed = 3, poll_ms = 2000;
   unsigned retention_days = 30;
   std::size_t max_workers = 1024;
-  cli::CertificateSettings certificates;
+  cluster::settings::CertificateSettings certificates;
   cli::LogSettings log;
 };
 
 void declare(CLI::App& app, Settings& settings) {
-  cli::add_protocol_to_version(app, network::protocol_version());
+  cli::add_protocol_to_version(app, cluster::protocol_version());
   cli::add_setting(app, "id", settings.id, "Name of this coordinator, such as coordinator-1")
       ->required();
   cli::add_setting(
@@ -74,10 +74,11 @@ void declare(CLI::App& app, Settings& settings) {
       "HOST:PORT to listen on for /health, /ready and /metrics (default: HTTP in --address)");
   cli::add_setting(app, "data-dir", settings.data_dir,
                    "Folder of the Raft log; never copy it or restore it from a backup");
-  cli::add_database_setting(app, settings.database);
-  cli::add_unverified_database_switch(app, settings.allows_unverified_database);
-  cli::add_bucket_settings(app, settings.storage);
-  cli::add_shared_key_setting(app, settings.inputs_key, "Not read: coordinators decrypt nothing");
+  cluster::settings::add_database_setting(app, settings.database);
+  cluster::settings::add_unverified_database_switch(app, settings.allows_unverified_database);
+  cluster::settings::add_bucket_settings(app, settings.storage);
+  cluster::settings::add_shared_key_setting(app, settings.inputs_key,
+                                            "Not read: coordinators decrypt nothing");
   const CLI::Range any_ms(10, 600'000);
   cli::add_setting(
       app, "election-ms", settings.election_ms,
@@ -101,15 +102,16 @@ void declare(CLI::App& app, Settings& settings) {
   cli::add_retention_setting(app, settings.retention_days);
   cli::add_setting(app, "max-workers", settings.max_workers, "Maximum number of connected workers")
       ->check(CLI::Range(1, 100'000));
-  cli::add_certificate_settings(app, settings.certificates);
+  cluster::settings::add_certificate_settings(app, settings.certificates);
   cli::add_log_settings(app, settings.log);
 }
 
 // Returns this coordinator's id and addresses, from --address or from its entry in `members`.
-base::Result<network::consensus::Member> find_own_member(
-    const Settings& settings, const std::vector<network::consensus::Member>& members) {
-  if (!settings.address.empty()) return cli::parse_member(settings.id + "=" + settings.address);
-  const auto found = std::ranges::find(members, settings.id, &network::consensus::Member::id);
+base::Result<cluster::consensus::Member> find_own_member(
+    const Settings& settings, const std::vector<cluster::consensus::Member>& members) {
+  if (!settings.address.empty())
+    return cluster::settings::parse_member(settings.id + "=" + settings.address);
+  const auto found = std::ranges::find(members, settings.id, &cluster::consensus::Member::id);
   if (found != members.end()) return *found;
   return base::Error{
       base::ErrorCode::invalid_argument,
@@ -117,18 +119,18 @@ base::Result<network::consensus::Member> find_own_member(
 }
 
 struct Addresses {
-  network::consensus::Member self;
-  std::vector<network::consensus::Member> first_members, peers;
+  cluster::consensus::Member self;
+  std::vector<cluster::consensus::Member> first_members, peers;
   std::string raft_listen, worker_listen, http_listen;
 };
 
 base::Result<Addresses> read_addresses(const Settings& settings) {
   Addresses addresses;
   for (const std::string& text : settings.cluster) {
-    ZKP_TRY(addresses.first_members.emplace_back(), cli::parse_member(text));
+    ZKP_TRY(addresses.first_members.emplace_back(), cluster::settings::parse_member(text));
   }
   for (const std::string& text : settings.peers) {
-    ZKP_TRY(addresses.peers.emplace_back(), cli::parse_member(text));
+    ZKP_TRY(addresses.peers.emplace_back(), cluster::settings::parse_member(text));
   }
   ZKP_TRY(addresses.self, find_own_member(settings, addresses.first_members));
   const auto either = [](const std::string& first, const std::string& second) {
@@ -137,15 +139,18 @@ base::Result<Addresses> read_addresses(const Settings& settings) {
   addresses.raft_listen = either(settings.raft_listen, addresses.self.raft_address);
   addresses.worker_listen = either(settings.worker_listen, addresses.self.worker_address);
   addresses.http_listen = either(settings.http_listen, addresses.self.http_address);
-  ZKP_CHECK(cli::check_exposure("raft-listen", addresses.raft_listen, settings.certificates));
-  ZKP_CHECK(cli::check_exposure("worker-listen", addresses.worker_listen, settings.certificates));
-  ZKP_CHECK(cli::check_exposure("http-listen", addresses.http_listen, settings.certificates));
+  ZKP_CHECK(cluster::settings::check_exposure("raft-listen", addresses.raft_listen,
+                                              settings.certificates));
+  ZKP_CHECK(cluster::settings::check_exposure("worker-listen", addresses.worker_listen,
+                                              settings.certificates));
+  ZKP_CHECK(cluster::settings::check_exposure("http-listen", addresses.http_listen,
+                                              settings.certificates));
   return addresses;
 }
 
-services::coordinator::CoordinatorOptions coordinator_options(
-    const Settings& settings, const network::consensus::Member& self, bool store_has_had_leader,
-    const network::rpc::Certificates& certificates, cli::SignalStop& signals,
+cluster::coordinator::CoordinatorOptions coordinator_options(
+    const Settings& settings, const cluster::consensus::Member& self, bool store_has_had_leader,
+    const cluster::rpc::Certificates& certificates, cli::SignalStop& signals,
     std::string& failure) {
   return {.scheduler = {.heartbeat = milliseconds(settings.heartbeat_ms),
                         .heartbeats_missed = static_cast<int>(settings.heartbeats_missed),
@@ -157,7 +162,7 @@ services::coordinator::CoordinatorOptions coordinator_options(
                                                  self.http_address),
                     .store_has_had_leader = store_has_had_leader,
                     .ask_coordinators =
-                        services::coordinator::LeadershipWatch::ask_by_grpc(certificates)},
+                        cluster::coordinator::LeadershipWatch::ask_by_grpc(certificates)},
           .on_failure = [&](const std::string& why) {
             failure = why;
             signals.request_stop();
@@ -166,7 +171,7 @@ services::coordinator::CoordinatorOptions coordinator_options(
 
 // If this coordinator is the leader, lets another one take over now, without an election timeout.
 // Gives up after `limit`, because there is no answer if all coordinators stop at the same time.
-void hand_over_leadership(network::consensus::Consensus& consensus, milliseconds limit) {
+void hand_over_leadership(cluster::consensus::Consensus& consensus, milliseconds limit) {
   const auto answered = std::make_shared<std::promise<void>>();
   consensus.transfer("", [answered](const base::Status& status) {
     if (status.ok()) base::log_info("Another coordinator has taken over");
@@ -178,30 +183,31 @@ void hand_over_leadership(network::consensus::Consensus& consensus, milliseconds
 base::Status run(const Settings& settings, cli::SignalStop& signals) {
   ZKP_CHECK(cli::start_logging(settings.log, settings.id));
   ZKP_TRY(const Addresses addresses, read_addresses(settings));
-  ZKP_CHECK(cli::check_database(
+  ZKP_CHECK(cluster::settings::check_database(
       settings.database, settings.allows_unverified_database || settings.certificates.insecure));
   if (!settings.inputs_key.empty()) {
     base::log_warning(
         "Coordinators do not need --inputs-key. Workers do, if they have no other key");
   }
   ZKP_TRY(const auto certificates,
-          cli::open_certificates(settings.certificates.folder,
-                                 network::certificates::Role::coordinator, settings.id));
+          cluster::settings::open_certificates(settings.certificates.folder,
+                                               io::certificates::Role::coordinator, settings.id));
   ZKP_TRY(const auto* kernels, prover::math::choose_kernels());
   base::SystemRandom random;
-  const services::proofs::CircomChecker checker({.kernels = *kernels, .random = random});
-  ZKP_TRY(const auto bucket, cli::open_bucket(settings.storage, settings.certificates.insecure));
-  ZKP_TRY(const auto store, cli::open_database(settings.database, signals.token()));
-  ZKP_TRY(const auto artifacts, cli::from_database(signals.token(), [&] {
-            return network::store::open_postgres_artifacts(
+  const cluster::proofs::CircomChecker checker({.kernels = *kernels, .random = random});
+  ZKP_TRY(const auto bucket,
+          cluster::settings::open_bucket(settings.storage, settings.certificates.insecure));
+  ZKP_TRY(const auto store, cluster::settings::open_database(settings.database, signals.token()));
+  ZKP_TRY(const auto artifacts, cluster::settings::from_database(signals.token(), [&] {
+            return cluster::store::open_postgres_artifacts(
                 {.connection = settings.database},
                 {.bucket = bucket, .program = settings.id, .is_coordinator = true});
           }));
   ZKP_TRY(const auto last_term,
-          cli::from_database(signals.token(), [&] { return store->last_term(); }));
+          cluster::settings::from_database(signals.token(), [&] { return store->last_term(); }));
   // Raft and the server both record rejected connections here, and the server tells the gateways.
-  const auto rejections = std::make_shared<network::certificates::RejectionLog>();
-  network::consensus::Raft raft(
+  const auto rejections = std::make_shared<io::certificates::RejectionLog>();
+  cluster::consensus::Raft raft(
       {.self = addresses.self,
        .data_dir = settings.data_dir,
        .listen_address = addresses.raft_listen,
@@ -217,30 +223,31 @@ base::Status run(const Settings& settings, cli::SignalStop& signals) {
   std::string failure;
   auto options = coordinator_options(settings, addresses.self, last_term.value > 0, certificates,
                                      signals, failure);
-  options.leader_listener = services::tracing::start_tracing(
-      {.version = cli::version(), .instance = settings.id}, store->tasks(), random);
+  options.leader_listener = cluster::tracing::start_tracing(
+      {.version = base::version(), .instance = settings.id}, store->tasks(), random);
   ZKP_TRY(const auto coordinator,
-          services::coordinator::Coordinator::start(options, {.store = *store,
-                                                              .artifacts = *artifacts,
-                                                              .consensus = raft,
-                                                              .checker = checker,
-                                                              .random = random}));
+          cluster::coordinator::Coordinator::start(options, {.store = *store,
+                                                             .artifacts = *artifacts,
+                                                             .consensus = raft,
+                                                             .checker = checker,
+                                                             .random = random}));
   ZKP_TRY(const auto server,
-          network::rpc::CoordinatorServer::start(
+          cluster::rpc::CoordinatorServer::start(
               {.listen = addresses.worker_listen,
                .certificates = certificates,
-               .version = cli::version(),
+               .version = base::version(),
                .rejections = rejections},
               {coordinator->sessions(), coordinator->administration(), *artifacts}));
-  ZKP_TRY(const auto status_server,
-          services::status::StatusServer::start(
-              {.listen = addresses.http_listen},
-              services::coordinator::status_pages(
-                  *coordinator, *store,
-                  {.version = cli::version(),
-                   .data_folder = settings.data_dir,
-                   .certificates = cli::certificate_files(settings.certificates.folder)}),
-              random));
+  ZKP_TRY(
+      const auto status_server,
+      cluster::status::StatusServer::start(
+          {.listen = addresses.http_listen},
+          cluster::coordinator::status_pages(
+              *coordinator, *store,
+              {.version = base::version(),
+               .data_folder = settings.data_dir,
+               .certificates = cluster::settings::certificate_files(settings.certificates.folder)}),
+          random));
   base::log_info("Ready: Raft {}, workers {}, HTTP {}", addresses.raft_listen,
                  addresses.worker_listen, status_server->address());
   cli::serve_until(signals.token());

@@ -2,43 +2,44 @@
 #include <fmt/format.h>
 
 #include "apps/zkp-network/commands.h"
-#include "cli/certificates/certificate_settings.h"
-#include "cli/cluster/members.h"
 #include "cli/command/network_commands.h"
 #include "cli/output/answer.h"
 #include "cli/program/program.h"
-#include "cli/views/views.h"
-#include "network/rpc/administration_client.h"
-#include "network/rpc/channel.h"
-#include "services/gateway/cluster/cluster_handler.h"
-#include "services/gateway/lookup/remote_cluster.h"
+#include "cluster/client/views/views.h"
+#include "cluster/gateway/cluster/cluster_handler.h"
+#include "cluster/gateway/lookup/remote_cluster.h"
+#include "cluster/rpc/administration_client.h"
+#include "cluster/rpc/channel.h"
+#include "cluster/settings/certificate_settings.h"
+#include "cluster/settings/members.h"
 
 namespace zkp::apps {
 namespace {
 
-using network::rpc::AdministrationClient;
+using cluster::rpc::AdministrationClient;
 
 struct ClusterOptions {
   std::vector<std::string> coordinators{"127.0.0.1:9090"};
-  cli::CertificateSettings certificates;
+  cluster::settings::CertificateSettings certificates;
   std::string name;
   cli::AnswerFormat format;
 };
 
 base::Result<AdministrationClient> connect(const ClusterOptions& options) {
   ZKP_CHECK(cli::start_logging({}, "zkp"));
-  ZKP_CHECK(cli::check_coordinators(options.coordinators, options.certificates));
-  ZKP_TRY(const auto certificates, cli::open_certificates(options.certificates.folder,
-                                                          network::certificates::Role::operator_));
+  ZKP_CHECK(cluster::settings::check_coordinators(options.coordinators, options.certificates));
+  ZKP_TRY(const auto certificates,
+          cluster::settings::open_certificates(options.certificates.folder,
+                                               io::certificates::Role::operator_));
   return AdministrationClient({.coordinators = options.coordinators,
-                               .make_channel = network::rpc::open_channels(certificates)});
+                               .make_channel = cluster::rpc::open_channels(certificates)});
 }
 
 void declare_coordinators(CLI::App& command, ClusterOptions& options) {
   cli::add_setting(command, "coordinators", options.coordinators,
                    "HOST:PORT of each coordinator, for workers")
       ->delimiter(',');
-  cli::add_certificate_settings(command, options.certificates);
+  cluster::settings::add_certificate_settings(command, options.certificates);
 }
 
 void declare_query(CLI::App& command, ClusterOptions& options) {
@@ -68,7 +69,7 @@ cli::Json nodes_json(const std::vector<base::Result<v1::ClusterDescription>>& de
 base::Status show_status(const ClusterOptions& options, const cli::Environment& /*environment*/) {
   ZKP_TRY(const AdministrationClient client, connect(options));
   const auto descriptions = client.describe_each();
-  const v1::ClusterDescription* leader = network::rpc::leaders_description(descriptions);
+  const v1::ClusterDescription* leader = cluster::rpc::leaders_description(descriptions);
   cli::Json answer{{"leader_id", leader == nullptr ? "" : leader->coordinator_id()},
                    {"coordinators", nodes_json(descriptions, options.coordinators)},
                    {"members", cli::Json::array()}};
@@ -81,14 +82,14 @@ base::Status show_status(const ClusterOptions& options, const cli::Environment& 
                                    {"voter", member.voter()}});
     }
   }
-  cli::print_answer(options.format, answer, cli::describe_cluster);
+  cli::print_answer(options.format, answer, cluster::client::describe_cluster);
   if (leader != nullptr) return {};
   return base::Error{base::ErrorCode::unavailable, "no coordinator that was asked leads"};
 }
 
 base::Status add_coordinator(const ClusterOptions& options,
                              const cli::Environment& /*environment*/) {
-  ZKP_TRY(const auto member, cli::parse_member(options.name));
+  ZKP_TRY(const auto member, cluster::settings::parse_member(options.name));
   v1::CoordinatorAddress coordinator;
   coordinator.set_id(member.id);
   coordinator.set_raft_address(member.raft_address);
@@ -124,9 +125,9 @@ base::Status list_workers(const ClusterOptions& options, const cli::Environment&
     error.message += ". `zkp top` shows the workers of `zkp dev`";
     return error;
   }
-  const auto cluster = services::gateway::merge_descriptions({std::move(description)});
-  const cli::Json answer{{"workers", services::gateway::workers_json(cluster)}};
-  cli::print_answer(options.format, answer, cli::describe_workers);
+  const auto cluster = cluster::gateway::merge_descriptions({std::move(description)});
+  const cli::Json answer{{"workers", cluster::gateway::workers_json(cluster)}};
+  cli::print_answer(options.format, answer, cluster::client::describe_workers);
   return {};
 }
 

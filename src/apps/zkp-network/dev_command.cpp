@@ -5,32 +5,32 @@
 
 #include "apps/zkp-network/commands.h"
 #include "base/time.h"
-#include "cli/certificates/key_file.h"
+#include "base/version/version.h"
 #include "cli/command/network_commands.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "cli/program/timing_setting.h"
-#include "cli/program/version.h"
-#include "cli/program/witness_settings.h"
-#include "network/certificates/authority.h"
-#include "network/consensus/solo/solo.h"
-#include "network/rpc/coordinator_server.h"
-#include "network/store/network_clock.h"
-#include "network/store/sqlite/file_artifacts.h"
-#include "network/store/sqlite/sqlite_store.h"
-#include "network/store/sqlite/unconverted.h"
+#include "cluster/consensus/solo/solo.h"
+#include "cluster/coordinator/coordinator.h"
+#include "cluster/coordinator/status_pages.h"
+#include "cluster/format_1/conversion.h"
+#include "cluster/gateway/gateway.h"
+#include "cluster/gateway/lookup/remote_cluster.h"
+#include "cluster/proofs/checking/circom_checker.h"
+#include "cluster/proofs/proving/circom_prover.h"
+#include "cluster/rpc/coordinator_server.h"
+#include "cluster/settings/key_file.h"
+#include "cluster/settings/witness_settings.h"
+#include "cluster/store/network_clock.h"
+#include "cluster/store/sqlite/file_artifacts.h"
+#include "cluster/store/sqlite/sqlite_store.h"
+#include "cluster/store/sqlite/unconverted.h"
+#include "cluster/tracing/task_tracer.h"
+#include "cluster/worker/status_pages.h"
+#include "cluster/worker/worker.h"
+#include "io/certificates/authority.h"
 #include "prover/engine/prepared.h"
 #include "prover/math/parallel/threads.h"
-#include "services/coordinator/coordinator.h"
-#include "services/coordinator/status_pages.h"
-#include "services/format_1/conversion.h"
-#include "services/gateway/gateway.h"
-#include "services/gateway/lookup/remote_cluster.h"
-#include "services/proofs/checking/circom_checker.h"
-#include "services/proofs/proving/circom_prover.h"
-#include "services/tracing/task_tracer.h"
-#include "services/worker/status_pages.h"
-#include "services/worker/worker.h"
 
 namespace zkp::apps {
 
@@ -48,18 +48,18 @@ struct DevOptions {
   unsigned retention_days = 30;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
   statement::Timing timing = statement::Timing::standard;
-  cli::WitnessSettings witness;
+  cluster::settings::WitnessSettings witness;
   cli::ApiSettings api;
   std::vector<std::string> webhook_destinations;
   bool core_dumps = false;
   cli::LogSettings log;
 };
 
-services::worker::WorkerOptions worker_options(const DevOptions& options,
-                                               network::rpc::CoordinatorServer& server) {
+cluster::worker::WorkerOptions worker_options(const DevOptions& options,
+                                              cluster::rpc::CoordinatorServer& server) {
   const std::uint64_t memory = cli::usable_memory_bytes();
   return {.id = {kWorkerId},
-          .version = cli::version(),
+          .version = base::version(),
           .slots = options.slots,
           .threads = cli::core_count(),
           .cores = cli::core_count(),
@@ -76,9 +76,9 @@ services::worker::WorkerOptions worker_options(const DevOptions& options,
 
 // Opens the worker's key for signing receipts. The first start creates the key and a CA that
 // certifies it. The certificate is valid for as long as the CA.
-base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(
+base::Result<std::unique_ptr<cluster::ReceiptSigner>> open_receipts(
     const std::filesystem::path& folder) {
-  using namespace network::certificates;
+  using namespace io::certificates;
   std::error_code unknown;
   if (!std::filesystem::exists(folder / kCaFile, unknown)) {
     // An interrupted start may have left a CA key without its certificate.
@@ -90,43 +90,44 @@ base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(
     ZKP_CHECK(authority.certify_receipts({.role = Role::worker, .id = kWorkerId}, folder,
                                          valid_for(kCaLifetime)));
   }
-  return services::ReceiptSigner::open(folder, kWorkerId);
+  return cluster::ReceiptSigner::open(folder, kWorkerId);
 }
 
-base::Result<std::optional<services::SharedKey>> find_shared_key(
+base::Result<std::optional<cluster::SharedKey>> find_shared_key(
     const std::filesystem::path& folder) {
-  const std::filesystem::path file = folder / cli::kSharedKeyFile;
+  const std::filesystem::path file = folder / cluster::settings::kSharedKeyFile;
   std::error_code unknown;
-  return cli::read_shared_key(std::filesystem::exists(file, unknown) ? file.string() : "");
+  return cluster::settings::read_shared_key(std::filesystem::exists(file, unknown) ? file.string()
+                                                                                   : "");
 }
 
 // Queries the coordinator directly, because in-process calls leak memory in gRPC 1.51.
-class InProcessCluster final : public services::gateway::ClusterView {
+class InProcessCluster final : public cluster::gateway::ClusterView {
  public:
-  explicit InProcessCluster(network::rpc::AdministrationHandler& coordinator)
+  explicit InProcessCluster(cluster::rpc::AdministrationHandler& coordinator)
       : coordinator_(coordinator) {}
-  [[nodiscard]] services::gateway::ClusterState cluster() const override {
-    return services::gateway::merge_descriptions({coordinator_.describe()});
+  [[nodiscard]] cluster::gateway::ClusterState cluster() const override {
+    return cluster::gateway::merge_descriptions({coordinator_.describe()});
   }
 
  private:
-  network::rpc::AdministrationHandler& coordinator_;
+  cluster::rpc::AdministrationHandler& coordinator_;
 };
 
 base::Status run_dev(const DevOptions& options, const cli::Environment& environment) {
   cli::begin_service(options.core_dumps);
   ZKP_CHECK(cli::check_api_exposure(options.listen, options.api));
   ZKP_TRY(const auto destinations,
-          services::gateway::WebhookDestinations::parse(options.webhook_destinations));
+          cluster::gateway::WebhookDestinations::parse(options.webhook_destinations));
   ZKP_CHECK(cli::start_logging(options.log, "dev"));
   // On a loopback address and without a public URL, only this machine can use the API.
   const bool is_private = cli::is_loopback(options.listen) && options.api.public_urls.empty();
   const bool needs_keys = !is_private && !options.api.is_without_keys();
   const std::filesystem::path folder = options.data_dir;
   base::Random& random = environment.random;
-  const services::proofs::CircomChecker checker({.kernels = environment.kernels, .random = random});
+  const cluster::proofs::CircomChecker checker({.kernels = environment.kernels, .random = random});
   prover::math::parallel::limit_total_threads(cli::core_count());
-  const services::proofs::CircomProver prover(
+  const cluster::proofs::CircomProver prover(
       {.kernels = environment.kernels,
        .random = random,
        .witness_limits = {.time = std::chrono::seconds(options.witness.time_s),
@@ -134,73 +135,73 @@ base::Status run_dev(const DevOptions& options, const cli::Environment& environm
                                                                        options.slots)},
        .memory_bytes = cli::usable_memory_bytes()});
 
-  ZKP_TRY(const auto store, network::store::open_sqlite_store(folder));
+  ZKP_TRY(const auto store, cluster::store::open_sqlite_store(folder));
   ZKP_TRY(const auto artifacts,
-          network::store::open_file_artifacts(folder / network::store::kArtifactsFolder));
-  ZKP_TRY(const auto clock, network::store::FollowedClock::start(store->clock()));
+          cluster::store::open_file_artifacts(folder / cluster::store::kArtifactsFolder));
+  ZKP_TRY(const auto clock, cluster::store::FollowedClock::start(store->clock()));
   ZKP_TRY(const auto keys,
-          services::InputKeys::from_file(folder / cli::kInputsPrivateFile, random));
-  const services::InputSeal seal = keys.seal();
+          cluster::InputKeys::from_file(folder / cluster::settings::kInputsPrivateFile, random));
+  const cluster::InputSeal seal = keys.seal();
   ZKP_TRY(const auto receipts, open_receipts(folder));
-  ZKP_TRY(auto fingerprints,
-          services::gateway::Fingerprints::from_file(folder / cli::kFingerprintFile, random));
+  ZKP_TRY(auto fingerprints, cluster::gateway::Fingerprints::from_file(
+                                 folder / cluster::settings::kFingerprintFile, random));
   ZKP_TRY(auto shared, find_shared_key(folder));
-  ZKP_TRY(auto unconverted, network::store::open_sqlite_unconverted(folder));
-  ZKP_CHECK(services::format_1::finish_conversion(
+  ZKP_TRY(auto unconverted, cluster::store::open_sqlite_unconverted(folder));
+  ZKP_CHECK(cluster::format_1::finish_conversion(
       {*store, std::move(unconverted), *artifacts, checker, shared, seal, random},
       environment.stop));
   fingerprints.set_format_1_key(std::move(shared));
   ZKP_TRY(const auto last_term, store->last_term());
-  network::consensus::Solo consensus(
+  cluster::consensus::Solo consensus(
       {.node_id = kCoordinatorId, .address = kInProcess, .term = last_term.next().value});
 
   ZKP_TRY(const auto coordinator,
-          services::coordinator::Coordinator::start(
+          cluster::coordinator::Coordinator::start(
               {.scheduler = {.retention = std::chrono::days(options.retention_days)},
-               .leader_listener = services::tracing::start_tracing(
-                   {.version = cli::version(), .instance = "dev"}, store->tasks(), random)},
+               .leader_listener = cluster::tracing::start_tracing(
+                   {.version = base::version(), .instance = "dev"}, store->tasks(), random)},
               {.store = *store,
                .artifacts = *artifacts,
                .consensus = consensus,
                .checker = checker,
                .random = random}));
   ZKP_TRY(const auto server,
-          network::rpc::CoordinatorServer::start(
+          cluster::rpc::CoordinatorServer::start(
               {}, {coordinator->sessions(), coordinator->administration(), *artifacts}));
   // Up to data format 4, the unrolled programs were outside the worker's folder and its limit.
   std::error_code absent;
   std::filesystem::rename(folder / "programs", folder / kWorkerId / "programs", absent);
   ZKP_TRY(auto worker,
-          services::worker::Worker::start(
+          cluster::worker::Worker::start(
               worker_options(options, *server),
               {.prover = prover, .inputs = keys, .random = random, .receipts = receipts.get()}));
   const InProcessCluster cluster(coordinator->administration());
   const auto all_metrics = [&] {
-    services::status::Metrics metrics = services::status::process_metrics(
-        {.version = cli::version(), .data_folder = folder, .certificates = {}});
-    metrics.add(services::coordinator::metrics_of(coordinator->cluster()).families());
-    metrics.add(services::worker::metrics_of(worker->state()).families());
+    cluster::status::Metrics metrics = cluster::status::process_metrics(
+        {.version = base::version(), .data_folder = folder, .certificates = {}});
+    metrics.add(cluster::coordinator::metrics_of(coordinator->cluster()).families());
+    metrics.add(cluster::worker::metrics_of(worker->state()).families());
     return metrics;
   };
   ZKP_TRY(const auto gateway,
-          services::gateway::Gateway::start({.listen = options.listen,
-                                             .public_urls = options.api.public_urls,
-                                             .cors_origins = options.api.cors_origins,
-                                             .version = cli::version(),
-                                             .max_pending = options.max_pending,
-                                             .upload_folder = folder,
-                                             .access = {.needs_api_keys = needs_keys},
-                                             .is_open = !is_private && !needs_keys,
-                                             .webhooks = {destinations},
-                                             .more_metrics = all_metrics},
-                                            {.store = *store,
-                                             .artifacts = *artifacts,
-                                             .seal = seal,
-                                             .fingerprints = fingerprints,
-                                             .cluster = cluster,
-                                             .checker = checker,
-                                             .clock = *clock,
-                                             .random = random}));
+          cluster::gateway::Gateway::start({.listen = options.listen,
+                                            .public_urls = options.api.public_urls,
+                                            .cors_origins = options.api.cors_origins,
+                                            .version = base::version(),
+                                            .max_pending = options.max_pending,
+                                            .upload_folder = folder,
+                                            .access = {.needs_api_keys = needs_keys},
+                                            .is_open = !is_private && !needs_keys,
+                                            .webhooks = {destinations},
+                                            .more_metrics = all_metrics},
+                                           {.store = *store,
+                                            .artifacts = *artifacts,
+                                            .seal = seal,
+                                            .fingerprints = fingerprints,
+                                            .cluster = cluster,
+                                            .checker = checker,
+                                            .clock = *clock,
+                                            .random = random}));
 
   fmt::print("zkp dev: API and dashboard at http://{}/\n", gateway->address());
   fmt::print("zkp dev: data in {}, {} slots, kernels {}; stop with Ctrl-C\n", folder.string(),
@@ -240,7 +241,7 @@ void add_dev_command(CLI::App& app, cli::Chosen& chosen) {
         cli::add_retention_setting(command, options.retention_days);
         cli::add_prepare_setting(command, options.prepare_after);
         cli::add_timing_setting(command, options.timing);
-        cli::add_witness_settings(command, options.witness);
+        cluster::settings::add_witness_settings(command, options.witness);
         cli::add_api_settings(command, options.api);
         cli::add_setting(
             command, "webhook-destinations", options.webhook_destinations,

@@ -5,14 +5,14 @@
 #include "apps/zkp-network/operator_store.h"
 #include "cli/command/network_commands.h"
 #include "cli/output/page.h"
-#include "cli/views/views.h"
-#include "network/store/network_clock.h"
-#include "services/gateway/access/api_key_handler.h"
+#include "cluster/client/views/views.h"
+#include "cluster/gateway/access/api_key_handler.h"
+#include "cluster/store/network_clock.h"
 
 namespace zkp::apps {
 namespace {
 
-using network::store::ApiKey;
+using cluster::store::ApiKey;
 
 struct KeysOptions : StoreOptions {
   std::string project = statement::kDefaultProject.value, role = "submit", label;
@@ -25,7 +25,7 @@ struct KeysOptions : StoreOptions {
 };
 
 cli::Json key_json(const ApiKey& key) {
-  cli::Json json = services::gateway::api_key_json(key);
+  cli::Json json = cluster::gateway::api_key_json(key);
   json["project"] = key.project.value;
   return json;
 }
@@ -33,17 +33,17 @@ cli::Json key_json(const ApiKey& key) {
 base::Status create_key(const KeysOptions& options, const cli::Environment& environment) {
   ApiKey key{.label = options.label};
   ZKP_TRY(key.project, statement::ProjectId::parse(options.project));
-  ZKP_TRY(key.role, network::store::parse_role(options.role));
-  if (!network::store::is_label(options.label)) {
+  ZKP_TRY(key.role, cluster::store::parse_role(options.role));
+  if (!cluster::store::is_label(options.label)) {
     return base::Error{base::ErrorCode::invalid_argument,
                        fmt::format("label: want at most {} bytes without control characters",
-                                   network::store::kMaxLabelBytes)};
+                                   cluster::store::kMaxLabelBytes)};
   }
   key.max_requests_per_second = options.max_requests_per_second;
   key.sees_all_metrics = options.all_metrics;
   key.max_pending_tasks = options.max_pending_tasks;
   ZKP_TRY(const auto store, open_store(options, environment));
-  ZKP_TRY(key.created_at, network::store::read_network_time(store->clock()));
+  ZKP_TRY(key.created_at, cluster::store::read_network_time(store->clock()));
   const std::string text = issue_api_key(key, environment.random);
   ZKP_CHECK(store->accounts().add_api_key(key, author()));
   cli::Json answer = key_json(key);
@@ -61,13 +61,13 @@ base::Status list_keys(const KeysOptions& options, const cli::Environment& envir
   ZKP_TRY(const auto keys, store->accounts().api_keys(std::nullopt));
   cli::Json answer{{"keys", cli::Json::array()}};
   for (const ApiKey& key : keys) answer["keys"].push_back(key_json(key));
-  cli::print_answer(options.format, answer, cli::describe_keys);
+  cli::print_answer(options.format, answer, cluster::client::describe_keys);
   return {};
 }
 
 base::Status revoke_key(const KeysOptions& options, const cli::Environment& environment) {
   ZKP_TRY(const auto store, open_store(options, environment));
-  ZKP_TRY(const base::Time now, network::store::read_network_time(store->clock()));
+  ZKP_TRY(const base::Time now, cluster::store::read_network_time(store->clock()));
   ZKP_CHECK(store->accounts().revoke_api_key(options.id, author(), now));
   fmt::print("API key {} is revoked. Gateways notice it within seconds.\n", options.id);
   return {};
@@ -75,8 +75,8 @@ base::Status revoke_key(const KeysOptions& options, const cli::Environment& envi
 
 base::Status show_log(const KeysOptions& options, const cli::Environment& environment) {
   ZKP_TRY(const auto store, open_store(options, environment));
-  network::store::AuditFilter filter{.limit = options.page.limit + 1};
-  ZKP_TRY(filter.before, network::store::parse_audit_cursor(options.page.cursor));
+  cluster::store::AuditFilter filter{.limit = options.page.limit + 1};
+  ZKP_TRY(filter.before, cluster::store::parse_audit_cursor(options.page.cursor));
   ZKP_TRY(auto entries, store->accounts().audit_log(filter));
   const bool has_more = end_page(entries, options.page.limit);
   cli::Json answer{{"entries", cli::Json::array()}};
@@ -87,7 +87,7 @@ base::Status show_log(const KeysOptions& options, const cli::Environment& enviro
                                  {"change", entry.change}});
   }
   if (has_more) answer["next_cursor"] = std::to_string(entries.back().id);
-  cli::print_page(options.format, answer, cli::describe_audit_log);
+  cli::print_page(options.format, answer, cluster::client::describe_audit_log);
   return {};
 }
 

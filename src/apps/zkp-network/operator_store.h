@@ -5,7 +5,7 @@
 
 #include "cli/command/command.h"
 #include "cli/program/machine.h"
-#include "network/store/store.h"
+#include "cluster/store/store.h"
 
 // Opens the store for commands that work directly on the database, and therefore need no API key.
 namespace zkp::apps {
@@ -16,10 +16,10 @@ struct StoreOptions {
   std::string data_dir = cli::default_data_dir();
 };
 void declare_store(CLI::App& command, StoreOptions& options);
-base::Result<std::unique_ptr<network::store::Store>> open_store(
+base::Result<std::unique_ptr<cluster::store::Store>> open_store(
     const StoreOptions& options, const cli::Environment& environment);
 
 // Returns the user of this process, whom the audit log records as the author of a change.
-network::store::Author author();
+cluster::store::Author author();
 
 }  // namespace zkp::apps

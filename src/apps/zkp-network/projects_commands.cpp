@@ -7,13 +7,13 @@
 #include "apps/zkp-network/operator_store.h"
 #include "cli/command/network_commands.h"
 #include "cli/output/page.h"
-#include "cli/views/views.h"
-#include "network/store/network_clock.h"
+#include "cluster/client/views/views.h"
+#include "cluster/store/network_clock.h"
 
 namespace zkp::apps {
 namespace {
 
-using network::task::Allowance;
+using cluster::task::Allowance;
 using Allowances = std::map<statement::ProjectId, Allowance>;
 
 struct ProjectsOptions : StoreOptions {
@@ -23,7 +23,7 @@ struct ProjectsOptions : StoreOptions {
 };
 
 // A project exists if it has an API key or an allowance (a weight and a limit on slots).
-base::Result<Allowances> read_projects(network::store::Store& store) {
+base::Result<Allowances> read_projects(cluster::store::Store& store) {
   ZKP_TRY(Allowances projects, store.accounts().allowances());
   ZKP_TRY(const auto keys, store.accounts().api_keys(std::nullopt));
   for (const auto& key : keys) projects.try_emplace(key.project);
@@ -38,7 +38,7 @@ void print_projects(const Allowances& projects, const cli::AnswerFormat& format)
         cli::Json{{"project", project.value}, {"weight", allowance.weight}});
     if (allowance.max_slots > 0) json["most_slots"] = allowance.max_slots;
   }
-  cli::print_answer(format, answer, cli::describe_projects);
+  cli::print_answer(format, answer, cluster::client::describe_projects);
 }
 
 base::Status list_projects(const ProjectsOptions& options, const cli::Environment& environment) {
@@ -60,7 +60,7 @@ base::Status set_project(const ProjectsOptions& options, const cli::Environment&
   }
   const Allowance allowance{options.weight.value_or(projects[project].weight),
                             options.max_slots.value_or(projects[project].max_slots)};
-  ZKP_TRY(const base::Time now, network::store::read_network_time(store->clock()));
+  ZKP_TRY(const base::Time now, cluster::store::read_network_time(store->clock()));
   ZKP_CHECK(store->accounts().set_allowance(project, allowance, author(), now));
   print_projects({{project, allowance}}, options.format);
   return {};

@@ -3,22 +3,22 @@
 
 #include "apps/zkp-network/commands.h"
 #include "base/os/file.h"
-#include "cli/cluster/database.h"
 #include "cli/command/network_commands.h"
 #include "cli/output/answer.h"
 #include "cli/program/program.h"
-#include "cli/storage/storage_settings.h"
-#include "network/store/postgres/postgres_store.h"
-#include "network/store/postgres/storage_work.h"
+#include "cluster/settings/database/database.h"
+#include "cluster/settings/storage/storage_settings.h"
+#include "cluster/store/postgres/postgres_store.h"
+#include "cluster/store/postgres/storage_work.h"
 
 namespace zkp::apps {
 namespace {
 
-using network::store::StorageWork;
+using cluster::store::StorageWork;
 
 struct StorageOptions {
   std::string database;
-  cli::StorageSettings storage;
+  cluster::settings::StorageSettings storage;
   bool allows_unverified_database = false, insecure = false;
   cli::AnswerFormat format;
   std::string to = "s3";
@@ -30,16 +30,16 @@ base::Result<std::unique_ptr<StorageWork>> open_work(const StorageOptions& optio
                                                      const cli::Environment& environment,
                                                      bool adopts = false) {
   ZKP_CHECK(cli::start_logging({}, "zkp"));
-  ZKP_CHECK(cli::check_database(options.database,
-                                options.allows_unverified_database || options.insecure));
-  ZKP_TRY(const auto bucket, cli::open_bucket(options.storage, options.insecure));
+  ZKP_CHECK(cluster::settings::check_database(
+      options.database, options.allows_unverified_database || options.insecure));
+  ZKP_TRY(const auto bucket, cluster::settings::open_bucket(options.storage, options.insecure));
   if (bucket == nullptr) {
     return base::Error{base::ErrorCode::invalid_argument, "want --s3-url or ZKP_S3_URL"};
   }
-  const network::store::PostgresOptions database{.connection = options.database};
-  ZKP_CHECK(network::store::check_is_used(database));  // A wrong name fails here without waiting.
-  ZKP_CHECK(
-      cli::open_database(options.database, environment.stop));  // Opening migrates the database.
+  const cluster::store::PostgresOptions database{.connection = options.database};
+  ZKP_CHECK(cluster::store::check_is_used(database));  // A wrong name fails here without waiting.
+  ZKP_CHECK(cluster::settings::open_database(options.database,
+                                             environment.stop));  // Opening migrates the database.
   return std::make_unique<StorageWork>(database, bucket, environment.stop, adopts);
 }
 
@@ -174,9 +174,9 @@ base::Status adopt_bucket(const StorageOptions& options, const cli::Environment&
 }
 
 void declare_storage(CLI::App& command, StorageOptions& options) {
-  cli::add_database_setting(command, options.database);
-  cli::add_unverified_database_switch(command, options.allows_unverified_database);
-  cli::add_bucket_settings(command, options.storage);
+  cluster::settings::add_database_setting(command, options.database);
+  cluster::settings::add_unverified_database_switch(command, options.allows_unverified_database);
+  cluster::settings::add_bucket_settings(command, options.storage);
   cli::add_insecure_switch(command, options.insecure);
 }
 

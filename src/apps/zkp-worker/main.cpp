@@ -7,24 +7,24 @@
 #include "base/log/log.h"
 #include "base/os/proof_memory.h"
 #include "base/os/system_random.h"
-#include "cli/certificates/certificate_settings.h"
-#include "cli/certificates/key_file.h"
+#include "base/version/version.h"
 #include "cli/program/machine.h"
 #include "cli/program/program.h"
 #include "cli/program/timing_setting.h"
-#include "cli/program/version.h"
-#include "cli/program/witness_settings.h"
-#include "cli/sandbox/sandbox.h"
-#include "cli/storage/storage_settings.h"
-#include "network/protocol_version/protocol_version.h"
-#include "network/rpc/channel.h"
-#include "network/s3/endpoint.h"
+#include "cluster/proofs/proving/circom_prover.h"
+#include "cluster/protocol_version/protocol_version.h"
+#include "cluster/rpc/channel.h"
+#include "cluster/settings/certificate_settings.h"
+#include "cluster/settings/key_file.h"
+#include "cluster/settings/storage/storage_settings.h"
+#include "cluster/settings/witness_settings.h"
+#include "cluster/worker/sandbox/sandbox.h"
+#include "cluster/worker/status_pages.h"
+#include "cluster/worker/worker.h"
+#include "io/s3/endpoint.h"
 #include "prover/engine/prepared.h"
 #include "prover/math/kernels/kernels.h"
 #include "prover/math/parallel/threads.h"
-#include "services/proofs/proving/circom_prover.h"
-#include "services/worker/status_pages.h"
-#include "services/worker/worker.h"
 
 namespace zkp::apps {
 namespace {
@@ -34,8 +34,8 @@ struct Settings {
   std::vector<std::string> coordinators{"127.0.0.1:9090"};
   std::string http_listen = "127.0.0.1:8100";
   std::string data_dir = "/var/lib/zkp/worker";
-  cli::KeySetting inputs_private_keys{.name = "inputs-private-keys",
-                                      .default_file = cli::kInputsPrivateFile};
+  cluster::settings::KeySetting inputs_private_keys{
+      .name = "inputs-private-keys", .default_file = cluster::settings::kInputsPrivateFile};
   std::string inputs_key;
   unsigned slots = cli::core_count();
   unsigned threads = cli::core_count();
@@ -45,16 +45,16 @@ struct Settings {
   std::uint64_t key_disk_mib = 20 << 10;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
   statement::Timing timing = statement::Timing::standard;
-  cli::WitnessSettings witness;
+  cluster::settings::WitnessSettings witness;
   unsigned drain_grace_s = 60;
-  cli::CertificateSettings certificates;
-  cli::StorageSettings storage;
+  cluster::settings::CertificateSettings certificates;
+  cluster::settings::StorageSettings storage;
   bool no_sandbox = false;
   cli::LogSettings log;
 };
 
 void declare(CLI::App& app, Settings& settings) {
-  cli::add_protocol_to_version(app, network::protocol_version());
+  cli::add_protocol_to_version(app, cluster::protocol_version());
   cli::add_setting(app, "id", settings.id, "Name of this worker, unique in the cluster");
   cli::add_setting(app, "coordinators", settings.coordinators,
                    "HOST:PORT of each coordinator (--worker-listen), separated by commas")
@@ -64,12 +64,12 @@ void declare(CLI::App& app, Settings& settings) {
   cli::add_setting(
       app, "data-dir", settings.data_dir,
       "Folder for cached keys and for results that the leader has not acknowledged yet");
-  cli::add_key_setting(
+  cluster::settings::add_key_setting(
       app, settings.inputs_private_keys,
       "PEM file with the X25519 private keys that decrypt private inputs, mode 0600, "
       "the same for all workers; one key, or two while it is being replaced");
-  cli::add_shared_key_setting(app, settings.inputs_key,
-                              "Decrypts the inputs from gateways that have no other key");
+  cluster::settings::add_shared_key_setting(
+      app, settings.inputs_key, "Decrypts the inputs from gateways that have no other key");
   cli::add_setting(app, "slots", settings.slots, "Number of concurrent proofs")
       ->check(CLI::Range(1, 256));
   cli::add_setting(app, "threads", settings.threads, "Maximum number of threads per proof")
@@ -85,11 +85,11 @@ void declare(CLI::App& app, Settings& settings) {
                    "Disk space for all files in MiB; less is used if the disk has less");
   cli::add_prepare_setting(app, settings.prepare_after);
   cli::add_timing_setting(app, settings.timing);
-  cli::add_witness_settings(app, settings.witness);
+  cluster::settings::add_witness_settings(app, settings.witness);
   cli::add_setting(app, "drain-grace-s", settings.drain_grace_s,
                    "After a stop signal: seconds to finish the current tasks");
-  cli::add_certificate_settings(app, settings.certificates);
-  cli::add_endpoint_settings(app, settings.storage);
+  cluster::settings::add_certificate_settings(app, settings.certificates);
+  cluster::settings::add_endpoint_settings(app, settings.storage);
   cli::add_switch(
       app, "no-sandbox", settings.no_sandbox,
       "Do not restrict this process to its folder and to the ports of --coordinators and --s3-url");
@@ -102,35 +102,37 @@ std::uint64_t key_memory_mib(const Settings& settings) {
 }
 
 // Returns everything that the sandbox must allow this process.
-cli::Needs needs_of(const Settings& settings) {
-  cli::Needs needs{
+cluster::worker::Needs needs_of(const Settings& settings) {
+  cluster::worker::Needs needs{
       .folder = settings.data_dir, .peers = settings.coordinators, .listen = settings.http_listen};
   for (const std::string& read :
        {settings.certificates.folder, settings.inputs_private_keys.file, settings.inputs_key}) {
     if (!read.empty()) needs.readable.emplace_back(read);
   }
-  const auto storage = network::s3::Address::parse(settings.storage.url);
+  const auto storage = io::s3::Address::parse(settings.storage.url);
   if (storage.ok()) needs.peers.push_back(storage->host_and_port());
   return needs;
 }
 
-using Storage = std::shared_ptr<network::s3::Endpoint>;
+using Storage = std::shared_ptr<io::s3::Endpoint>;
 
 base::Status prepare(const Settings& settings, Storage& storage) {
   ZKP_CHECK(cli::start_logging(settings.log, settings.id));
-  ZKP_CHECK(cli::check_exposure("http-listen", settings.http_listen, settings.certificates));
-  ZKP_CHECK(cli::check_coordinators(settings.coordinators, settings.certificates));
-  ZKP_TRY(storage, cli::open_endpoint(settings.storage, settings.certificates.insecure));
+  ZKP_CHECK(cluster::settings::check_exposure("http-listen", settings.http_listen,
+                                              settings.certificates));
+  ZKP_CHECK(cluster::settings::check_coordinators(settings.coordinators, settings.certificates));
+  ZKP_TRY(storage,
+          cluster::settings::open_endpoint(settings.storage, settings.certificates.insecure));
   if (settings.no_sandbox) return {};
-  return cli::enter_sandbox(needs_of(settings));
+  return cluster::worker::enter_sandbox(needs_of(settings));
 }
 
 // Returns a channel factory that warns if the sandbox forbids an address. This can happen, because
 // the leader need not be in --coordinators.
-network::rpc::ChannelFactory open_channels(const Settings& settings,
-                                           const network::rpc::Certificates& certificates) {
-  return [&settings, open = network::rpc::open_channels(certificates)](const std::string& address) {
-    if (!settings.no_sandbox && !cli::allows(needs_of(settings), address)) {
+cluster::rpc::ChannelFactory open_channels(const Settings& settings,
+                                           const cluster::rpc::Certificates& certificates) {
+  return [&settings, open = cluster::rpc::open_channels(certificates)](const std::string& address) {
+    if (!settings.no_sandbox && !cluster::worker::allows(needs_of(settings), address)) {
       base::log_warning(
           "The sandbox forbids connections to {}. Add this coordinator to --coordinators", address);
     }
@@ -139,24 +141,25 @@ network::rpc::ChannelFactory open_channels(const Settings& settings,
 }
 
 // Returns null if the worker has no key for receipts, as with certificates of an older release.
-base::Result<std::unique_ptr<services::ReceiptSigner>> open_receipts(const Settings& settings) {
-  std::unique_ptr<services::ReceiptSigner> none;
+base::Result<std::unique_ptr<cluster::ReceiptSigner>> open_receipts(const Settings& settings) {
+  std::unique_ptr<cluster::ReceiptSigner> none;
   if (settings.certificates.folder.empty()) {
     base::log_info("Signs no receipts, because --certificates is not set");
     return none;
   }
-  auto signer = services::ReceiptSigner::open(settings.certificates.folder, settings.id);
+  auto signer = cluster::ReceiptSigner::open(settings.certificates.folder, settings.id);
   if (signer.ok() || signer.error().code != base::ErrorCode::not_found) return signer;
   base::log_warning("Signs no receipts: {}. `zkp certs renew` makes the key",
                     signer.error().message);
   return none;
 }
 
-base::Result<services::InputKeys> read_input_keys(const Settings& settings) {
-  ZKP_TRY(const auto shared, cli::read_shared_key(settings.inputs_key));
-  const auto file = cli::file_of(settings.inputs_private_keys, settings.certificates.folder);
+base::Result<cluster::InputKeys> read_input_keys(const Settings& settings) {
+  ZKP_TRY(const auto shared, cluster::settings::read_shared_key(settings.inputs_key));
+  const auto file =
+      cluster::settings::file_of(settings.inputs_private_keys, settings.certificates.folder);
   if (file.ok()) {
-    ZKP_TRY(auto keys, services::InputKeys::read_file(*file));
+    ZKP_TRY(auto keys, cluster::InputKeys::read_file(*file));
     if (shared) keys.add(shared->input_keys());
     return keys;
   }
@@ -167,14 +170,14 @@ base::Result<services::InputKeys> read_input_keys(const Settings& settings) {
 base::Status run(const Settings& settings, const Storage& storage, cli::ReadyNotification& ready,
                  cli::SignalStop& signals) {
   ZKP_TRY(const auto certificates,
-          cli::open_certificates(settings.certificates.folder, network::certificates::Role::worker,
-                                 settings.id));
+          cluster::settings::open_certificates(settings.certificates.folder,
+                                               io::certificates::Role::worker, settings.id));
   ZKP_TRY(const auto* kernels, prover::math::choose_kernels());
   base::SystemRandom random;
   ZKP_TRY(const auto inputs, read_input_keys(settings));
   ZKP_TRY(const auto receipts, open_receipts(settings));
   prover::math::parallel::limit_total_threads(cli::core_count());
-  const services::proofs::CircomProver prover(
+  const cluster::proofs::CircomProver prover(
       {.kernels = *kernels,
        .random = random,
        .witness_limits = {.time = std::chrono::seconds(settings.witness.time_s),
@@ -182,9 +185,9 @@ base::Status run(const Settings& settings, const Storage& storage, cli::ReadyNot
                                                                         settings.slots)},
        .memory_bytes = settings.memory_mib << 20});
   ZKP_TRY(const auto worker,
-          services::worker::Worker::start(
+          cluster::worker::Worker::start(
               {.id = {settings.id},
-               .version = cli::version(),
+               .version = base::version(),
                .slots = settings.slots,
                .threads = settings.threads,
                .cores = cli::core_count(),
@@ -196,29 +199,32 @@ base::Status run(const Settings& settings, const Storage& storage, cli::ReadyNot
                .timing = settings.timing,
                .coordinators = {.coordinators = settings.coordinators,
                                 .make_channel = open_channels(settings, certificates),
-                                .make_file_channel = network::rpc::open_file_channels(certificates),
+                                .make_file_channel = cluster::rpc::open_file_channels(certificates),
                                 .storage = storage,
                                 .preconnect_within =
-                                    network::rpc::CoordinatorLink::Options::kPreconnectWithin},
+                                    cluster::rpc::CoordinatorLink::Options::kPreconnectWithin},
                .on_drain = [&signals] { signals.request_stop(); }},
               {.prover = prover, .inputs = inputs, .random = random, .receipts = receipts.get()}));
-  ZKP_TRY(const auto status_server,
-          services::status::StatusServer::start(
-              {.listen = settings.http_listen},
-              services::worker::status_pages(
-                  *worker, {.version = cli::version(),
-                            .data_folder = settings.data_dir,
-                            .certificates = cli::certificate_files(settings.certificates.folder)}),
-              random));
+  ZKP_TRY(
+      const auto status_server,
+      cluster::status::StatusServer::start(
+          {.listen = settings.http_listen},
+          cluster::worker::status_pages(
+              *worker,
+              {.version = base::version(),
+               .data_folder = settings.data_dir,
+               .certificates = cluster::settings::certificate_files(settings.certificates.folder)}),
+          random));
   base::log_info(
       "Ready: {} slots, {} threads, kernels {}, HTTP {}; decrypts inputs with the keys {}",
       settings.slots, settings.threads, kernels->name, status_server->address(),
       fmt::join(inputs.key_ids(), ", "));
   // The keys for inputs are read only at the start, so their files may be replaced.
-  cli::Needs lasting{.folder = settings.data_dir};
+  cluster::worker::Needs lasting{.folder = settings.data_dir};
   if (!settings.certificates.folder.empty()) lasting.readable = {settings.certificates.folder};
   std::atomic<bool> has_lost_file = false;
-  const std::jthread watch = cli::watch_sandbox(lasting, [&](const std::filesystem::path& file) {
+  const std::jthread watch = cluster::worker::watch_sandbox(lasting, [&](const std::filesystem::
+                                                                             path& file) {
     has_lost_file = true;
     base::log_warning(
         "{} was replaced or removed, and the sandbox allows only the old one. This worker ends, "

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "apps/zkp/commands.h"
+#include "apps/zkp/shared/commands.h"
 
 namespace zkp::apps {
 namespace {

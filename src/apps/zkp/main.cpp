@@ -8,11 +8,13 @@
 
 #include <fmt/format.h>
 
-#include "apps/zkp/commands.h"
-#include "apps/zkp/network_names.h"
+#include "apps/zkp/shared/commands.h"
 #include "base/os/process.h"
 #include "cli/command/network_commands.h"
 #include "cli/program/program.h"
+#if defined(ZKP_HAS_CLUSTER)
+#include "apps/zkp/client/network_names.h"
+#endif
 
 namespace zkp::apps {
 namespace {
@@ -68,10 +70,6 @@ bool makes_proof(int argc, char** argv) {
 }
 
 void add_commands(CLI::App& app, cli::Chosen& chosen) {
-  // The commands of zkp-network are listed here for --help and for completion.
-  const auto add_network_command = [&](const cli::NetworkCommand& command) {
-    app.add_subcommand(command.name, command.description);
-  };
   auto add_section = [&, first = std::size_t{0}](const char* title) mutable {
     const auto commands = app.get_subcommands([](CLI::App*) { return true; });
     for (; first < commands.size(); ++first) commands[first]->group(title);
@@ -79,12 +77,19 @@ void add_commands(CLI::App& app, cli::Chosen& chosen) {
   add_commands_for_files(app, chosen);
   add_section("Work with files, like snarkjs");
 
+#if defined(ZKP_HAS_CEREMONY)
   CLI::App* const ceremony = cli::add_command_group(
       app, "ceremony", "Hold a trusted setup, contribute to one, or verify one");
   add_organiser_commands(*ceremony, chosen);
   add_participant_commands(*ceremony, chosen);
   add_section("Make keys together");
+#endif
 
+#if defined(ZKP_HAS_CLUSTER)
+  // The commands of zkp-network are listed here for --help and for completion.
+  const auto add_network_command = [&](const cli::NetworkCommand& command) {
+    app.add_subcommand(command.name, command.description);
+  };
   add_network_command(cli::kDevCommand);
   add_proof_commands(app, chosen);
   add_circuit_commands(app, chosen);
@@ -105,6 +110,7 @@ void add_commands(CLI::App& app, cli::Chosen& chosen) {
   add_section("Run a network");
 
   add_bench_commands(app, chosen);
+#endif
   add_completion_command(app, chosen);
   add_section("This program");
 
@@ -124,5 +130,9 @@ int main(int argc, char** argv) {
   zkp::cli::return_freed_memory(kKeptBytes);
   const auto declare = zkp::apps::makes_proof(argc, argv) ? zkp::apps::add_only_proof_commands
                                                           : zkp::apps::add_commands;
+#if defined(ZKP_HAS_CLUSTER)
   return zkp::cli::run_command(argc, argv, declare, zkp::apps::names_in_network);
+#else
+  return zkp::cli::run_command(argc, argv, declare);
+#endif
 }

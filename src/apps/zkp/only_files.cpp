@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "apps/zkp/commands.h"
+#include "apps/zkp/shared/commands.h"
 #include "cli/program/program.h"
 
 namespace zkp::apps {

@@ -8,7 +8,7 @@
 #include "base/bytes.h"
 
 // Declares the calls to the host: the JavaScript code that replaces the operating system in
-// WebAssembly. The prover (bindings/wasm) and the commands (cli/node) each define these functions.
+// WebAssembly. The prover (bindings/wasm) and the commands (apps/zkp/node) each define these functions.
 namespace zkp::base::host {
 
 inline constexpr const char* kOutOfMemory =

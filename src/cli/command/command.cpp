@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "base/os/system_random.h"
+#include "base/version/version.h"
 #include "cli/command/snarkjs_name.h"
 #include "cli/command/snarkjs_words.h"
 #include "cli/output/report.h"
@@ -14,7 +15,6 @@
 #include "cli/output_files/output_files.h"
 #include "cli/program/command_line.h"
 #include "cli/program/program.h"
-#include "cli/program/version.h"
 #include "prover/math/kernels/kernels.h"
 
 namespace zkp::cli {
@@ -87,7 +87,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   CLI::App app("Groth16, PLONK and FFLONK proofs for circom circuits, compatible with snarkjs",
                "zkp");
   const bool is_snarkjs = is_named_snarkjs(argv[0]);
-  app.set_version_flag(is_snarkjs ? "--version" : "-V,--version", version_line("zkp"));
+  app.set_version_flag(is_snarkjs ? "--version" : "-V,--version", base::version_line("zkp"));
   app.require_subcommand(1);
   app.allow_windows_style_options(false);  // A word that begins with a slash is a path.
   app.formatter(help_format());

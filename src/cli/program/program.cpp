@@ -13,8 +13,8 @@
 #include "base/log/log.h"
 #include "base/os/process.h"
 #include "base/text/host.h"
+#include "base/version/version.h"
 #include "cli/program/command_line.h"
-#include "cli/program/version.h"
 
 namespace zkp::cli {
 
@@ -127,8 +127,8 @@ void add_prepare_setting(CLI::App& app, unsigned& proofs) {
 }
 
 void add_protocol_to_version(CLI::App& app, std::uint32_t protocol) {
-  app.set_version_flag("-V,--version",
-                       fmt::format("{}\nprotocol {}", version_line(app.get_name()), protocol));
+  app.set_version_flag(
+      "-V,--version", fmt::format("{}\nprotocol {}", base::version_line(app.get_name()), protocol));
 }
 
 int run_service(int argc, char** argv, const std::string& name, const std::string& description,
@@ -137,7 +137,7 @@ int run_service(int argc, char** argv, const std::string& name, const std::strin
                 const std::function<base::Status()>& prepare) {
   return_freed_memory();
   CLI::App app(description, name);
-  app.set_version_flag("-V,--version", version_line(name));
+  app.set_version_flag("-V,--version", base::version_line(name));
   app.formatter(help_format());
   // CLI11 2.1 loads the file before it reads any variable, so it would ignore ZKP_CONFIG.
   const char* const variable = std::getenv("ZKP_CONFIG");

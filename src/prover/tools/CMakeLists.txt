@@ -1,10 +1,10 @@
 # Layer 5, tools: what people do before and after proofs. This folder has the interfaces that commands use, and the plans for
 # memory and the work files with which ceremonies continue after an interruption.
-#   ceremony   powers of tau and Groth16's phase 2      chains     keys and proofs for chains other than Ethereum
-#   setups     how each proof system makes its keys     solidity   verifier contracts
-#   audit      the checks of `zkp audit`                explain    why a witness is wrong
-#   bench      the measurements of `zkp bench`          per_curve  puts these together for one curve
-#   drand      checks the public random values that end hosted ceremonies
+#   trusted_setup  powers of tau and Groth16's phase 2      chains     keys and proofs for chains other than Ethereum
+#   setups         how each proof system makes its keys     solidity   verifier contracts
+#   audit          the checks of `zkp audit`                explain    why a witness is wrong
+#   bench          the measurements of `zkp bench`          per_curve  puts these together for one curve
+#   constant_time  the tests with which Valgrind finds branches and addresses that depend on secrets
 zkp_module(prover/tools/chains PER_CURVE DEPS prover/engine)
 set_source_files_properties(chains/encoder_for.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # WebAssembly replaces it
 if(NOT ZKP_NETWORK AND NOT ZKP_ONLY_FILES)
@@ -16,24 +16,15 @@ file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/api/solidity/*.sol.e
 zkp_texts(prover/tools/solidity templates.h templates ${templates})
 zkp_module(prover/tools/explain/sources DEPS base)
 zkp_module(prover/tools DEPS prover/engine prover/tools/explain/sources base/crypto)
-zkp_module(prover/tools/ceremony PER_CURVE DEPS prover/tools)
-zkp_module(prover/tools/ceremony/powers PER_CURVE DEPS prover/tools/ceremony)
-zkp_module(prover/tools/ceremony/groth16 PER_CURVE DEPS prover/tools/ceremony TEST_DEPS prover/tools/ceremony/powers)
-if(NOT ZKP_STANDALONE)
-  zkp_module(prover/tools/ceremony/turns PER_CURVE EACH_CURVE turns_test DEPS prover/tools/ceremony/groth16 prover/tools/ceremony/powers)
-endif()
-if(TARGET prover_tools_ceremony_turns_test)  # its erasure_test.cpp searches what operator delete gets
-  target_link_options(prover_tools_ceremony_turns_test PRIVATE LINKER:--wrap=_ZdlPvm,--wrap=_ZdlPvmSt11align_val_t)
-endif()
-zkp_module(prover/tools/setups PER_CURVE DEPS prover/tools/ceremony/groth16)
+zkp_module(prover/tools/trusted_setup PER_CURVE DEPS prover/tools)
+zkp_module(prover/tools/trusted_setup/powers PER_CURVE DEPS prover/tools/trusted_setup)
+zkp_module(prover/tools/trusted_setup/groth16 PER_CURVE DEPS prover/tools/trusted_setup TEST_DEPS prover/tools/trusted_setup/powers)
+zkp_module(prover/tools/setups PER_CURVE DEPS prover/tools/trusted_setup/groth16)
 zkp_module(prover/tools/explain PER_CURVE DEPS prover/tools)
 zkp_module(prover/tools/audit PER_CURVE EACH_CURVE changed_sections_test
-  DEPS prover/tools/setups prover/tools/solidity TEST_DEPS prover/tools/ceremony/powers)
-zkp_module(prover/tools/per_curve PER_CURVE DEPS prover/tools/audit prover/tools/ceremony/powers prover/tools/explain)
+  DEPS prover/tools/setups prover/tools/solidity TEST_DEPS prover/tools/trusted_setup/powers)
+zkp_module(prover/tools/per_curve PER_CURVE DEPS prover/tools/audit prover/tools/trusted_setup/powers prover/tools/explain)
 if(ZKP_NETWORK)
-  zkp_module(prover/tools/drand PER_CURVE DEPS prover/systems/groth16/formats base/crypto)
-  if(bls12_381 IN_LIST ZKP_CURVES)
-    target_compile_definitions(zkp_prover_tools_drand PUBLIC ZKP_HAS_DRAND)
-  endif()
-  zkp_module(prover/tools/bench PER_CURVE DEPS prover/tools/ceremony/groth16)
+  zkp_module(prover/tools/constant_time PER_CURVE EACH_CURVE blinding_test secrets_test DEPS prover/tools/trusted_setup/groth16)
+  zkp_module(prover/tools/bench PER_CURVE DEPS prover/tools/trusted_setup/groth16)
 endif()

@@ -6,7 +6,7 @@
 
 #include "base/crypto/sha256.h"
 
-namespace zkp::prover::tools::ceremony {
+namespace zkp::prover::tools::trusted_setup {
 namespace {
 
 using base::Error;
@@ -85,4 +85,4 @@ Seed seed_of(base::Random& random, std::string_view entropy) {
   return Seed(hash.finish());
 }
 
-}  // namespace zkp::prover::tools::ceremony
+}  // namespace zkp::prover::tools::trusted_setup

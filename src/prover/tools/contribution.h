@@ -9,7 +9,7 @@
 #include "prover/job.h"
 
 // What a contribution to a ceremony is made from. This is the same for both phases and all curves.
-namespace zkp::prover::tools::ceremony {
+namespace zkp::prover::tools::trusted_setup {
 
 using TranscriptHash = base::Blake2bDigest;
 
@@ -43,4 +43,4 @@ base::Result<Seed> seed_of(const Beacon& beacon, const std::stop_token& stop,
 // least one of the two is.
 Seed seed_of(base::Random& random, std::string_view entropy);
 
-}  // namespace zkp::prover::tools::ceremony
+}  // namespace zkp::prover::tools::trusted_setup

@@ -28,7 +28,7 @@ class CurveTools {
   virtual ~CurveTools() = default;
 
   [[nodiscard]] virtual const engine::Curve& curve() const = 0;
-  [[nodiscard]] virtual const ceremony::PowersOfTau& powers_of_tau() const = 0;
+  [[nodiscard]] virtual const trusted_setup::PowersOfTau& powers_of_tau() const = 0;
   [[nodiscard]] virtual const WitnessTools& witnesses() const = 0;
   // REQUIRES: `system` is one of curve().proof_systems().
   [[nodiscard]] virtual const KeySetup& key_setup(const systems::ProofSystem& system) const = 0;

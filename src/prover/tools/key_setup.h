@@ -25,7 +25,7 @@ struct SetupFiles {
 struct SetupResult {
   std::size_t gate_count = 0, row_count = 0;
   std::string verification_key_json = {};
-  ceremony::TranscriptHash circuit_hash{};
+  trusted_setup::TranscriptHash circuit_hash{};
 };
 
 // The number of gates that a circuit has in a proof system, and the powers of tau that it needs.
@@ -46,16 +46,16 @@ struct WireUses {
 };
 
 struct ContributionHashes {
-  ceremony::TranscriptHash circuit_hash, contribution_hash;
+  trusted_setup::TranscriptHash circuit_hash, contribution_hash;
 };
 
 // The contributions of a verified key.
 struct KeyHistory {
   struct Contribution {
-    ceremony::TranscriptHash hash;
-    ceremony::ContributionInfo parameters;
+    trusted_setup::TranscriptHash hash;
+    trusted_setup::ContributionInfo parameters;
   };
-  ceremony::TranscriptHash circuit_hash{};
+  trusted_setup::TranscriptHash circuit_hash{};
   std::vector<Contribution> contributions = {};
   bool is_before_snarkjs_0_7 = false;  // The circuit hash is in the encoding of older versions.
 };
@@ -67,15 +67,14 @@ class BellmanParameters {
 
   virtual base::Result<std::string> verification_key_json() const = 0;
   // Writes the parameters with one more contribution.
-  virtual base::Result<ContributionHashes> contribute(const ceremony::Seed& seed,
+  virtual base::Result<ContributionHashes> contribute(const trusted_setup::Seed& seed,
                                                       const base::Append& out,
                                                       const Job& job) const = 0;
   // Writes `zkey` with the new contributions of these parameters under this name, and returns
   // their hashes.
-  virtual base::Result<std::vector<ceremony::TranscriptHash>> import_into(base::ByteView zkey,
-                                                                          const std::string& name,
-                                                                          const base::Append& out,
-                                                                          const Job& job) const = 0;
+  virtual base::Result<std::vector<trusted_setup::TranscriptHash>> import_into(
+      base::ByteView zkey, const std::string& name, const base::Append& out,
+      const Job& job) const = 0;
 };
 
 // Phase 2 of a ceremony, which a proof system needs if its keys have secrets for each circuit.
@@ -97,11 +96,10 @@ class KeyCeremony {
   // Checks the header of a key and the sizes of its sections.
   virtual base::Status check_layout(base::ByteView zkey) const = 0;
   // Writes the key with one more contribution.
-  virtual base::Result<ContributionHashes> contribute(base::ByteView zkey,
-                                                      const ceremony::Seed& seed,
-                                                      const ceremony::ContributionInfo& parameters,
-                                                      const base::Append& out,
-                                                      const Job& job) const = 0;
+  virtual base::Result<ContributionHashes> contribute(
+      base::ByteView zkey, const trusted_setup::Seed& seed,
+      const trusted_setup::ContributionInfo& parameters, const base::Append& out,
+      const Job& job) const = 0;
   // Checks what shows without the circuit: that the key has no contribution, and fits the powers.
   virtual base::Status check_first_key(base::ByteView zkey, base::ByteView ptau) const = 0;
   // Checks that the key is the result of its contributions, but not that it is safe.

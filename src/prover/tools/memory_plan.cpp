@@ -5,7 +5,7 @@
 #include "base/assert.h"
 #include "base/size.h"
 
-namespace zkp::prover::tools::ceremony {
+namespace zkp::prover::tools::trusted_setup {
 
 // The constants are measured memory use. test/interop/powers.mjs checks that the limit holds.
 MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
@@ -20,4 +20,4 @@ MemoryPlan::MemoryPlan(std::uint64_t memory_bytes, unsigned cores) {
       std::min<std::uint64_t>((free_bytes - threads * kThreadBytes) / kArrays, SIZE_MAX));
 }
 
-}  // namespace zkp::prover::tools::ceremony
+}  // namespace zkp::prover::tools::trusted_setup

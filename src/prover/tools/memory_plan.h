@@ -4,7 +4,7 @@
 #include <cstdint>
 
 // The files of a ceremony can be much larger than the memory, so they are processed in pieces.
-namespace zkp::prover::tools::ceremony {
+namespace zkp::prover::tools::trusted_setup {
 
 struct Pieces {
   // The maximum size of the points of one piece. An operation has a few arrays of this size.
@@ -24,4 +24,4 @@ struct MemoryPlan {
   std::size_t piece_bytes;
 };
 
-}  // namespace zkp::prover::tools::ceremony
+}  // namespace zkp::prover::tools::trusted_setup

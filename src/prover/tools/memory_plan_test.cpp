@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace zkp::prover::tools::ceremony {
+namespace zkp::prover::tools::trusted_setup {
 namespace {
 
 TEST(MemoryPlan, UsesFewerThreadsIfMemoryIsShort) {
@@ -14,4 +14,4 @@ TEST(MemoryPlan, UsesFewerThreadsIfMemoryIsShort) {
 }
 
 }  // namespace
-}  // namespace zkp::prover::tools::ceremony
+}  // namespace zkp::prover::tools::trusted_setup

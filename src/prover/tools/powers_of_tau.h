@@ -10,7 +10,7 @@
 
 // Phase 1 of a ceremony, which makes the powers of tau (.ptau) that all circuits share. A ceremony
 // with the power p serves circuits of up to 2^p constraints.
-namespace zkp::prover::tools::ceremony {
+namespace zkp::prover::tools::trusted_setup {
 
 inline constexpr std::uint32_t kMaxPower = 28;  // snarkjs has this limit on every curve.
 
@@ -118,4 +118,4 @@ class PowersOfTau {
                                    const Pieces& pieces) const = 0;
 };
 
-}  // namespace zkp::prover::tools::ceremony
+}  // namespace zkp::prover::tools::trusted_setup

@@ -7,7 +7,7 @@
 #include "base/os/new_file.h"
 #include "base/os/system_random.h"
 
-namespace zkp::prover::tools::ceremony {
+namespace zkp::prover::tools::trusted_setup {
 
 base::Result<WorkFile> WorkFile::open(const std::filesystem::path& path) {
   base::Descriptor file = base::open_file(path, base::Opening::update, base::kPublicFileMode);
@@ -62,4 +62,4 @@ base::Status WorkFile::save_as(const std::filesystem::path& path) {
   return base::sync_folder("." / path.parent_path());
 }
 
-}  // namespace zkp::prover::tools::ceremony
+}  // namespace zkp::prover::tools::trusted_setup

@@ -7,7 +7,7 @@
 #include "base/os/descriptor.h"
 #include "base/result.h"
 
-namespace zkp::prover::tools::ceremony {
+namespace zkp::prover::tools::trusted_setup {
 
 // A file with random access that outlives the process, so that interrupted work can continue. Only
 // one process has it open. Its functions fail as described in base/os/file.h.
@@ -35,4 +35,4 @@ class WorkFile {
   std::filesystem::path path_;
 };
 
-}  // namespace zkp::prover::tools::ceremony
+}  // namespace zkp::prover::tools::trusted_setup

@@ -4,7 +4,7 @@
 #include "prover/math/field/fq2.h"
 
 // These functions work with secret elements in constant time, which means that no branch and no
-// address depends on them. testing/constant_time checks that under Valgrind.
+// address depends on them. prover/tools/constant_time checks that under Valgrind.
 namespace zkp::prover::math {
 
 // Only that test sets this, to tell Valgrind about the bytes that become public.

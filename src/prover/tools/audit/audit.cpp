@@ -8,8 +8,8 @@
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/tools/audit/checks.h"
 #include "prover/tools/audit/public_powers.h"
-#include "prover/tools/ceremony/verify_powers.h"
 #include "prover/tools/evidence.h"
+#include "prover/tools/trusted_setup/verify_powers.h"
 
 namespace zkp::prover::tools::audit::inline ZKP_CURVE {
 namespace {
@@ -53,7 +53,7 @@ base::Status audit_powers(const File& ptau, bool has_alpha_and_beta, Options opt
         fmt::format("Whether {} is the result of its contributions, in any section.", ptau.name));
     return {};
   }
-  const auto verified = ceremony::verify_powers(ptau.bytes, job);
+  const auto verified = trusted_setup::verify_powers(ptau.bytes, job);
   if (verified.ok()) {
     report.checked.push_back(fmt::format("{} is the result of its contributions.", ptau.name));
   } else if (verified.error().code == base::ErrorCode::cancelled) {

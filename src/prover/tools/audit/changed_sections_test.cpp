@@ -8,14 +8,14 @@
 #include "prover/systems/groth16/test_circuits.h"
 #include "prover/systems/plonk/plonk.h"
 #include "prover/tools/audit/audit.h"
-#include "prover/tools/ceremony/powers/test_ceremonies.h"
 #include "prover/tools/setups/key_setups.h"
+#include "prover/tools/trusted_setup/powers/test_ceremonies.h"
 
 namespace zkp::prover::tools::audit::changed_sections_test {
 namespace {
 
 namespace groth16 = systems::groth16;
-namespace powers = ceremony::powers;
+namespace powers = trusted_setup::powers;
 using base::Bytes;
 using math::Fr;
 using math::G1Affine;
@@ -70,7 +70,7 @@ class ChangedSections : public testing::Test {
     const Fr size = Fr::random(random_);
     for (std::size_t i = 0; i < list.count; ++i) {
       const std::size_t at = list.offset + i * sizeof(Item);
-      ceremony::put(file, at, plus(ceremony::get<Item>(file, at), size * direction[i]));
+      trusted_setup::put(file, at, plus(trusted_setup::get<Item>(file, at), size * direction[i]));
     }
     return file;
   }
@@ -85,7 +85,7 @@ class ChangedSections : public testing::Test {
   }
 
   base::Result<Bytes> contributed_to_powers(const Bytes& ptau) {
-    math::ChaCha generator = ceremony::generator_of(random_, "");
+    math::ChaCha generator = trusted_setup::generator_of(random_, "");
     return powers::written_by(
         [&](base::NewFile& out) { return powers::contribute(ptau, generator, {}, out, job_); });
   }
@@ -107,23 +107,25 @@ class ChangedSections : public testing::Test {
     EXPECT_TRUE(made.ok()) << made.error().message;
     return key;
   }
-  base::Result<Bytes> contributed(const Bytes& key, const ceremony::ContributionInfo& info = {}) {
-    const ceremony::Seed seed =
-        info.beacon ? ceremony::seed_of(*info.beacon, {}).value() : ceremony::seed_of(random_, "");
+  base::Result<Bytes> contributed(const Bytes& key,
+                                  const trusted_setup::ContributionInfo& info = {}) {
+    const trusted_setup::Seed seed = info.beacon ? trusted_setup::seed_of(*info.beacon, {}).value()
+                                                 : trusted_setup::seed_of(random_, "");
     Bytes next;
     ZKP_CHECK(phase_2_.contribute(key, seed, info, base::append_to(next), job_));
     return next;
   }
   base::Result<Bytes> finished(const Bytes& key) {
     ZKP_TRY(const Bytes next, contributed(key));
-    return contributed(next, {"end", ceremony::Beacon{{1, 2}, 10}});
+    return contributed(next, {"end", trusted_setup::Beacon{{1, 2}, 10}});
   }
   Bytes through_bellman(const Bytes& key) {
     Bytes challenge, response, next;
     EXPECT_TRUE(phase_2_.export_bellman(key, base::append_to(challenge), job_).ok());
-    EXPECT_TRUE((*phase_2_.read_bellman(challenge))
-                    ->contribute(ceremony::seed_of(random_, ""), base::append_to(response), job_)
-                    .ok());
+    EXPECT_TRUE(
+        (*phase_2_.read_bellman(challenge))
+            ->contribute(trusted_setup::seed_of(random_, ""), base::append_to(response), job_)
+            .ok());
     EXPECT_TRUE(
         (*phase_2_.read_bellman(response))->import_into(key, "", base::append_to(next), job_).ok());
     return next;
@@ -275,10 +277,10 @@ TEST_F(ChangedSections, ThatNobodyReadsNeverMeetASecret) {
     ++file[8];
     file.insert(file.end(), {99, 0, 0, 0, sizeof(G1Affine), 0, 0, 0, 0, 0, 0, 0});
     file.resize(file.size() + sizeof(G1Affine));
-    ceremony::put(file, file.size() - sizeof(G1Affine), math::g1_generator());
+    trusted_setup::put(file, file.size() - sizeof(G1Affine), math::g1_generator());
     return file;
   };
-  const ceremony::ContributionInfo beacon{"", ceremony::Beacon{{1}, 10}};
+  const trusted_setup::ContributionInfo beacon{"", trusted_setup::Beacon{{1}, 10}};
   EXPECT_EQ(contributed(with_further_section(first), beacon).value(),
             contributed(first, beacon).value());
   EXPECT_EQ(powers::with_beacon(with_further_section(ptau)).value(),

@@ -18,10 +18,10 @@
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/test_powers.h"
 #include "prover/systems/plonk/plonk.h"
-#include "prover/tools/ceremony/groth16/test_keys.h"
-#include "prover/tools/ceremony/groth16/verify_key.h"
-#include "prover/tools/ceremony/parameters.h"
-#include "prover/tools/ceremony/powers/test_ceremonies.h"
+#include "prover/tools/trusted_setup/groth16/test_keys.h"
+#include "prover/tools/trusted_setup/groth16/verify_key.h"
+#include "prover/tools/trusted_setup/parameters.h"
+#include "prover/tools/trusted_setup/powers/test_ceremonies.h"
 
 // test/interop/forgeable.mjs forges proofs with such keys, and checks what each interface says.
 namespace zkp::prover::tools::audit {
@@ -29,13 +29,13 @@ namespace {
 
 using base::append_to;
 using base::Bytes;
-using ceremony::contributed;
-using ceremony::powers::fast_job;
 using circom::test_file;
 using circom::test_text;
 using engine::find_flaws;
 using math::Fr;
 using systems::groth16::VerifyingKey;
+using trusted_setup::contributed;
+using trusted_setup::powers::fast_job;
 
 template <class Params>
 math::AffinePoint<Params> times(const math::AffinePoint<Params>& point, const Fr& factor) {
@@ -121,7 +121,7 @@ TEST(FindFlaws, FindsRelatedSecretsOfPhase1) {
   const base::ByteView points = systems::groth16::ZkeyLayout::parse(zkey)->header_points;
   const auto beta1 =
       base::UnalignedSpan<math::G1Affine>::from_bytes(points.first(2 * sizeof(math::G1Affine)))[1];
-  ceremony::put(zkey, std::size_t(points.data() - zkey.data()), times(beta1, Fr::from_u64(7)));
+  trusted_setup::put(zkey, std::size_t(points.data() - zkey.data()), times(beta1, Fr::from_u64(7)));
   EXPECT_EQ(verdict({.zkey = zkey}), "guessed_secret");
 
   const Bytes genuine = test_file("product.ptau");
@@ -135,7 +135,7 @@ TEST(FindFlaws, FindsRelatedSecretsOfPhase1) {
     Bytes ptau = genuine;
     const auto found =
         std::ranges::search(section, circom::bytes_of(std::span(products).subspan(i, 1)));
-    ceremony::put(ptau, std::size_t(found.data() - genuine.data()), -products[(i + 1) % 3]);
+    trusted_setup::put(ptau, std::size_t(found.data() - genuine.data()), -products[(i + 1) % 3]);
     EXPECT_EQ(verdict({.ptau = ptau}), "guessed_secret") << i;
   }
 }
@@ -168,18 +168,20 @@ TEST(FindFlaws, TriesRootsOfUnityForEachSecretOnRequest) {
 
 TEST(FindFlaws, FindsThatBeaconsAreNoContributions) {
   const auto with_beacon = [](const Bytes& zkey) {
-    const ceremony::ContributionInfo parameters{"", ceremony::Beacon{{4, 7}, 10}};
+    const trusted_setup::ContributionInfo parameters{"", trusted_setup::Beacon{{4, 7}, 10}};
     math::ChaCha generator = generator_of(*parameters.beacon, {}).value();
     Bytes file;
     EXPECT_TRUE(
-        ceremony::contribute(zkey, generator, parameters, append_to(file), fast_job()).ok());
+        trusted_setup::contribute(zkey, generator, parameters, append_to(file), fast_job()).ok());
     return file;
   };
   const Bytes first = test_file("product_0000.zkey"), beacon = with_beacon(first);
   EXPECT_EQ(verdict({.zkey = with_beacon(beacon)}), "only_beacons");
   EXPECT_EQ(verdict({.zkey = contributed(beacon)}), "");
-  EXPECT_EQ(verdict({.ptau = ceremony::powers::with_beacon(ceremony::powers::new_ptau(2)).value()}),
-            "only_beacons");
+  EXPECT_EQ(
+      verdict(
+          {.ptau = trusted_setup::powers::with_beacon(trusted_setup::powers::new_ptau(2)).value()}),
+      "only_beacons");
 
   const systems::Flaws first_flaws = find_flaws({.zkey = first}).value();
   EXPECT_EQ(kinds_of(systems::after_contribution(first_flaws, systems::Phase::key, true)),
@@ -195,7 +197,8 @@ TEST(FindFlaws, KnowsTheBeaconsOfTutorialsAndTools) {
   const std::string counting = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
   for (const std::string& value : {counting, counting + "20", std::string(64, '0')}) {
     auto generator =
-        ceremony::generator_of(ceremony::Beacon{base::from_hex(value).value(), 10}, {}).value();
+        trusted_setup::generator_of(trusted_setup::Beacon{base::from_hex(value).value(), 10}, {})
+            .value();
     const Fr tau_or_delta = generator.draw_scalar();
     generator.draw_scalar();
     const Fr beta = generator.draw_scalar();
@@ -209,7 +212,8 @@ TEST(FindFlaws, KnowsTheBeaconsOfTutorialsAndTools) {
 
 TEST(FindFlaws, FindsATauThatIsARootOfUnity) {
   const Bytes first =
-      ceremony::initial_key(product(), powers_of(math::root_of_order(3), 3), fast_job()).value();
+      trusted_setup::initial_key(product(), powers_of(math::root_of_order(3), 3), fast_job())
+          .value();
   EXPECT_EQ(verdict({.zkey = contributed(first)}), "guessed_secret");
 
   // The circuit has 2^3 rows.
@@ -242,7 +246,7 @@ TEST(FindFlaws, RefusesDamagedFiles) {
   const std::string key = test_text("verification_key.json");
   const Bytes section = [] {
     const Bytes zkey = test_file("product.zkey");
-    return Bytes(zkey.begin() + ceremony::product_zkey::kContributions, zkey.end());
+    return Bytes(zkey.begin() + trusted_setup::product_zkey::kContributions, zkey.end());
   }();
   EXPECT_EQ(verdict({.verification_key_json = key, .contributions = section}), "");
   for (std::size_t size = 1; size < section.size(); size += 37) {

@@ -11,7 +11,7 @@
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/tools/audit/checks.h"
-#include "prover/tools/ceremony/groth16/verify_key.h"
+#include "prover/tools/trusted_setup/groth16/verify_key.h"
 
 namespace zkp::prover::tools::audit::inline ZKP_CURVE {
 namespace {
@@ -67,7 +67,7 @@ base::Result<std::string> key_made_again(const Key& key, const SetupFiles& files
     return std::move(result.verification_key_json);
   }
   ZKP_TRY(const auto system, circom::read_r1cs(files.r1cs));
-  ZKP_TRY(const base::Bytes first, ceremony::initial_key(system, files.ptau, job));
+  ZKP_TRY(const base::Bytes first, trusted_setup::initial_key(system, files.ptau, job));
   ZKP_TRY(systems::groth16::VerifyingKey expected,
           systems::groth16::read_zkey_verifying_key(first));
   expected.delta2 = systems::groth16::read_verification_key_json(key.json).value().delta2;
@@ -92,7 +92,7 @@ base::Status check_made_from(const Key& key, const SetupFiles& files, const Job&
 base::Status audit_without_setup(const Key& key, const Files& files, bool has_chain, const Job& job,
                                  Report& report) {
   if (has_chain) {
-    const auto chain = ceremony::verify_contributions(key.file.bytes, job.stop, job.progress);
+    const auto chain = trusted_setup::verify_contributions(key.file.bytes, job.stop, job.progress);
     ZKP_CHECK(record(chain, "invalid_ceremony", key.file,
                      fmt::format("The contributions to {} lead to its delta.", key.file.name),
                      report));

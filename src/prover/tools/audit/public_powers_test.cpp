@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "prover/tools/ceremony/testing.h"
+#include "prover/tools/trusted_setup/testing.h"
 
 namespace zkp::prover::tools::audit::public_powers_test {
 namespace {
@@ -21,7 +21,7 @@ Report report_on(const std::string& name, std::string_view content, PublicCeremo
   ceremony.hashes = ceremony.hashes[0].size() == kBlake2b[1].size() ? kBlake2b : kSha256;
   Report report;
   EXPECT_TRUE(audit_public_origin({name, base::as_bytes(content)}, {9, 28},
-                                  ceremony::test_options(), report, {&ceremony, 1})
+                                  trusted_setup::test_options(), report, {&ceremony, 1})
                   .ok());
   return report;
 }

@@ -6,8 +6,8 @@
 
 #include "prover/math/ntt/roots.h"
 #include "prover/systems/flaws/findings.h"
-#include "prover/tools/ceremony/parameters.h"
 #include "prover/tools/evidence.h"
+#include "prover/tools/trusted_setup/parameters.h"
 
 // test/interop/verdicts/weak_ceremonies.mjs gives such ceremonies of snarkjs to the commands.
 namespace zkp::prover::tools::audit {
@@ -22,7 +22,7 @@ const base::Bytes kBeaconValue = {1, 2, 3};
 // capital the inverse of that, '/' is 1/7, '%' a root of unity, '+' a million, and '|' a beacon.
 // '#' is 2/3, '!' is 5000 times A, '<' undoes a beacon, and '>' is a beacon's secret times A.
 systems::CeremonyRecord record_of(std::string_view contributions) {
-  const Fr beacon = ceremony::generator_of({kBeaconValue, 10}, {})->draw_scalar();
+  const Fr beacon = trusted_setup::generator_of({kBeaconValue, 10}, {})->draw_scalar();
   systems::CeremonyRecord record;
   math::G1 product = math::G1::from_affine(math::g1_generator());
   for (const char sign : contributions) {

@@ -13,7 +13,7 @@
 #include "prover/systems/groth16/synthetic.h"
 #include "prover/tools/bench/measure.h"
 #include "prover/tools/bench/this_curve_benchmarks.h"
-#include "prover/tools/ceremony/groth16/circuit_hash.h"
+#include "prover/tools/trusted_setup/groth16/circuit_hash.h"
 
 namespace zkp::prover::tools::inline ZKP_CURVE {
 namespace {
@@ -36,7 +36,7 @@ base::Result<Benchmarks::Example> ThisCurveBenchmarks::make_example(std::size_t 
                                                                     const Job& job) const {
   auto example = groth16::synthetic_circuit(constraints, 1);
   ZKP_TRY(auto key, groth16::setup(example.system, job));
-  return Example{ceremony::write_development_key(std::move(key)), std::move(example.witness)};
+  return Example{trusted_setup::write_development_key(std::move(key)), std::move(example.witness)};
 }
 
 base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(const systems::LoadedKey& key,

@@ -13,12 +13,12 @@
 #include "prover/systems/groth16/formats/arkworks_import.h"
 #include "prover/systems/groth16/formats/foreign_files.h"
 #include "prover/tools/audit/audit.h"
-#include "prover/tools/ceremony/powers/phase_1.h"
 #include "prover/tools/curve_tools.h"
 #include "prover/tools/explain/explain.h"
 #include "prover/tools/explain/fit.h"
 #include "prover/tools/explain/source_lines.h"
 #include "prover/tools/setups/key_setups.h"
+#include "prover/tools/trusted_setup/powers/phase_1.h"
 
 namespace zkp::prover::tools::inline ZKP_CURVE {
 namespace {
@@ -166,8 +166,8 @@ class ThisCurveWitnessTools final : public WitnessTools {
 class ThisCurveTools final : public CurveTools {
  public:
   [[nodiscard]] const engine::Curve& curve() const override { return engine::this_curve(); }
-  [[nodiscard]] const ceremony::PowersOfTau& powers_of_tau() const override {
-    return ceremony::powers::phase_1();
+  [[nodiscard]] const trusted_setup::PowersOfTau& powers_of_tau() const override {
+    return trusted_setup::powers::phase_1();
   }
   [[nodiscard]] const WitnessTools& witnesses() const override { return witnesses_; }
   [[nodiscard]] const KeySetup& key_setup(const systems::ProofSystem& system) const override {

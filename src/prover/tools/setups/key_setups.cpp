@@ -8,7 +8,7 @@
 #include "prover/systems/plonk/plonk.h"
 #include "prover/systems/plonkish/fixed_values.h"
 #include "prover/systems/plonkish/json.h"
-#include "prover/tools/ceremony/groth16/key_setup.h"
+#include "prover/tools/trusted_setup/groth16/key_setup.h"
 
 namespace zkp::prover::tools::inline ZKP_CURVE {
 namespace {
@@ -74,7 +74,7 @@ class PlonkishSetup final : public KeySetup {
 const KeySetup& key_setup_of(const systems::ProofSystem& system) {
   // The setups are never destroyed, because other threads may outlive main().
   static const std::array<const KeySetup*, 3> kAll = {
-      &ceremony::key_setup(), new PlonkishSetup(systems::plonk::proof_system()),
+      &trusted_setup::key_setup(), new PlonkishSetup(systems::plonk::proof_system()),
       new PlonkishSetup(systems::fflonk::proof_system())};
   for (const KeySetup* setup : kAll) {
     if (&setup->proof_system() == &system) return *setup;

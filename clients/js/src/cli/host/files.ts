@@ -1,4 +1,4 @@
-// Files and standard streams, for src/cli/node/posix.cpp. Calls that may wait for another process are asynchronous.
+// Files and standard streams, for src/apps/zkp/node/posix.cpp. Calls that may wait for another process are asynchronous.
 import fs from "node:fs";
 import { promisify } from "node:util";
 

@@ -34,7 +34,7 @@ struct CircuitCheckOptions {
 //     matrix C, in which circom puts the linear constraints, so these can differ.
 //   - B1 and B2 are the same multiples of the generators (error probability 2^-64).
 // Without an .r1cs, the matrices need only the form that every key has: entries within their sizes,
-// and last rows that bind the public signals. ceremony::verify_key() checks whether the points of
+// and last rows that bind the public signals. trusted_setup::verify_key() checks whether the points of
 // A, B, C and H belong to these matrices, and find_key_flaws() whether proofs can be forged.
 //
 // Reads each file from front to back, and the matrices a second time if there is no .r1cs. Runs on

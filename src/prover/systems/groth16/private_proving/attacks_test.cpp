@@ -1,7 +1,7 @@
 // These tests attack careless clients (docs/PRIVATE_PROVING.md). Each attack first succeeds against
 // a client that omits one safeguard, and then fails against the real client. The attacker is
 // operator 1, who guesses the witness and wins by learning whether the guess is right. Attacks on
-// the encryption are in services/input_seal/share_attacks_test.cpp.
+// the encryption are in cluster/input_seal/share_attacks_test.cpp.
 #include <gtest/gtest.h>
 
 #include "base/os/system_random.h"

@@ -1,0 +1,178 @@
+// The command `zkp audit`.
+#include <deque>
+#include <filesystem>
+#include <set>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "apps/zkp/shared/audit_output.h"
+#include "apps/zkp/shared/commands.h"
+#include "apps/zkp/shared/curve_tools.h"
+#include "apps/zkp/shared/files_to_verify.h"
+#include "base/json/json_text.h"
+#include "prover/circom/formats/generic/json_kind.h"
+#include "prover/tools/solidity/key_in_contract.h"
+
+namespace zkp::apps {
+namespace {
+
+namespace audit = prover::tools::audit;
+namespace solidity = prover::tools::solidity;
+
+struct AuditArguments {
+  std::vector<std::string> paths;
+  bool strict = false, trust_powers = false;
+};
+
+base::Error wrong_file(const std::string& path, const std::string& message) {
+  return about_file(
+      path, base::Error{base::ErrorCode::invalid_argument, message}.with(base::Reason::wrong_file));
+}
+
+// A long comment can hide a contract's pragma. JSON after a comment or a code fence goes to its
+// reader, which says what to remove.
+Kind kind_of_unknown_text(std::string_view text) {
+  const solidity::Tokens tokens(text.substr(0, solidity::kMaxContractBytes));
+  if (!tokens
+           .find_all_of({"pragma solidity", "contract @ {", "contract @ is @ {",
+                         "contract @ is @ ,", "library @ {"})
+           .empty())
+    return Kind::solidity;
+  const auto has = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
+  return has("\"IC\"") || has("\"X_2\"") ? Kind::json : Kind::unknown;
+}
+
+base::Result<Kind> kind_to_audit(const std::string& path) {
+  if (std::error_code none; path == "-" || std::filesystem::is_other(path, none)) {
+    return wrong_file(path, "want a regular file, got a pipe or a device");
+  }
+  ZKP_TRY(const Kind kind, files::kind_of_file(path));
+  if (kind != Kind::unknown) return kind;
+  const auto file = UserFile::open(path, Kind::json);  // This takes any unknown text.
+  return file.ok() ? kind_of_unknown_text(file->text()) : kind;
+}
+
+// The readers of keys would advise another order of the files, which makes no difference here.
+base::Status refuse_proof_or_list(const audit::File& file) {
+  using prover::circom::JsonKind;
+  const auto document = base::parse_json(base::as_text(file.bytes));
+  if (!document.ok()) return {};
+  const JsonKind kind = prover::circom::json_facts_of(*document).kind;
+  if (kind == JsonKind::verification_key || kind == JsonKind::other) return {};
+  return wrong_file(file.name,
+                    fmt::format("want a verification key, got {}: leave it out, because an audit "
+                                "reads neither proofs nor signals",
+                                kind == JsonKind::list ? "a list" : "a proof"))
+      .with(base::Reason::wrong_file, base::Subject::verification_key);
+}
+
+base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
+  const auto only = [&](std::optional<audit::File>& place) -> base::Status {
+    if (place) {
+      return wrong_file(file.name, fmt::format("{} is {} too: give the files of one circuit",
+                                               place->name, files::describe(kind)));
+    }
+    place = file;
+    return {};
+  };
+  if (kind == Kind::r1cs) return only(files.r1cs);
+  if (kind == Kind::ptau) return only(files.ptau);
+  if (kind == Kind::sym) return only(files.sym);
+  if (files::serves_as(kind, Kind::wasm)) return only(files.wasm);
+  if (files::serves_as(kind, Kind::zkey)) kind = Kind::zkey;
+  if (kind != Kind::zkey && kind != Kind::json && kind != Kind::solidity) {
+    return wrong_file(
+        file.name,
+        fmt::format(
+            "want a .zkey, a key in JSON, Solidity, an .r1cs, a .ptau, a .sym or a .wasm, got {}",
+            files::describe(kind)));
+  }
+  if (kind == Kind::json) ZKP_CHECK(refuse_proof_or_list(file));
+  (kind == Kind::zkey   ? files.zkeys
+   : kind == Kind::json ? files.verification_keys
+                        : files.contracts)
+      .push_back(std::move(file));
+  return {};
+}
+
+// Returns the curve of the first key. Files of another curve then fail when they are read.
+const prover::engine::Curve& curve_to_audit(const audit::Files& files) {
+  namespace engine = prover::engine;
+  if (!files.zkeys.empty()) return engine::curve_of_file(files.zkeys.front().bytes);
+  if (!files.verification_keys.empty()) {
+    return engine::curve_of_json(base::as_text(files.verification_keys.front().bytes));
+  }
+  if (!files.contracts.empty() &&
+      files.contracts.front().bytes.size() <= solidity::kMaxContractBytes) {
+    const auto key =
+        key_in_contract(solidity::Tokens(base::as_text(files.contracts.front().bytes)));
+    if (key.ok()) return engine::curve_of_json(*key);
+  }
+  const std::optional<audit::File>& other = files.r1cs ? files.r1cs : files.ptau;
+  return other ? engine::curve_of_file(other->bytes) : engine::default_curve();
+}
+
+base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
+                                        const cli::Environment& environment) {
+  std::vector<UserFile> opened;
+  std::deque<std::string> converted;
+  std::vector<std::string> of_other_provers;
+  audit::Files files;
+  std::set<std::filesystem::path> seen;
+  for (const std::string& path : arguments.paths) {
+    if (!seen.insert(std::filesystem::path(path).lexically_normal()).second) continue;
+    ZKP_TRY(auto foreign, read_foreign_key(path));
+    if (foreign) {
+      const std::string& json = converted.emplace_back(*std::move(foreign));
+      files.verification_keys.push_back({path, base::as_bytes(json)});
+      of_other_provers.push_back(path);
+      continue;
+    }
+    ZKP_TRY(const Kind kind, kind_to_audit(path));
+    ZKP_TRY(UserFile file, UserFile::open(path, kind));
+    ZKP_CHECK(add_file({path, file.bytes()}, kind, files));
+    opened.push_back(std::move(file));
+  }
+  cli::ProgressLine progress("audit");
+  ZKP_TRY(
+      audit::Report report,
+      tools_of(curve_to_audit(files))
+          .audit(files, {.trusts_powers = arguments.trust_powers, .is_strict = arguments.strict},
+                 watched_job(environment, progress)));
+  for (const std::string& path : of_other_provers) {
+    if (!files.zkeys.empty()) break;
+    report.not_checked.push_back(
+        fmt::format("Whether {} comes from a ceremony. Whoever runs the setup of arkworks or gnark "
+                    "alone can forge proofs.",
+                    path));
+  }
+  return report;
+}
+
+}  // namespace
+
+void add_audit_command(CLI::App& app, cli::Chosen& chosen) {
+  cli::add_command<AuditArguments>(
+      app, chosen, "audit",
+      "Look for known flaws in keys and verifiers; exit status 1 if there are any, and 2 if a file "
+      "cannot be read",
+      [](CLI::App& command, AuditArguments& arguments) {
+        command
+            .add_option("files", arguments.paths,
+                        "Of one circuit, in any order: .zkey, verification key, Solidity verifier, "
+                        ".r1cs, .ptau, .sym, .wasm")
+            ->type_name("FILE")
+            ->required();
+        command.add_flag("--strict", arguments.strict,
+                         "Also fail because of a warning, a missing file, or a contract that zkp "
+                         "did not export");
+        command.add_flag("--trust-ptau", arguments.trust_powers,
+                         "Do not verify the powers of tau, which takes long for a large file");
+      },
+      [&chosen](const AuditArguments& arguments, const cli::Environment& environment) {
+        return give_verdict(audit_paths(arguments, environment), arguments.strict, chosen);
+      });
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,125 @@
+// The commands `zkp r1cs info`, `print` and `export json`, with snarkjs' arguments.
+#include <fmt/format.h>
+
+#include "apps/zkp/shared/commands.h"
+#include "apps/zkp/shared/curve_tools.h"
+
+namespace zkp::apps {
+namespace {
+
+namespace circom = prover::circom;
+
+struct R1csArguments {
+  std::string r1cs = "circuit.r1cs";
+  std::string other;  // The .sym to read or the JSON to write. If empty, it is named after `r1cs`.
+};
+
+struct CheckedR1cs : R1csFile {
+  bool is_one_wire_short;  // The header counts one wire too few.
+};
+
+base::Result<CheckedR1cs> open_checked_r1cs(const std::string& path) {
+  ZKP_TRY(R1csFile r1cs, R1csFile::open(path, R1csFile::Purpose::display));
+  ZKP_TRY_FILE(const bool is_short, path, r1cs.tools.check_r1cs(r1cs.bytes()));
+  if (is_short) cli::warn({path, circom::kHeaderOneWireShort});
+  return CheckedR1cs{std::move(r1cs), is_short};
+}
+
+// Makes each line an entry of snarkjs' log. A line may come in several pieces.
+base::Append with_snarkjs_prefixes(const base::Append& out) {
+  std::string prefix = cli::snarkjs_entry(cli::EntryLevel::info, "");
+  prefix.pop_back();
+  return [&out, prefix, begins_line = true](base::ByteView piece) mutable {
+    std::string text;
+    for (const char letter : base::as_text(piece)) {
+      if (begins_line) text += prefix;
+      text += letter;
+      begins_line = letter == '\n';
+    }
+    return out(base::as_bytes(text));
+  };
+}
+
+base::Status info(const R1csArguments& arguments, const cli::Environment& /*environment*/) {
+  ZKP_TRY(const auto r1cs, open_checked_r1cs(arguments.r1cs));
+  const tools::R1csInfo& system = r1cs.header;
+  cli::report("counts", {{"wires", system.wire_count},
+                         {"constraints", system.constraint_count},
+                         {"private_inputs", system.private_input_count},
+                         {"public_inputs", system.public_input_count},
+                         {"labels", system.label_count},
+                         {"outputs", system.public_output_count}});
+  cli::say(stdout, {system.other_prime.empty()
+                        ? fmt::format("Curve: {}", r1cs.tools.curve().hyphenated_name())
+                        : "Unknown Curve. Prime: " + system.other_prime,
+                    fmt::format("# of Wires: {}", system.wire_count),
+                    fmt::format("# of Constraints: {}", system.constraint_count),
+                    fmt::format("# of Private Inputs: {}", system.private_input_count),
+                    fmt::format("# of Public Inputs: {}", system.public_input_count),
+                    fmt::format("# of Labels: {}", system.label_count),
+                    fmt::format("# of Outputs: {}", system.public_output_count)});
+  return {};
+}
+
+base::Status print_constraints(const R1csArguments& arguments,
+                               const cli::Environment& environment) {
+  const std::string path =
+      arguments.other.empty() ? with_extension(arguments.r1cs, "sym") : arguments.other;
+  ZKP_TRY(auto out, cli::OutputFiles::open({{"-"}}, {}, environment.stop));
+  ZKP_TRY(const auto r1cs, open_checked_r1cs(arguments.r1cs));
+  ZKP_TRY(const auto sym, UserFile::open(path, Kind::sym));
+  ZKP_TRY_FILE(const auto names, path,
+               circom::read_wire_names(sym.text(),
+                                       r1cs.header.wire_count + (r1cs.is_one_wire_short ? 1 : 0)));
+  std::fflush(stdout);
+  return save_streamed(
+      out, {{base::Subject::r1cs, arguments.r1cs}}, environment, [&](const base::Append& append) {
+        return r1cs.tools.print_r1cs(
+            r1cs.bytes(), names,
+            cli::snarkjs_voice() != nullptr ? with_snarkjs_prefixes(append) : append);
+      });
+}
+
+base::Status export_constraints(const R1csArguments& arguments,
+                                const cli::Environment& environment) {
+  const std::string path =
+      arguments.other.empty() ? with_extension(arguments.r1cs, "json") : arguments.other;
+  ZKP_TRY(auto out,
+          cli::OutputFiles::open({{path, Kind::json}}, {arguments.r1cs}, environment.stop));
+  ZKP_TRY(const auto r1cs, open_checked_r1cs(arguments.r1cs));
+  return save_streamed(out, {{base::Subject::r1cs, arguments.r1cs}}, environment,
+                       [&](const base::Append& append) {
+                         return r1cs.tools.export_r1cs_json(r1cs.bytes(), append);
+                       });
+}
+
+}  // namespace
+
+void add_r1cs_commands(CLI::App& app, cli::Chosen& chosen) {
+  CLI::App* group = cli::add_command_group(app, "r1cs", "Constraint systems (.r1cs)");
+  cli::add_command<R1csArguments>(
+      *group, chosen, "info", "Print the number of wires, constraints and signals",
+      [](CLI::App& command, R1csArguments& arguments) {
+        cli::add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+      },
+      info);
+  cli::add_command<R1csArguments>(
+      *group, chosen, "print", "Print the constraints with the names of their signals",
+      [](CLI::App& command, R1csArguments& arguments) {
+        cli::add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+        cli::add_file_argument(command, "sym", arguments.other,
+                               "Symbols (default: `r1cs` with the extension .sym)");
+      },
+      print_constraints);
+  cli::add_command<R1csArguments>(
+      *cli::add_command_group(*group, "export", "Export a constraint system"), chosen, "json",
+      "Write a circuit's constraints, labels and custom gates, as JSON",
+      [](CLI::App& command, R1csArguments& arguments) {
+        cli::add_file_argument(command, "r1cs", arguments.r1cs, "Constraint system (.r1cs)");
+        cli::add_file_argument(command, "out", arguments.other,
+                               "File to write (default: `r1cs` with the extension .json)");
+      },
+      export_constraints);
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,168 @@
+// The commands of `zkp zkey export` that write the files for verifying proofs.
+#include <fmt/format.h>
+
+#include "apps/zkp/shared/calldata.h"
+#include "apps/zkp/shared/commands.h"
+#include "apps/zkp/shared/files.h"
+#include "apps/zkp/shared/files_to_verify.h"
+#include "apps/zkp/shared/key_warnings.h"
+#include "prover/engine/systems.h"
+#include "prover/tools/solidity/contract.h"
+
+namespace zkp::apps {
+namespace {
+
+namespace engine = prover::engine;
+
+struct ExportArguments {
+  std::string zkey = "circuit_final.zkey", out;
+  bool allow_insecure_setup = false;
+};
+
+// A proving key, or a verification key of arkworks or gnark.
+struct KeyToExport {
+  static base::Result<KeyToExport> read(const std::string& path) {
+    ZKP_TRY(const auto foreign, read_foreign_key(path));
+    if (foreign) {
+      const prover::systems::ProofSystem& system = engine::system_of_json(*foreign);
+      ZKP_TRY_FILE(std::string json, path, system.normalize_verification_key(*foreign));
+      return KeyToExport{system, std::move(json), {}};
+    }
+    ZKP_TRY(auto file, UserFile::open(path, Kind::zkey));
+    const prover::systems::ProofSystem& system = engine::system_of_key(file.bytes());
+    ZKP_TRY_FILE(std::string json, path, system.verification_key_json(file.bytes()));
+    return KeyToExport{system, std::move(json), std::move(file)};
+  }
+
+  [[nodiscard]] prover::systems::Evidence evidence() const {
+    return tools::for_verdict(
+        {.zkey = zkey ? zkey->bytes() : base::ByteView(), .verification_key_json = json});
+  }
+
+  base::Status save(std::string_view text, cli::OutputFiles& out) const {
+    ZKP_CHECK(out.save({base::as_bytes(text)}));
+    cli::say_as_snarkjs(out.messages(), {"EXPORT VERIFICATION KEY STARTED",
+                                         fmt::format("> Detected protocol: {}", system.name()),
+                                         "EXPORT VERIFICATION KEY FINISHED"});
+    return {};
+  }
+
+  const prover::systems::ProofSystem& system;
+  std::string json;
+  std::optional<UserFile> zkey;
+};
+
+base::Status export_verification_key(const ExportArguments& arguments,
+                                     const cli::Environment& environment) {
+  const cli::Output output{.path = arguments.out, .kind = Kind::json, .is_verification_key = true};
+  ZKP_TRY(auto out, cli::OutputFiles::open({output}, {arguments.zkey}, environment.stop));
+  ZKP_TRY(const auto key, KeyToExport::read(arguments.zkey));
+  const prover::systems::Flaws flaws = flaws_of(arguments.zkey, key.evidence());
+  warn_of(arguments.zkey, flaws);
+  return key.save(engine::marked_verification_key(key.json, flaws), out);
+}
+
+base::Status export_solidity_verifier(const ExportArguments& arguments,
+                                      const cli::Environment& environment) {
+  ZKP_TRY(auto out, cli::OutputFiles::open({{arguments.out, Kind::solidity}}, {arguments.zkey},
+                                           environment.stop));
+  ZKP_TRY(const auto key, KeyToExport::read(arguments.zkey));
+  ZKP_TRY(const auto flaws,
+          require_safe_key(arguments.zkey, key.evidence(), prover::systems::KeyUse::verifier,
+                           arguments.allow_insecure_setup));
+  ZKP_CHECK(key.save(tools::solidity::contract_for(key.json, texts_of(flaws)), out));
+  if (key.system.name() == "fflonk") {
+    cli::say_as_snarkjs(out.messages(), {"FFLONK EXPORT SOLIDITY VERIFIER STARTED",
+                                         "FFLONK EXPORT SOLIDITY VERIFIER FINISHED"});
+  }
+  return {};
+}
+
+struct CalldataArguments {
+  std::string first = "public.json", proof = "proof.json";
+};
+
+// Like snarkjs, this also writes a proof with wrong points, because tests of contracts need that.
+base::Result<std::string> calldata_with_warnings(const statement::Proof& proof,
+                                                 const CalldataArguments& paths) {
+  const prover::systems::ProofSystem& system = engine::system_of_json(proof.proof_json);
+  ZKP_TRY(std::string calldata, about_inputs({{base::Subject::public_signals, paths.first},
+                                              {base::Subject::proof, paths.proof}},
+                                             system.solidity_calldata(proof)));
+  if (const base::Status points = system.check_proof_points(proof.proof_json); !points.ok()) {
+    cli::warn({paths.proof, std::string(text_after_subject(points.error()))},
+              base::Reason::invalid_proof);
+  }
+  if (cli::Json::parse(proof.proof_json, nullptr, false).contains("eval_r")) {
+    cli::warn({paths.proof, prover::systems::kProofBeforeSnarkjs07});
+  }
+  return calldata;
+}
+
+// The first file has the public signals, and may have the proof too.
+base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
+  ZKP_TRY(const std::string first, read_as_json(arguments.first, base::Subject::public_signals));
+  ZKP_TRY_FILE(const auto both, arguments.first, find_proof(first));
+  if (both && !both->public_signals_json.empty()) {
+    if (arguments.proof != CalldataArguments{}.proof && arguments.proof != arguments.first) {
+      cli::warn({arguments.proof, "it is ignored, because the first file has a proof too"});
+    }
+    return calldata_with_warnings(*both, {arguments.first, arguments.first});
+  }
+  const auto second = read_as_json(arguments.proof, base::Subject::proof);
+  const engine::Curve& curve = engine::curve_of_json(second.ok() ? *second : "");
+  // Without a proof, any curve could be meant, so only the kind of the first file is known.
+  const auto signals = curve.normalize_public_signals(first);
+  if (!signals.ok() && signals.error().details.empty())
+    return about_file(arguments.first, signals.error());
+  if (!second.ok()) return second.error();
+  const statement::Proof proof{.proof_json = *second, .public_signals_json = first};
+  return calldata_with_warnings(proof, arguments);
+}
+
+base::Status export_solidity_calldata(const CalldataArguments& arguments, const cli::Environment&) {
+  ZKP_TRY(const std::string calldata, calldata_of_files(arguments));
+  cli::report("calldata", calldata);
+  if (!cli::has_report()) fmt::print("{}\n", calldata);
+  return {};
+}
+
+}  // namespace
+
+void add_zkey_commands(CLI::App& app, cli::Chosen& chosen) {
+  CLI::App* group = cli::add_command_group(app, "zkey", "Proving keys (.zkey)");
+  add_key_ceremony_commands(*group, chosen);
+  add_prepare_command(*group, chosen);
+  CLI::App* exports = cli::add_command_group(*group, "export", "Export files for verifying proofs");
+  const auto declare = [](const char* usual_out) {
+    return [usual_out](CLI::App& command, ExportArguments& arguments) {
+      arguments.out = usual_out;
+      cli::add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
+      cli::add_file_argument(command, "out", arguments.out, "File to write");
+    };
+  };
+  cli::add_command<ExportArguments>(*exports, chosen, "verificationkey",
+                                    "Write the verification key of a proving key, as JSON",
+                                    declare("circuit_vk.json"), export_verification_key);
+  cli::add_command<ExportArguments>(
+      *exports, chosen, "solidityverifier",
+      "Write a Solidity contract that verifies a key's proofs",
+      [=](CLI::App& command, ExportArguments& arguments) {
+        declare("verifier.sol")(command, arguments);
+        add_insecure_setup_option(command, arguments.allow_insecure_setup);
+      },
+      export_solidity_verifier);
+  cli::add_command<CalldataArguments>(
+      *exports, chosen, "soliditycalldata", "Print the Solidity verifier's arguments for one proof",
+      [](CLI::App& command, CalldataArguments& arguments) {
+        cli::add_file_argument(
+            command, "public", arguments.first,
+            "Public signals (JSON), or without `proof` a task with both, as `zkp proof "
+            "status ID --json` prints it; - for standard input");
+        cli::add_file_argument(command, "proof", arguments.proof, "Proof (JSON)");
+      },
+      export_solidity_calldata);
+  add_key_exchange_commands(*group, chosen);
+}
+
+}  // namespace zkp::apps

@@ -1,0 +1,15 @@
+#include "ceremony/record/receipt.h"
+
+// Reads any text as a receipt, which includes single entries and whole records. What is accepted
+// must be read back from its usual form.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace zkp::ceremony;
+  const auto receipt = Receipt::parse(zkp::base::as_text({data, size}));
+  if (!receipt.ok()) return 0;
+  const Receipt again = Receipt::parse(receipt->text()).value();
+  ZKP_ASSERT(std::ranges::equal(again.entries, receipt->entries, {}, &Entry::hash, &Entry::hash));
+  Record record;
+  static_cast<void>(record.extend(receipt->entries));
+  if (!record.entries().empty()) static_cast<void>(compare(*receipt, record));
+  return 0;
+}

@@ -1,0 +1,67 @@
+#include "cluster/client/task_request.h"
+
+#include "base/bytes.h"
+#include "base/json/json_text.h"
+
+namespace zkp::cluster::client {
+namespace {
+
+void add_labels(nlohmann::json& task, const Labels& labels) {
+  if (labels.empty() || !task.is_object()) return;
+  nlohmann::json& own = task["labels"];
+  if (!own.is_null() && !own.is_object()) return;
+  for (const auto& [key, value] : labels) own.emplace(key, value);
+}
+
+}  // namespace
+
+base::Result<std::string> write_task_request(const TaskRequest& request) {
+  using nlohmann::json;
+  json body = {{"circuit_type", request.circuit_type}};
+  if (!request.public_inputs.empty()) body["public_inputs"] = request.public_inputs;
+  if (request.inputs_json) {
+    ZKP_TRY(json inputs, base::parse_json(*request.inputs_json));
+    if (!inputs.is_object()) {
+      return base::Error{
+          base::ErrorCode::invalid_argument,
+          std::string("want a JSON object with the inputs, got ") + inputs.type_name()};
+    }
+    bool are_signals = true;
+    if (inputs.contains("public_inputs") || inputs.contains("private_inputs")) {
+      ZKP_TRY(are_signals, request.is_registered());
+    }
+    if (!are_signals) {
+      body.update(inputs);
+    } else {
+      body["inputs"] = std::move(inputs);
+    }
+  }
+  json options = json::object();
+  for (const auto& [name, value] : {std::pair("priority", request.priority),
+                                    {"deadline_s", request.deadline_s},
+                                    {"max_attempts", request.max_attempts}}) {
+    if (value) options[name] = *value;
+  }
+  if (!options.empty()) body["options"] = std::move(options);
+  add_labels(body, request.labels);
+  if (request.needs_uniform_timing) body["timing"] = "uniform";
+  if (request.reduces_inputs && body.contains("inputs")) body["reduce_inputs"] = true;
+  return base::to_string(base::write_json(body).reveal());
+}
+
+base::Result<std::string> write_batch_request(std::string_view batch_json,
+                                              const BatchAdditions& additions) {
+  const auto& [labels, needs_uniform_timing, reduces_inputs] = additions;
+  if (labels.empty() && !needs_uniform_timing && !reduces_inputs) return std::string(batch_json);
+  ZKP_TRY(nlohmann::json batch, base::parse_json(batch_json));
+  if (const auto tasks = batch.find("tasks"); tasks != batch.end() && tasks->is_array()) {
+    for (nlohmann::json& task : *tasks) {
+      add_labels(task, labels);
+      if (needs_uniform_timing && task.is_object()) task["timing"] = "uniform";
+      if (reduces_inputs && task.contains("inputs")) task.emplace("reduce_inputs", true);
+    }
+  }
+  return base::to_string(base::write_json(batch).reveal());
+}
+
+}  // namespace zkp::cluster::client

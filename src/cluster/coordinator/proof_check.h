@@ -1,0 +1,50 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cluster/coordinator/circuit_lookup.h"
+#include "cluster/coordinator/scheduler/effects.h"
+#include "cluster/store/store.h"
+
+namespace zkp::cluster::coordinator {
+
+// How the leader checks the proofs that workers send.
+
+struct ProofCheckResult {
+  enum class Verdict {
+    valid,       // The proof proves what the task asks for.
+    not_needed,  // The task has ended or was removed, so the proof is no longer needed.
+    rejected,    // The proof does not prove what the task asks for. `reason` says why.
+    no_key,      // The store was restored, and has lost the key of the circuit.
+    unusable,    // No worker can complete this task. `reason` says why.
+  } verdict = Verdict::valid;
+  std::string reason;
+  statement::Proof proof;  // If the proof is valid, this is its canonical form.
+};
+
+// A worker's proof, and what the store knows about its task.
+struct ProofCheck {
+  task::AttemptRef ref;
+  task::WorkerId worker;
+  statement::Proof proof;
+  std::optional<task::Stages> stages = {};
+  // The task and its expected signals, or nullopt if the proof is no longer needed.
+  std::optional<store::TaskStore::Unfinished> requested;
+  // The circuit's verifier, or not_found if it has no key, or data_loss if its record is damaged.
+  base::Result<std::shared_ptr<const prover::systems::Verifier>> verifier = base::Error{};
+};
+
+// Reads the tasks and keys against which the proofs are checked. An error does not mean that a
+// proof is wrong. Blocks, and is thread-safe. REQUIRES: the proofs belong to different tasks.
+base::Result<std::vector<ProofCheck>> load_checks(const std::vector<scheduler::Verify>& proofs,
+                                                  store::TaskStore& store, CircuitLookup& lookup);
+
+// Verifies the proof with the circuit's key, and compares its public signals with those that the
+// gateway calculated from the inputs. In private proving, the answer to a secret share counts as
+// valid if it is well-formed. Blocks, and is thread-safe.
+ProofCheckResult check_proof(const ProofCheck& check);
+
+}  // namespace zkp::cluster::coordinator

@@ -1,0 +1,214 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "cluster/coordinator/scheduler/scheduler.h"
+
+// The part of Scheduler that tracks the phases of attempts and ends them.
+namespace zkp::cluster::coordinator::scheduler {
+namespace {
+
+// From this attempt on, a declined task waits for the long pause, because each attempt is stored.
+constexpr std::uint64_t kManyAttempts = 20;
+constexpr base::Duration kPauseAfterManyAttempts = std::chrono::minutes(5);
+// A worker's first timed quarantine lasts this long. Each further one doubles, up to the maximum.
+constexpr base::Duration kFirstSuspension = std::chrono::minutes(1);
+constexpr base::Duration kMaxSuspension = std::chrono::hours(1);
+
+}  // namespace
+
+Need Scheduler::need_of(const Flight& flight) {
+  return {.proof_system = flight.proof_system,
+          .memory_bytes = flight.key_memory_bytes,
+          .memory_floor_bytes = flight.memory_floor_bytes,
+          .key_digest = flight.key_digest,
+          .previous_worker = flight.worker,
+          .extra_memory_bytes = flight.extra_memory_bytes};
+}
+
+Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {
+  const task::Task& task = entry.task;
+  Flight flight;
+  flight.ref = latest_attempt(task);
+  flight.input_bytes = task.input_bytes;
+  flight.project = task.project;
+  flight.memory_floor_bytes = task.memory_floor_bytes;
+  flight.failures = task.failures;
+  flight.losses = task.losses;
+  flight.extra_memory_bytes = extra_memory_bytes_of(task);
+  flight.max_attempts = task.max_attempts;
+  flight.key_digest = entry.key_digest;
+  flight.proof_system = entry.proof_system;
+  flight.key_memory_bytes = entry.key_memory_bytes;
+  flight.kind = kind_of(task, entry.key_digest);
+  flight.has_upload = task.has_upload;
+  return flight;
+}
+
+std::uint64_t Scheduler::extra_memory_bytes_of(const task::Task& task) {
+  return task.losses >= task::kLossesBeforeIsolation ? kAllMemory : task::memory_for_inputs(task);
+}
+
+bool Scheduler::occupies_slot(Phase phase) {
+  return phase == Phase::claiming || phase == Phase::assigned || phase == Phase::running;
+}
+
+void Scheduler::set_phase(Flight& flight, Phase phase) {
+  if (sends_inputs(flight.phase)) input_bytes_ -= flight.input_bytes;
+  if (sends_inputs(phase)) input_bytes_ += flight.input_bytes;
+  if (is_being_claimed(flight.phase)) open_claims_ -= 1;
+  if (is_being_claimed(phase)) open_claims_ += 1;
+  if (flight.phase == Phase::verifying) open_proofs_ -= 1;
+  if (phase == Phase::verifying) open_proofs_ += 1;
+  if (!occupies_slot(flight.phase) && occupies_slot(phase)) {
+    fair_queuing_.take_slot(flight.project);
+    flight.slot_since = lease_now_;
+  } else if (occupies_slot(flight.phase) && !occupies_slot(phase)) {
+    fair_queuing_.free_slot(flight.project, lease_now_ - flight.slot_since);
+    workers_.free_slot(flight.worker, flight.memory_bytes());
+  }
+  flight.phase = phase;
+}
+
+bool Scheduler::connected(const WorkerId& worker) {
+  const Worker* found = workers_.find(worker);
+  return found != nullptr && found->connected;
+}
+
+Scheduler::Flight* Scheduler::find(const AttemptRef& ref) {
+  const auto found = flights_.find(ref.task);
+  return found == flights_.end() || found->second.ref != ref ? nullptr : &found->second;
+}
+
+// Returns the attempt if it was sent to this worker and has not ended, or else null.
+Scheduler::Flight* Scheduler::find_at_worker(const AttemptRef& ref, const WorkerId& worker) {
+  Flight* flight = find(ref);
+  return flight != nullptr && is_sent(flight->phase) && flight->worker == worker ? flight : nullptr;
+}
+
+std::vector<AttemptRef> Scheduler::attempts_at(const WorkerId& worker) const {
+  std::vector<AttemptRef> refs;
+  for (const auto& [task, flight] : flights_) {
+    if (occupies_slot(flight.phase) && flight.worker == worker) refs.push_back(flight.ref);
+  }
+  return refs;
+}
+
+void Scheduler::drop(const TaskId& task) {
+  set_phase(flights_.at(task), Phase::ending);
+  if (compared_) dropped_since_compare_.insert(task);
+  flights_.erase(task);
+}
+
+// Drops the attempt of a task that no longer needs one, and tells its worker to stop.
+void Scheduler::withdraw(const TaskId& task) {
+  cancel_strays(task);
+  const auto found = flights_.find(task);
+  if (found == flights_.end()) return;
+  Flight& flight = found->second;
+  if (is_being_claimed(flight.phase)) return set_phase(flight, Phase::given_up);
+  if (is_sent(flight.phase))
+    send_if_connected(flight.worker, SendCancel{flight.worker, flight.ref});
+  drop(task);
+}
+
+void Scheduler::end(Flight& flight) {
+  if (!flight.worker.value.empty()) counters_.assignments_failed += 1;
+  set_phase(flight, Phase::ending);
+}
+
+void Scheduler::release(Flight& flight, base::Time not_before,
+                        std::optional<task::Failure> failure) {
+  if (is_being_claimed(flight.phase)) return set_phase(flight, Phase::given_up);
+  end(flight);
+  emit(Release{flight.ref, not_before, std::move(failure), flight.memory_floor_bytes});
+}
+
+void Scheduler::fail(Flight& flight, task::Failure failure) {
+  cancel_strays(flight.ref.task);
+  end(flight);
+  emit(Fail{flight.ref, std::move(failure)});
+}
+
+// Handles a reported failure, which counts towards the task's limit unless the worker declined.
+void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
+  if (failure.code == task::FailureCode::declined) return end_declined(flight, std::move(failure));
+  if (Worker* worker = workers_.find(flight.worker)) worker->counts.failed += 1;
+  if (!is_retryable(failure.code)) {
+    fail(flight, std::move(failure));
+    return;
+  }
+  const int failures = flight.failures + 1;
+  if (failures >= flight.max_attempts) {
+    fail(flight,
+         {task::FailureCode::attempts_exhausted,
+          fmt::format("failed attempts: {}; the last failure: {}", failures, failure.message)});
+    return;
+  }
+  if (failure.code == task::FailureCode::out_of_memory) {
+    const Worker* worker = workers_.find(flight.worker);
+    const std::uint64_t worker_memory_bytes = worker == nullptr ? 0 : worker->memory_bytes;
+    flight.memory_floor_bytes = std::max(flight.memory_floor_bytes, worker_memory_bytes);
+  }
+  release(flight, now_ + task::back_off(failures, random_.next_u64()), std::move(failure));
+}
+
+void Scheduler::end_declined(Flight& flight, task::Failure failure) {
+  workers_.avoid(need_of(flight), lease_now_);
+  const std::uint64_t attempts = flight.ref.attempt.value;
+  const base::Duration pause = attempts < kManyAttempts
+                                   ? task::back_off(static_cast<int>(attempts), random_.next_u64())
+                                   : kPauseAfterManyAttempts;
+  if (Worker* worker = workers_.find(flight.worker)) {
+    worker->counts.declined += 1;
+    worker->vitals.note_decline(flight.key_digest, pause, lease_now_);
+  }
+  release(flight, now_ + pause, std::move(failure));
+}
+
+// Ends an attempt that its worker no longer reports, which does not count as a failure of the task.
+// If the worker is gone too, the task may have crashed it, so it fails after a few lost workers.
+void Scheduler::lose(Flight& flight, bool has_lost_worker) {
+  const auto earlier = static_cast<int>(std::min<std::uint64_t>(flight.ref.attempt.value, 64)) - 1;
+  const base::Time not_before = now_ + task::back_off(earlier, random_.next_u64());
+  if (!has_lost_worker || flight.phase != Phase::running) return release(flight, not_before);
+  if (flight.losses + 1 >= task::kMaxLosses) {
+    return fail(flight, {task::FailureCode::attempts_exhausted,
+                         fmt::format("{} workers were lost while they ran this task, the last one "
+                                     "was {}. It may need more memory than they have",
+                                     flight.losses + 1, flight.worker.value)});
+  }
+  end(flight);
+  emit(Release{flight.ref, not_before, std::nullopt, flight.memory_floor_bytes, true});
+}
+
+void Scheduler::lose_worker(const WorkerId& worker) {
+  for (const AttemptRef& ref : attempts_at(worker)) lose(*find(ref), true);
+  keep_strays(worker, {});
+  setups_.on_lost(worker, effects_);
+  if (connected(worker)) emit(Disconnect{worker, "it sent nothing for a whole lease"});
+  workers_.lose(worker);
+}
+
+void Scheduler::quarantine(const WorkerId& worker, const std::string& reason) {
+  Worker* found = workers_.find(worker);
+  if (found == nullptr || workers_.health(*found, lease_now_) == Health::quarantined) return;
+  if (workers_.may_quarantine(worker)) {
+    found->record.quarantined = true;
+    found->record.reason = reason;
+    emit(Quarantined{worker, reason, std::nullopt});
+  } else {
+    const base::Duration suspension =
+        std::min(kFirstSuspension * (1 << std::min(found->suspensions++, 10)), kMaxSuspension);
+    found->suspended_until = lease_now_ + suspension;
+    emit(Quarantined{worker, reason, suspension});
+  }
+  setups_.take_from(worker);  // The worker's next heartbeat gets a CancelSetup.
+  for (const AttemptRef& ref : attempts_at(worker)) {
+    Flight& flight = *find(ref);
+    if (flight.phase != Phase::claiming) send_if_connected(worker, SendCancel{worker, ref});
+    release(flight, now_);
+  }
+}
+
+}  // namespace zkp::cluster::coordinator::scheduler

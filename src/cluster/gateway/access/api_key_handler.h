@@ -1,0 +1,41 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "base/random.h"
+#include "cluster/gateway/requests/caller.h"
+#include "io/http/message.h"
+
+namespace zkp::cluster::gateway {
+
+// Returns the JSON of a key, without its secret and its project.
+nlohmann::ordered_json api_key_json(const store::ApiKey& key);
+
+// Lets administrators manage the API keys of their own project. Calls block. Thread-safe.
+//
+// Privileges cannot be escalated: a new key has no higher limits than the key that creates it. A
+// key cannot revoke itself, so a project that has an administrator always keeps one.
+class ApiKeyHandler {
+ public:
+  // REQUIRES: the references outlive the handler.
+  ApiKeyHandler(store::Store& store, const base::Clock& clock, base::Random& random)
+      : store_(store), clock_(clock), random_(random) {}
+
+  using Request = io::http::Request;
+  using Reply = base::Result<io::http::Response>;
+  Reply list(const Request& request) const;
+  Reply create(const Request& request) const;
+  Reply revoke(const Request& request) const;
+
+ private:
+  // Checks that the caller may change keys, and returns those of its project. Fails with conflict
+  // if the gateway needs no keys, and with permission_denied if the caller's key was revoked.
+  // Unlike Access, this reads the store and not a cache, so a revoked key cannot create another.
+  [[nodiscard]] base::Result<std::vector<store::ApiKey>> keys_to_change(const Caller& caller) const;
+
+  store::Store& store_;
+  const base::Clock& clock_;
+  base::Random& random_;
+};
+
+}  // namespace zkp::cluster::gateway

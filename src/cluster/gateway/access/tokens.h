@@ -1,0 +1,51 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/time.h"
+#include "cluster/gateway/requests/fingerprints.h"
+
+namespace zkp::cluster::gateway {
+
+// The limits of a token for a visitor, an application's end user. The visitor may submit tasks for
+// the listed circuits, and read the status and the results of such tasks.
+struct VisitorLimits {
+  std::string visitor;                // The application chooses this id, or it is random.
+  std::vector<std::string> circuits;  // The circuits' names, without sizes and versions.
+  std::string origin;                 // Only pages of this origin may use the token.
+  std::uint64_t max_requests_per_second = 0;
+  std::size_t max_request_bytes = 0;
+  friend bool operator==(const VisitorLimits&, const VisitorLimits&) = default;
+};
+
+struct Grant {
+  std::string key_id;  // This API key issued the token. Revoking it invalidates the token.
+  base::Time end{};    // The token expires at this time.
+  // A session of the dashboard has no limits, and has all permissions of its API key.
+  std::optional<VisitorLimits> limits;
+  friend bool operator==(const Grant&, const Grant&) = default;
+};
+
+// Tokens replace API keys in browsers, which cannot keep a key secret. They are signed, so all
+// gateways of a cluster accept them, and none stores them. This class is thread-safe.
+class Tokens {
+ public:
+  // REQUIRES: the arguments outlive this object.
+  Tokens(const Fingerprints& fingerprints, const base::Clock& clock)
+      : fingerprints_(fingerprints), clock_(clock) {}
+
+  [[nodiscard]] std::string issue(const Grant& grant) const;
+  // Returns nullopt if the token has expired, or was not made by issue().
+  [[nodiscard]] std::optional<Grant> read(std::string_view token) const;
+
+ private:
+  [[nodiscard]] std::string sign(std::string_view claim) const;
+
+  const Fingerprints& fingerprints_;
+  const base::Clock& clock_;
+};
+
+}  // namespace zkp::cluster::gateway

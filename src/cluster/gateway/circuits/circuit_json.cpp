@@ -1,0 +1,45 @@
+#include "cluster/gateway/circuits/circuit_json.h"
+
+#include "cluster/gateway/lookup/circuit_directory.h"
+#include "cluster/gateway/tasks/task_json.h"
+
+namespace zkp::cluster::gateway {
+
+nlohmann::ordered_json circuit_json(const store::Circuit& circuit) {
+  nlohmann::ordered_json json{{"circuit", circuit.id.id_in_project()}, {"ready", circuit.ready}};
+  if (const auto* registered = circuit.id.registered()) {
+    json["circuit_type"] = registered->name.name;
+    json["current"] = circuit.current;
+    json["status"] = name_of(status_of(circuit));
+    json["program_digest"] = circuit.program_digest;
+    json["has_references"] = !circuit.references_digest.empty();
+    if (!circuit.references_digest.empty()) json["references_digest"] = circuit.references_digest;
+  }
+  if (!circuit.failure.empty()) json["failure"] = circuit.failure;
+  if (!circuit.ready) return json;
+  json["proof_system"] = statement::protocol_of(circuit.proof_system);
+  json["curve"] = statement::curve_of(circuit.proof_system);
+  json["timing"] = name_of(circuit.timing);
+  json["constraint_count"] = circuit.constraint_count;
+  if (circuit.circuit_digest.empty()) {
+    json["not_checked"] =
+        "The circuit was registered without its constraint system (.r1cs). So it was not checked "
+        "whether the key was made for the circuit's source code, or from trusted powers of tau.";
+  } else {
+    json["circuit_digest"] = circuit.circuit_digest;
+    if (circuit.id.registered() != nullptr &&
+        circuit.setup_kind != statement::SetupKind::verified &&
+        statement::protocol_of(circuit.proof_system) == statement::kGroth16) {
+      json["not_checked"] =
+          "A Groth16 key does not show its linear constraints, so only the witnesses of the trial "
+          "are compared with those of the .r1cs. `zkp zkey verify` checks the whole key.";
+    }
+  }
+  json["key_digest"] = circuit.key_digest;
+  json["setup"] = name_of(label_of(circuit));
+  json["verification_key"] = verification_key_path(circuit.key_digest);
+  json["verifier"] = "/api/v1/keys/" + circuit.key_digest + "/verifier.sol";
+  return json;
+}
+
+}  // namespace zkp::cluster::gateway

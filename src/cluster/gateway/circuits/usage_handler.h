@@ -1,0 +1,33 @@
+#pragma once
+
+#include "cluster/gateway/circuits/file_sizes.h"
+#include "cluster/status/metrics.h"
+#include "cluster/store/store.h"
+#include "io/http/message.h"
+
+namespace zkp::cluster::gateway {
+
+// Reports the tasks, worker time and storage that projects have used. Calls block. Thread-safe.
+class UsageHandler {
+ public:
+  // REQUIRES: all of these objects outlive the handler.
+  struct Dependencies {
+    store::AccountStore& store;
+    FileSizes& sizes;
+    const base::Clock& clock;
+  };
+  UsageHandler(const Dependencies& deps, std::uint64_t max_project_bytes)
+      : deps_(deps), max_project_bytes_(max_project_bytes) {}
+
+  // Serves GET /api/v1/usage, for the caller's project.
+  [[nodiscard]] base::Result<io::http::Response> get(const io::http::Request& request) const;
+  // Adds the metrics of the project `only`, or of all projects. After an error, some are missing.
+  base::Status add_metrics(const std::optional<statement::ProjectId>& only,
+                           status::Metrics& metrics) const;
+
+ private:
+  const Dependencies deps_;
+  const std::uint64_t max_project_bytes_;
+};
+
+}  // namespace zkp::cluster::gateway

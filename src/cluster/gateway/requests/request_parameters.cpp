@@ -1,0 +1,164 @@
+#include "cluster/gateway/requests/request_parameters.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include <fmt/format.h>
+
+#include "base/text/rfc3339.h"
+#include "base/text/strings.h"
+#include "cluster/gateway/requests/caller.h"
+#include "cluster/gateway/requests/replies.h"
+#include "cluster/store/search.h"
+
+namespace zkp::cluster::gateway {
+namespace {
+
+namespace http = io::http;
+using base::Error;
+using base::ErrorCode;
+using std::chrono::milliseconds;
+using task::TaskId;
+
+constexpr milliseconds kMaxWait{60'000};
+constexpr std::size_t kDefaultListed = 50, kMaxListed = 200;
+constexpr std::size_t kMaxKeyCharacters = 255;
+
+template <class Number>
+std::optional<Number> number_of(std::string_view digits) {
+  Number number{};
+  const char* const end = digits.data() + digits.size();
+  const auto [stopped, error] = std::from_chars(digits.data(), end, number);
+  if (error != std::errc() || stopped != end) return std::nullopt;
+  return number;
+}
+
+// Returns whether a database can take the text: it is UTF-8, and has no control characters.
+bool is_plain_text(const std::string& text) {
+  return task::is_label_value(text) && base::is_utf8(text);
+}
+
+base::Result<std::string> text_parameter(const http::Request& request, const char* name) {
+  std::string text(request.query_value(name).value_or(""));
+  if (is_plain_text(text)) return text;
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("{}: want at most {} bytes of UTF-8, without control characters", name,
+                           task::kMaxLabelValueBytes)};
+}
+
+base::Result<std::vector<std::string>> label_parameters(const http::Request& request) {
+  std::vector<std::string> labels;
+  for (const auto& [name, label] : request.query) {
+    if (name != "label") continue;
+    const std::size_t equals = label.find('=');
+    if (equals == std::string::npos || !task::is_label_key(label.substr(0, equals)) ||
+        !is_plain_text(label.substr(equals + 1)) || labels.size() == task::kMaxLabels) {
+      return Error{ErrorCode::invalid_argument,
+                   fmt::format("label: want at most {} labels as KEY=VALUE, such as order=42",
+                               task::kMaxLabels)};
+    }
+    labels.push_back(label);
+  }
+  return labels;
+}
+
+base::Result<std::optional<base::Time>> time_parameter(const http::Request& request,
+                                                       const char* name) {
+  const std::string_view text = request.query_value(name).value_or("");
+  const std::optional<base::Time> time = base::parse_any_rfc3339(text);
+  if (time || text.empty()) return time;
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("{}: want a time of RFC 3339, such as 2027-01-31T09:00:00Z", name)};
+}
+
+}  // namespace
+
+base::Result<TaskId> task_id(const http::Request& request) {
+  auto id = TaskId::parse(request.parameter("id"));
+  if (!id.ok()) return Error{ErrorCode::not_found, "there is no such task: the id is not a UUID"};
+  return id;
+}
+
+base::Result<milliseconds> wait_of(const http::Request& request) {
+  const auto text = request.query_value("wait");
+  if (!text) return milliseconds{0};
+  const bool in_ms = text->ends_with("ms");
+  const std::size_t unit = in_ms ? 2 : 1;
+  if (in_ms || text->ends_with('s')) {
+    const auto count = number_of<std::uint32_t>(text->substr(0, text->size() - unit));
+    const milliseconds wait = milliseconds(in_ms ? 1 : 1000) * std::uint64_t{count.value_or(0)};
+    if (count && wait <= kMaxWait) return wait;
+  }
+  return Error{ErrorCode::invalid_argument, "wait: want a time from 0s to 60s, such as 30s"};
+}
+
+base::Result<std::size_t> limit_of(const http::Request& request) {
+  const auto text = request.query_value("limit");
+  if (!text || text->empty()) return kDefaultListed;
+  const auto limit = number_of<std::size_t>(*text);
+  if (limit && *limit > 0 && *limit <= kMaxListed) return *limit;
+  return Error{ErrorCode::invalid_argument, fmt::format("limit: want 1 to {}", kMaxListed)};
+}
+
+std::string cursor_of(const http::Request& request) {
+  return std::string(request.query_value("cursor").value_or(""));
+}
+
+base::Result<store::TaskFilter> filter_of(const http::Request& request) {
+  store::TaskFilter filter{.project = project_of(request)};
+  filter.circuit_type = request.query_value("circuit_type").value_or("");
+  if (const auto text = request.query_value("status"); text && !text->empty()) {
+    ZKP_TRY(filter.status, task::parse_status(*text));
+  }
+  ZKP_TRY(filter.labels, label_parameters(request));
+  ZKP_TRY(filter.worker.value, text_parameter(request, "worker_id"));
+  ZKP_TRY(filter.created_from, time_parameter(request, "created_after"));
+  ZKP_TRY(filter.created_until, time_parameter(request, "created_before"));
+  ZKP_TRY(filter.limit, limit_of(request));
+  // An index serves each combination of the other filters, so their pages can be full.
+  if (filter.labels.empty() && filter.worker.value.empty() && !filter.created_from &&
+      !filter.created_until) {
+    filter.max_skipped = store::kSkipAll;
+  }
+  if (const std::string text = cursor_of(request); !text.empty()) {
+    auto before = TaskId::parse(text);
+    if (!before.ok()) {
+      return Error{ErrorCode::invalid_argument, "cursor: want the next_cursor of a response"};
+    }
+    filter.before = *before;
+  }
+  return filter;
+}
+
+base::Result<store::ResultFilter> result_filter_of(const http::Request& request) {
+  store::ResultFilter filter;
+  filter.circuit_type = request.query_value("circuit_type").value_or("");
+  // A reader would otherwise wait without end for results that cannot come.
+  if (filter.circuit_type.find_first_of("@/:") != std::string::npos) {
+    return Error{ErrorCode::invalid_argument,
+                 "circuit_type: want the name of a circuit, without a version or a size"};
+  }
+  ZKP_TRY(filter.labels, label_parameters(request));
+  const std::string_view text = request.query_value("status").value_or("");
+  if (text.empty()) return filter;
+  const auto status = task::parse_status(text);
+  if (!status.ok() || !is_terminal(*status))
+    return Error{ErrorCode::invalid_argument, "status: want completed, failed or cancelled"};
+  filter.statuses = {*status};
+  return filter;
+}
+
+base::Result<std::string> idempotency_key(const http::Request& request) {
+  const auto key = request.header("Idempotency-Key");
+  if (!key) return std::string();
+  const bool fits = !key->empty() && key->size() <= kMaxKeyCharacters &&
+                    std::ranges::all_of(*key, [](char c) { return c > ' ' && c <= '~'; });
+  const Caller& caller = caller_of(request);
+  if (fits && caller.is_visitor()) return fmt::format("visitor {} {}", caller.visitor, *key);
+  if (fits) return std::string(*key);
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("Idempotency-Key: want 1 to {} visible ASCII characters without spaces",
+                           kMaxKeyCharacters)};
+}
+
+}  // namespace zkp::cluster::gateway

@@ -1,0 +1,47 @@
+#include "cluster/gateway/tasks/result_writer.h"
+
+#include "cluster/gateway/tasks/task_json.h"
+
+namespace zkp::cluster::gateway {
+
+base::Result<nlohmann::ordered_json> ResultWriter::write(const task::Task& task) {
+  nlohmann::ordered_json json = task_result_json(task);
+  if (task.proof && task.statement.circuit.registered() != nullptr) {
+    ZKP_TRY(const Standing standing, standing_of(task));
+    if (standing
+            .is_uniform) {  // Only the attempts have the timing, and reading them takes a query.
+      ZKP_TRY(const auto attempts, sources_.store.attempts_of(task.id));
+      add_timing(attempts, json);
+    }
+  }
+  return complete(task, std::move(json));
+}
+
+base::Result<nlohmann::ordered_json> ResultWriter::complete(const task::Task& task,
+                                                            nlohmann::ordered_json json) {
+  if (!task.finished_at) return {std::move(json)};
+  if (!retention_) {
+    ZKP_TRY(const auto retention, sources_.retention.get());
+    retention_.emplace(retention);
+  }
+  if (*retention_) json["expires_at"] = base::to_rfc3339(*task.finished_at + **retention_);
+  if (task.failure || task.statement.circuit.registered() == nullptr) return {std::move(json)};
+  ZKP_TRY(const Standing standing, standing_of(task));
+  if (standing.is_revoked) add_revocation(task, json);
+  if (standing.is_insecure && task.proof) add_insecure_key(json);
+  if (standing.is_unjudged && task.proof) add_unjudged_key(json);
+  return {std::move(json)};
+}
+
+base::Result<ResultWriter::Standing> ResultWriter::standing_of(const task::Task& task) {
+  const statement::CircuitId& id = task.statement.circuit;
+  if (const auto known = standings_.find(id); known != standings_.end()) return known->second;
+  const auto circuit = sources_.directory.find_for_proofs(task.project, id.id_in_project());
+  if (!circuit.ok() && circuit.error().code == base::ErrorCode::unavailable) return circuit.error();
+  if (!circuit.ok()) return standings_[id];
+  return standings_[id] = {circuit->is_revoked,
+                           label_of(*circuit) == statement::SetupKind::insecure,
+                           circuit->is_unjudged, circuit->timing == statement::Timing::uniform};
+}
+
+}  // namespace zkp::cluster::gateway

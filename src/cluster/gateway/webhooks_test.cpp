@@ -1,0 +1,440 @@
+#include <functional>
+#include <set>
+
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <openssl/hmac.h>
+
+#include "base/crypto/base64.h"
+#include "cluster/gateway/test_gateway.h"
+#include "cluster/gateway/webhooks/retry_rules.h"
+#include "io/http/awaiting.h"
+#include "io/http/server.h"
+
+// Tests webhooks, with a receiver on the loopback interface.
+namespace zkp::cluster::gateway::webhooks_test {
+namespace {
+
+namespace http = io::http;
+using namespace std::chrono_literals;
+using nlohmann::json;
+using testing::HasSubstr;
+
+struct Delivery {
+  std::string name, id, timestamp, signatures, body;
+
+  [[nodiscard]] bool is_signed_with(const std::string& secret) const {
+    const base::Bytes key = base::from_base64(secret.substr(6)).value();
+    const std::string content = id + "." + timestamp + "." + body;
+    base::Sha256Digest code{};
+    HMAC(EVP_sha256(), key.data(), static_cast<int>(key.size()), base::as_bytes(content).data(),
+         content.size(), code.data(), nullptr);
+    return (" " + signatures + " ").find(" v1," + base::to_base64(code) + " ") != std::string::npos;
+  }
+};
+
+// Records the requests for /hooks/NAME. It holds a request for as long as its rule gives status 0.
+class Receiver {
+ public:
+  using Rule = std::function<http::Response(const Delivery&)>;
+
+  Receiver() {
+    http::Router router;
+    router.add("POST", "/hooks/{name}",
+               [this](const http::Request& request) { return take(request); });
+    server_ = http::Server::start({.listen = "127.0.0.1:0"}, std::move(router), random_).value();
+  }
+  ~Receiver() {
+    answer_with(200);
+    server_->stop();
+  }
+
+  [[nodiscard]] std::string url() const { return "http://" + server_->address() + "/hooks/"; }
+  void answer(Rule rule) {
+    const std::lock_guard lock(mutex_);
+    rule_ = std::move(rule);
+  }
+  void answer_with(int status) {
+    answer([status](const Delivery&) { return http::Response{.status = status}; });
+  }
+  std::vector<Delivery> deliveries() {
+    const std::lock_guard lock(mutex_);
+    return deliveries_;
+  }
+  // Waits for the delivery with this number, counted from 1.
+  Delivery await(std::size_t number) {
+    EXPECT_TRUE(base::eventually([&] { return deliveries().size() >= number; }));
+    return deliveries().at(number - 1);
+  }
+
+ private:
+  http::Awaitable<base::Result<http::Response>> take(const http::Request& request) {
+    const auto header = [&](const char* name) {
+      return std::string(request.header(name).value_or(""));
+    };
+    const Delivery delivery{request.parameter("name"), header("webhook-id"),
+                            header("webhook-timestamp"), header("webhook-signature"),
+                            std::string(request.body)};
+    boost::asio::steady_timer timer(co_await boost::asio::this_coro::executor);
+    for (bool is_new = true;; is_new = false) {
+      {
+        const std::lock_guard lock(mutex_);
+        if (is_new) deliveries_.push_back(delivery);
+        if (http::Response response = rule_(delivery); response.status != 0) co_return response;
+      }
+      timer.expires_after(5ms);
+      co_await timer.async_wait(http::kNoThrow);
+    }
+  }
+
+  base::SystemRandom random_;
+  std::mutex mutex_;
+  Rule rule_ = [](const Delivery&) { return http::Response(); };
+  std::vector<Delivery> deliveries_;
+  std::unique_ptr<http::Server> server_;
+};
+
+class WebhooksTest : public GatewayTest {
+ protected:
+  static constexpr const char* kOtherCircuit =
+      R"({"circuit_type": "test", "public_inputs": [1], "labels": {"a": "1"}})";
+
+  WebhooksTest() {
+    options_.webhooks = {.destinations = WebhookDestinations::parse({receiver_.url()}).value(),
+                         .timeout = 2 * base::kTestTimeout,
+                         .poll_interval = 5ms,
+                         .lease = 2 * base::kTestTimeout};
+  }
+  ~WebhooksTest() override { gateway_.reset(); }
+
+  std::unique_ptr<Gateway> gateway_with(const Fingerprints& key) {
+    return Gateway::start(options_,
+                          {*store_, *artifacts_, seal_, key, cluster_, *checker_, clock_, random_})
+        .value();
+  }
+  // Creates a webhook, to which state() and post() refer from then on.
+  json create(const std::string& name = "a", json more = json::object()) {
+    more["url"] = receiver_.url() + name;
+    const auto reply = client().post("/api/v1/webhooks", more.dump());
+    EXPECT_EQ(reply.status, 201U) << reply.body;
+    path_ = "/api/v1/webhooks/" + reply.json()["webhook_id"].get<std::string>();
+    return reply.json();
+  }
+  json state() { return client().get(path_).json(); }
+  json post(const std::string& action) { return client().post(path_ + action, "").json(); }
+  bool reaches(const char* member, const json& value) {
+    return base::eventually([&] { return state()[member] == value; });
+  }
+  bool fails_with(const std::string& message) {
+    return base::eventually([&] {
+      return state().value("last_error", json::object()).value("message", "").starts_with(message);
+    });
+  }
+  std::string end_task(const std::string& body = kAddition) {
+    const auto id = submit(body);
+    EXPECT_TRUE(store_->tasks().cancel(id, clock_.now()).ok());
+    return id.to_string();
+  }
+
+  Receiver receiver_;
+  std::string path_;
+};
+
+TEST(WebhookDestinationsTest, AllowOnlyWhatTheOperatorHasNamed) {
+  const auto allowed =
+      WebhookDestinations::parse({"https://Shop.example/hooks", "http://[::1]:81", ""}).value();
+  for (const char* url :
+       {"https://shop.example/hooks", "HTTPS://SHOP.EXAMPLE:443/hooks/a%20b?c=/../d",
+        "https://shop.example/hooks?a", "https://shop.example/hooks/[a]?b=100%", "http://[::1]:81",
+        "http://[::1]:081/a"}) {
+    EXPECT_TRUE(allowed.allows(url)) << url;
+    EXPECT_FALSE(WebhookDestinations().allows(url)) << url;
+  }
+  for (const char* url : {"",
+                          "http://shop.example/hooks",
+                          "https://shop.example:444/hooks",
+                          "https://shop.example/",
+                          "https://shop.example/hooks2",
+                          "https://shop.example/Hooks",
+                          "https://shop.example?/hooks",
+                          "https://shop.example.other.example/hooks",
+                          "https://myshop.example/hooks",
+                          "https://shop.example@other.example/hooks",
+                          "https://a@shop.example/hooks",
+                          "https://other.example\\@shop.example/hooks",
+                          "https://other.example#shop.example/hooks",
+                          "https://shop.example/hooks/../admin",
+                          "https://shop.example/hooks/%2e%2E/admin",
+                          "https://shop.example/hooks/..;/admin",
+                          "https://shop.example/hooks/..%2fadmin",
+                          "https://shop.example/hooks/%252e%252e/admin",
+                          "https://shop.example/hooks/a\r\nB: c",
+                          "https://shop.example:65979/hooks",
+                          "https://shop.example:/hooks",
+                          "https:shop.example/hooks",
+                          "http://[::1]",
+                          "http://[::1:81",
+                          "ftp://shop.example/hooks"}) {
+    EXPECT_FALSE(allowed.allows(url)) << url;
+  }
+  for (const char* url : {"*", "shop.example", "https://*.example", "https://shop.example/?a"})
+    EXPECT_FALSE(WebhookDestinations::parse({url}).ok()) << url;
+}
+
+TEST(WebhookRetryTest, DelaysGrowToADayWithJitter) {
+  EXPECT_EQ(retry_delay(1, 0s, 0), 5s);
+  EXPECT_EQ(retry_delay(1, 0s, 100), 5500ms);
+  EXPECT_EQ(retry_delay(1, 90s, 0), 90s);
+  EXPECT_EQ(retry_delay(1, std::chrono::seconds::max(), 0), 24h);
+  EXPECT_EQ(retry_delay(1000, 0s, 0), 24h);
+  EXPECT_LT(retry_delay(1000, 0s, 199), kRetryHorizon);
+}
+
+TEST(WebhookRetryTest, OnlyNewTasksShowThatAReceiverIsDown) {
+  const base::Time now = base::from_unix_ms(1'800'000'000'000);
+  store::WebhookProgress progress;
+  for (int i = 0; i < 10; ++i) note_answer(progress, {503}, false, now);
+  for (int i = 0; i < 10; ++i) note_answer(progress, {500}, true, now);
+  EXPECT_TRUE(may_send(progress, now));
+  for (int i = 0; i < 10; ++i) note_answer(progress, {}, true, now);
+  EXPECT_TRUE(is_receiver_down(progress));
+  EXPECT_EQ(progress.paused_until, now + 1s);
+  EXPECT_TRUE(may_send(progress, now - std::chrono::days(365)));
+  for (int i = 0; i < 100; ++i) note_answer(progress, {}, false, progress.paused_until);
+  EXPECT_EQ(progress.paused_until, *progress.last_error_at + 30s);
+  note_answer(progress, {204}, true, progress.paused_until);
+  EXPECT_FALSE(is_receiver_down(progress));
+}
+
+TEST_F(WebhooksTest, DeliversLaterTasksWithTheirResultsAndSignatures) {
+  end_task();
+  const std::string secret = create()["secret"];
+  const std::string id = submit(kAddition).to_string();
+  publish(proved_addition());
+  const auto before = base::SystemClock().now();
+  complete(run_next(), proved_addition().proof);
+  const Delivery delivery = receiver_.await(1);
+  EXPECT_EQ(delivery.id, id);
+  EXPECT_TRUE(delivery.is_signed_with(secret));
+  EXPECT_GE(std::stoll(delivery.timestamp), base::to_unix_ms(before) / 1000);
+  json task = client().get("/api/v1/proof/" + id).json();
+  task.erase("history");
+  EXPECT_EQ(
+      json::parse(delivery.body),
+      (json{{"type", "task.completed"}, {"timestamp", task["completed_at"]}, {"data", task}}));
+  EXPECT_TRUE(reaches("delivered", 1));
+  EXPECT_EQ(state()["backlog"], 0);
+  EXPECT_THAT(client().get("/api/v1/webhooks").body, testing::Not(HasSubstr("whsec_")));
+  EXPECT_EQ(client().request("DELETE", path_, "").status, 200U);
+  EXPECT_EQ(client().get(path_).status, 404U);
+  EXPECT_EQ(client().get("/api/v1/audit-log").json()["entries"].size(), 2U);
+}
+
+TEST_F(WebhooksTest, DeliversOnlyWhatItsFilterSelects) {
+  create("failures", {{"event_types", {"task.failed"}}});
+  create("votes", {{"circuit_type", "vote"}});
+  EXPECT_EQ(create("orders", {{"labels", {{"a", "1"}}}})["labels"], (json{{"a", "1"}}));
+  end_task();
+  const std::string id = end_task(kOtherCircuit);
+  EXPECT_TRUE(base::eventually([&] {
+    return std::ranges::all_of(client().get("/api/v1/webhooks").json().at("webhooks"),
+                               [](const json& webhook) { return webhook["backlog"] == 0; });
+  }));
+  ASSERT_EQ(receiver_.deliveries().size(), 1U);
+  EXPECT_EQ(receiver_.await(1).id, id);
+}
+
+TEST_F(WebhooksTest, TheOperatorsListAppliesAtCreationAndAtDelivery) {
+  const auto status_for = [&](const json& body) {
+    return client().post("/api/v1/webhooks", body.dump()).status;
+  };
+  const std::string url = receiver_.url() + "a";
+  EXPECT_EQ(status_for({{"url", receiver_.url() + "../admin"}}), 422U);
+  EXPECT_EQ(status_for({{"url", url}, {"event_types", {"task.running"}}}), 422U);
+  EXPECT_EQ(status_for({{"url", url}, {"circuit_type", "vote@1"}}), 422U);
+  create("a");
+  const std::string first = path_;
+  create("b");
+  options_.webhooks.destinations = {};
+  start();
+  EXPECT_EQ(status_for({{"url", url}}), 403U);
+  options_.webhooks.destinations = WebhookDestinations::parse({receiver_.url() + "b"}).value();
+  start();
+  EXPECT_EQ(status_for({{"url", url}}), 403U);
+  end_task();
+  EXPECT_TRUE(reaches("delivered", 1));
+  EXPECT_EQ(receiver_.deliveries().size(), 1U);
+  path_ = first;
+  EXPECT_EQ(state()["state"], "not_allowed");
+  EXPECT_EQ(state()["backlog"], 1);
+}
+
+TEST_F(WebhooksTest, ARefusedTaskIsRepeatedAndHoldsUpNoOther) {
+  create();
+  receiver_.answer([](const Delivery& delivery) {
+    const bool is_refused = json::parse(delivery.body)["data"]["circuit_type"] == "test";
+    return http::Response{.status = is_refused ? 500 : 200, .body = "private words"};
+  });
+  const std::string refused = end_task(kOtherCircuit);
+  for (int i = 0; i < 100; ++i) end_task();
+  EXPECT_TRUE(reaches("delivered", 100));
+  EXPECT_TRUE(reaches("backlog", 1));
+  EXPECT_TRUE(
+      reaches("last_error", {{"at", base::to_rfc3339(clock_.now())}, {"message", "status 500"}}));
+  EXPECT_EQ(receiver_.deliveries().size(), 101U);
+  clock_.advance(6s);
+  EXPECT_EQ(receiver_.await(102).id, refused);
+  EXPECT_TRUE(base::eventually(
+      [&] { return state().value("next_retry_at", "") >= base::to_rfc3339(clock_.now() + 30s); }));
+  // A clock that goes back by a year does not postpone the retry by a year.
+  receiver_.answer_with(204);
+  clock_.advance(-std::chrono::days(365));
+  EXPECT_EQ(receiver_.await(103).id, refused);
+  EXPECT_TRUE(reaches("backlog", 0));
+  EXPECT_EQ(state()["state"], "active");
+}
+
+TEST_F(WebhooksTest, AHangingDeliveryHoldsUpNoOther) {
+  create("hanging");
+  create("quick");
+  const std::string slow = submit(kAddition).to_string();
+  receiver_.answer([slow](const Delivery& delivery) {
+    return http::Response{.status = delivery.name == "hanging" || delivery.id == slow ? 0 : 200};
+  });
+  client().request("DELETE", "/api/v1/proof/" + slow, "");
+  for (int i = 0; i < 80; ++i) end_task();
+  EXPECT_TRUE(reaches("delivered", 80));
+  EXPECT_LE(std::ranges::count(receiver_.deliveries(), "hanging", &Delivery::name), 8);
+}
+
+TEST_F(WebhooksTest, HangingReceiversLeavePlacesForOneThatAnswers) {
+  options_.webhooks.shared_places = 4;
+  start();
+  const auto deliveries_to = [&](const char* name) {
+    return std::ranges::count(receiver_.deliveries(), name, &Delivery::name);
+  };
+  receiver_.answer_with(0);
+  create("hanging");
+  for (int i = 0; i < 8; ++i) end_task();
+  receiver_.await(3);
+  create("quick");
+  const std::string answered = end_task();
+  for (int i = 0; i < 8; ++i) end_task();
+  // The answer comes last, because a webhook that falls idle must show its speed again.
+  ASSERT_TRUE(base::eventually([&] { return deliveries_to("quick") == 1; }));
+  receiver_.answer([answered](const Delivery& delivery) {
+    return http::Response{.status = delivery.id == answered ? 200 : 0};
+  });
+  EXPECT_TRUE(base::eventually([&] { return deliveries_to("quick") == 4; }));
+  EXPECT_EQ(deliveries_to("hanging"), 3);
+}
+
+TEST_F(WebhooksTest, ReportsTimeoutsAndDoesNotFollowRedirects) {
+  create();
+  receiver_.answer([this](const Delivery&) {
+    return http::Response{.status = 307, .headers = {{"Location", receiver_.url() + "other"}}};
+  });
+  end_task();
+  EXPECT_TRUE(reaches("state", "failing"));
+  EXPECT_TRUE(fails_with("status 307"));
+  EXPECT_EQ(receiver_.deliveries().size(), 1U);
+  receiver_.answer_with(0);
+  options_.webhooks.timeout = 20ms;
+  start();
+  end_task();
+  EXPECT_TRUE(fails_with("no answer"));
+}
+
+TEST_F(WebhooksTest, ObeysRetryAfterAnd410UntilItIsResumed) {
+  create();
+  receiver_.answer([](const Delivery&) {
+    return http::Response{.status = 429, .headers = {{"Retry-After", "120"}}};
+  });
+  end_task();
+  EXPECT_TRUE(reaches("state", "failing"));
+  EXPECT_GE(state().value("next_retry_at", ""), base::to_rfc3339(clock_.now() + 120s));
+  const auto rests = [&] {
+    return base::eventually([&] { return store_->webhooks().list({})->at(0).holder.empty(); });
+  };
+  receiver_.answer_with(410);
+  end_task();
+  EXPECT_TRUE(rests());
+  EXPECT_EQ(receiver_.deliveries().size(), 1U);
+  clock_.advance(120s);
+  EXPECT_TRUE(reaches("state", "disabled"));
+  end_task();
+  EXPECT_TRUE(rests());
+  EXPECT_EQ(state()["backlog"], 3);
+  receiver_.answer_with(200);
+  post("/resume");
+  EXPECT_TRUE(reaches("delivered", 3));
+  EXPECT_EQ(state()["backlog"], 0);
+}
+
+TEST_F(WebhooksTest, CountsTheTasksThatWereDeletedBeforeTheirDelivery) {
+  create();
+  receiver_.answer_with(410);
+  end_task();
+  EXPECT_TRUE(reaches("state", "disabled"));
+  end_task();
+  EXPECT_EQ(store_->tasks().remove_finished(kTerm, clock_.now() + 1s, 10).value(), 2U);
+  post("/resume");
+  EXPECT_TRUE(reaches("expired", 2));
+  EXPECT_EQ(state()["backlog"], 0);
+}
+
+TEST_F(WebhooksTest, ThePreviousSecretSignsForADay) {
+  const std::string old_secret = create()["secret"], secret = post("/secret")["secret"];
+  EXPECT_NE(secret, old_secret);
+  end_task();
+  EXPECT_TRUE(receiver_.await(1).is_signed_with(secret));
+  EXPECT_TRUE(receiver_.await(1).is_signed_with(old_secret));
+  clock_.advance(24h);
+  end_task();
+  EXPECT_TRUE(receiver_.await(2).is_signed_with(secret));
+  EXPECT_FALSE(receiver_.await(2).is_signed_with(old_secret));
+}
+
+TEST_F(WebhooksTest, WaitsForANewSecretAfterTheGatewaysKeyHasChanged) {
+  create();
+  base::SecretBytes key(Fingerprints::kKeyBytes);
+  random_.fill(key.reveal_mutable());
+  const Fingerprints other(std::move(key));
+  gateway_ = gateway_with(other);
+  end_task();
+  EXPECT_EQ(state()["state"], "needs_new_secret");
+  const std::string secret = post("/secret")["secret"];
+  EXPECT_TRUE(receiver_.await(1).is_signed_with(secret));
+  gateway_.reset();
+}
+
+TEST_F(WebhooksTest, AnotherGatewayGoesOnWithWhatWasUnderWay) {
+  create();
+  receiver_.answer_with(0);
+  std::set<std::string> ids, received;
+  for (int i = 0; i < 20; ++i) ids.insert(end_task());
+  receiver_.await(8);
+  gateway_.reset();
+  // The lease now looks like that of a gateway that was killed.
+  const auto stored = store_->webhooks().list({})->at(0);
+  ASSERT_TRUE(
+      store_->webhooks().update({stored.id, stored.revision, "dead", stored.progress}).ok());
+  receiver_.answer_with(200);
+  options_.webhooks.lease = 200ms;
+  start();
+  EXPECT_TRUE(reaches("backlog", 0));
+  const auto all = receiver_.deliveries();
+  for (std::size_t i = 8; i < all.size(); ++i) received.insert(all[i].id);
+  EXPECT_EQ(received, ids);
+}
+
+TEST_F(WebhooksTest, TwoHealthyGatewaysDeliverEachTaskOnce) {
+  const auto second = gateway_with(fingerprints_);
+  create();
+  for (int i = 0; i < 100; ++i) end_task();
+  EXPECT_TRUE(reaches("backlog", 0));
+  EXPECT_EQ(receiver_.deliveries().size(), 100U);
+}
+
+}  // namespace
+}  // namespace zkp::cluster::gateway::webhooks_test

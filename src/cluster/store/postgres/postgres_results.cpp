@@ -1,0 +1,61 @@
+#include "cluster/store/postgres/postgres_results.h"
+
+namespace zkp::cluster::store::postgres {
+namespace {
+
+constexpr Query kReadStream{
+    "read_stream",
+    "SELECT " ZKP_OUTLINE_COLUMNS("octet_length") ", s.entry_position, s.entry_tag, (SELECT note_restore()) "
+    "FROM read_stream($1, $2, $3) s LEFT JOIN LATERAL "
+"(SELECT * FROM tasks o WHERE o.id = s.task_id OFFSET 0) t ON true "
+"ORDER BY s.entry_tag IS NOT NULL, s.entry_position"};
+constexpr Query kStreamHeads{
+    "stream_heads", "SELECT project, stream_head(project) FROM unnest($1::text[]) project"};
+
+// Tasks get their positions when their usage is counted, so each call counts first.
+class PostgresResults final : public ResultStore {
+ public:
+  explicit PostgresResults(Database& database) : database_(database) {}
+
+  base::Result<StreamPiece> read(const ProjectId& project, std::uint64_t first,
+                                 std::size_t limit) override {
+    database_.usage_counter.catch_up();
+    // The count does not wait for the disk. This call's commit does, and so it also saves all
+    // earlier commits, among them those that it has read.
+    ZKP_TRY(const Rows rows,
+            run_separately(database_.pool, kReadStream,
+                           Params().text(project.value).count(first).count(limit)));
+    const auto restored_at = rows[0].optional_time(kStreamEntryColumns);
+    StreamPiece piece{.head = rows.unsigned_number(0, kStreamEntryColumns - 2),
+                      .epoch = restored_at ? base::to_unix_ms(*restored_at) : 0,
+                      .entries = {}};
+    for (int row = 1; row < rows.count(); ++row) {
+      ZKP_TRY(piece.entries.emplace_back(), read_stream_entry(rows[row]));
+    }
+    return piece;
+  }
+
+  base::Result<std::map<ProjectId, std::uint64_t>> heads(
+      const std::vector<ProjectId>& projects) override {
+    database_.usage_counter.catch_up();
+    std::vector<std::string> names;
+    names.reserve(projects.size());
+    for (const ProjectId& project : projects) names.push_back(project.value);
+    ZKP_TRY(const Rows rows, database_.pool.read(kStreamHeads, Params().texts(names)));
+    std::map<ProjectId, std::uint64_t> found;
+    for (int row = 0; row < rows.count(); ++row)
+      found.emplace(ProjectId{rows.text(row, 0)}, rows.unsigned_number(row, 1));
+    return found;
+  }
+
+ private:
+  Database& database_;
+};
+
+}  // namespace
+
+std::unique_ptr<ResultStore> make_results(Database& database) {
+  return std::make_unique<PostgresResults>(database);
+}
+
+}  // namespace zkp::cluster::store::postgres

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "cluster/store/postgres/database.h"
+
+// PostgreSQL's implementation of TaskStore.
+namespace zkp::cluster::store::postgres {
+
+// REQUIRES: the database outlives the result.
+std::unique_ptr<TaskStore> make_tasks(Database& database);
+
+}  // namespace zkp::cluster::store::postgres

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "cluster/store/postgres/database.h"
+
+// PostgreSQL's implementation of UploadStore.
+namespace zkp::cluster::store::postgres {
+
+// REQUIRES: the database outlives the result.
+std::unique_ptr<UploadStore> make_uploads(Database& database);
+
+}  // namespace zkp::cluster::store::postgres

@@ -1,0 +1,138 @@
+#include "cluster/store/postgres/postgres_webhooks.h"
+
+namespace zkp::cluster::store::postgres {
+namespace {
+
+// All parts of a statement see the tables as they were before it.
+constexpr Query kAddWebhook{
+    "add_webhook",
+    "WITH added AS (INSERT INTO webhooks (" ZKP_NEW_WEBHOOK_COLUMNS
+    ", stream_position) SELECT $1::text, $2::text, $3::text, $4::text, $5::text, $6::text, "
+    "$7::timestamptz, $8::text, $9::text, $10::timestamptz, $11::bigint "
+    "WHERE has_room_for_webhook($2, $12) ON CONFLICT DO NOTHING RETURNING id), "
+    "logged AS (INSERT INTO audit_log (at, author, project, change) "
+    "SELECT $7, $13::text, $2, $14::text FROM added) "
+    "SELECT id FROM added UNION ALL SELECT id FROM webhooks WHERE id = $1"};
+constexpr Query kWebhooks{"webhooks",
+                          "SELECT " ZKP_WEBHOOK_COLUMNS
+                          ", stream_head(project) FROM webhooks w "
+                          "WHERE $1::text IS NULL OR project = $1 ORDER BY created_at, id"};
+constexpr Query kHasWebhooks{"has_webhooks", "SELECT FROM webhooks LIMIT 1"};
+
+// $1 to $5 are the project, the id, the time, the author and the text for the audit log.
+#define LOGGED(change, condition, more)                                                        \
+  "WITH changed AS (" change " WHERE project = $1 AND id = $2" condition " RETURNING id)" more \
+  " INSERT INTO audit_log (at, author, project, change) "                                      \
+  "SELECT $3::timestamptz, $4::text, $1, $5::text FROM changed"
+constexpr Query kRemoveWebhook{"remove_webhook", LOGGED("DELETE FROM webhooks", "", "")};
+constexpr Query kReplaceSecret{
+    "replace_secret",
+    LOGGED("UPDATE webhooks SET previous_seed = CASE key_check WHEN $7 THEN seed ELSE '' END, "
+           "seed = $6, key_check = $7, seed_made_at = $8",
+           " AND seed <> $6", "")};
+constexpr Query kResumeWebhook{
+    "resume_webhook", LOGGED("UPDATE webhooks SET is_disabled = false, paused_until = 'epoch', "
+                             "failures_in_a_row = 0, holder = '', revision = revision + 1",
+                             "",
+                             ", hastened AS (UPDATE webhook_retries SET due_at = $3 "
+                             "WHERE webhook_id = (SELECT id FROM changed) AND due_at > $3)")};
+#undef LOGGED
+
+#define RETRIES(condition)                                                                  \
+  "(SELECT " ZKP_RETRY_COLUMNS " FROM webhook_retries WHERE webhook_id = $1 AND " condition \
+  " ORDER BY due_at LIMIT $4)"
+constexpr Query kDueRetries{"due_retries", RETRIES("due_at <= $2") " UNION ALL " RETRIES(
+                                               "due_at > $3") " ORDER BY 3 LIMIT $4"};
+#undef RETRIES
+constexpr Query kUpdateWebhook{
+    "update_webhook",
+    "WITH updated AS (UPDATE webhooks SET revision = revision + 1, (holder, " ZKP_PROGRESS_COLUMNS
+    ") = ($3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14) "
+    "WHERE id = $1 AND revision = $2 RETURNING id), "
+    "kept AS (INSERT INTO webhook_retries SELECT u.id, r.* FROM updated u, "
+    "unnest($15::text[]::uuid[], $16::bigint[], $17::timestamptz[]) r "
+    "ON CONFLICT (webhook_id, task_id) DO UPDATE "
+    "SET failures = excluded.failures, due_at = excluded.due_at), "
+    "done AS (DELETE FROM webhook_retries WHERE webhook_id = (SELECT id FROM updated) "
+    "AND task_id = ANY ($18::uuid[])) SELECT FROM updated"};
+
+Params params_of(const char* verb, const WebhookChange& change) {
+  Params params;
+  params.text(change.project.value).text(change.id).time(change.now).text(change.author.name);
+  return params.text(text_of_webhook_change(verb, change));
+}
+
+// The writes do not use the writer, so that submissions never wait for them.
+class PostgresWebhooks final : public WebhookStore {
+ public:
+  explicit PostgresWebhooks(Database& database) : database_(database) {}
+
+  base::Status add(const Webhook& webhook, const Author& author) override {
+    Params params;
+    params.text(webhook.id).text(webhook.project.value).text(webhook.url);
+    params.text(statuses_column(webhook.filter)).text(webhook.filter.circuit_type);
+    params.text(labels_column(webhook.filter)).time(webhook.created_at);
+    params.text(webhook.secret.seed).text(webhook.secret.key_check).time(webhook.secret.made_at);
+    params.count(webhook.progress.position).count(kMaxWebhooksOfProject);
+    params.text(author.name).text(text_of_creation(webhook));
+    ZKP_TRY(const Rows rows, run_separately(database_.pool, kAddWebhook, params));
+    return rows.empty() ? too_many_webhooks() : base::Status();
+  }
+  base::Result<std::vector<Webhook>> list(const std::optional<ProjectId>& project) override {
+    // Every gateway asks each second, which must cost next to nothing without webhooks.
+    ZKP_TRY(const Rows any, database_.pool.read(kHasWebhooks));
+    if (any.empty()) return std::vector<Webhook>();
+    database_.usage_counter.catch_up();  // This moves the heads of the streams.
+    return database_.all<Webhook>(read_webhook, kWebhooks,
+                                  Params().text_or_null(project ? project->value : ""));
+  }
+
+  base::Status remove(const WebhookChange& change) override {
+    return write(kRemoveWebhook, params_of("deleted", change));
+  }
+  base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) override {
+    Params params = params_of("replaced the secret of", change);
+    return write(kReplaceSecret,
+                 params.text(secret.seed).text(secret.key_check).time(secret.made_at));
+  }
+  base::Status resume(const WebhookChange& change) override {
+    return write(kResumeWebhook, params_of("resumed", change));
+  }
+
+  base::Result<std::vector<Retry>> due_retries(const std::string& id, const Due& due) override {
+    return database_.all<Retry>(read_retry, kDueRetries,
+                                Params().text(id).time(due.now).time(due.horizon).count(due.limit));
+  }
+  base::Result<Outcome> update(const WebhookUpdate& update) override {
+    const WebhookProgress& to = update.progress;
+    Params params;
+    params.text(update.id).count(update.revision).text(update.holder);
+    params.count(to.position).count(to.retries).count(to.delivered).count(to.expired);
+    params.count(to.failures_in_a_row).flag(to.is_failing).flag(to.is_disabled);
+    params.time(to.paused_until).time(to.last_delivered_at).time(to.last_error_at);
+    params.text(to.last_error);
+    std::vector<Params> retries;
+    for (const Retry& retry : update.retries)
+      retries.emplace_back().text(retry.task.to_string()).count(retry.failures).time(retry.due_at);
+    using enum Params::Type;
+    params.columns(retries, {text, bigint, timestamptz}).ids(update.done);
+    ZKP_TRY(const Rows rows, run_separately(database_.pool, kUpdateWebhook, params));
+    return rows.empty() ? Outcome::superseded : Outcome::applied;
+  }
+
+ private:
+  base::Status write(const Query& query, const Params& params) {
+    ZKP_CHECK(run_separately(database_.pool, query, params));
+    return {};
+  }
+
+  Database& database_;
+};
+
+}  // namespace
+
+std::unique_ptr<WebhookStore> make_webhooks(Database& database) {
+  return std::make_unique<PostgresWebhooks>(database);
+}
+
+}  // namespace zkp::cluster::store::postgres

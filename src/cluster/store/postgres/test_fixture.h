@@ -1,0 +1,100 @@
+#pragma once
+
+#include <deque>
+#include <string>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "base/test_timeout.h"
+#include "cluster/store/postgres/postgres_store.h"
+#include "cluster/store/postgres/test_environment.h"
+#include "cluster/store/testing/test_claims.h"
+
+namespace zkp::cluster::store::postgres {
+
+// Creates a database for each test, opens stores that share it, and runs SQL on it.
+class PostgresTest : public testing::Test {
+ protected:
+  static constexpr std::size_t kNoLimit = 1'000'000;
+
+  template <class T>
+  static T ok(base::Result<T> result) {
+    EXPECT_TRUE(result.ok()) << result.error().message;
+    return std::move(result).value();
+  }
+  static void ok(base::Status status) { EXPECT_TRUE(status.ok()) << status.error().message; }
+  template <class T>
+  static base::ErrorCode code_of(const base::Result<T>& result) {
+    EXPECT_FALSE(result.ok());
+    return result.ok() ? base::ErrorCode::internal : result.error().code;
+  }
+
+  [[nodiscard]] std::unique_ptr<Store> open() const { return ok(open_postgres_store(options_)); }
+  // Opens a connection with a longer timeout than a store's.
+  [[nodiscard]] std::unique_ptr<Connection> connect() const {
+    PostgresOptions patient = options_;
+    patient.call_timeout = base::kTestTimeout;
+    patient.connection += " application_name=test";
+    return ok(Connection::open(patient));
+  }
+  static void run(Connection& connection, const std::string& sql) {
+    ok(connection.script(sql.c_str(), base::kTestTimeout));
+  }
+  static Rows query(Connection& connection, const std::string& sql) {
+    static std::deque<std::string> kept;  // The texts of a query must outlive its connection.
+    const std::string& name = kept.emplace_back(fmt::format("query_{}", kept.size()));
+    return ok(connection.query({name.c_str(), kept.emplace_back(sql).c_str()}));
+  }
+  // Runs a query, and returns the bigint in the first column of its first row.
+  static std::int64_t number(Connection& connection, const std::string& sql) {
+    return query(connection, sql).number(0, 0);
+  }
+  std::int64_t number(const std::string& sql) const { return number(*watcher_, sql); }
+  // Terminates the stores' connections that meet an SQL condition. Returns their number.
+  std::int64_t cut(const std::string& condition = "true") const {
+    return number(
+        "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE datname = "
+        "current_database() AND application_name <> 'test' AND " +
+        condition);
+  }
+  // Returns whether a connection to this database is waiting for a lock.
+  [[nodiscard]] bool somebody_waits() const {
+    return number(
+               "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND "
+               "wait_event_type = 'Lock'") > 0;
+  }
+
+  Submission submission(const std::string& circuit = "test/1") {
+    now_ += std::chrono::milliseconds(1);
+    Submission submission;
+    submission.id = TaskId::make(now_, random_);
+    submission.project = statement::kDefaultProject;
+    submission.statement.circuit = CircuitId::parse(circuit).value();
+    submission.sealed_inputs = base::to_bytes("sealed");
+    submission.now = now_;
+    return submission;
+  }
+  static Circuit circuit(const std::string& id = "test/1") {
+    Circuit circuit;
+    circuit.id = CircuitId::parse(id).value();
+    circuit.key_digest = "sha256:key";
+    return circuit;
+  }
+  // Submits a task, claims it and assigns it to a worker.
+  TaskId assigned_task(Store& store, Term term) {
+    const Submission wanted = submission();
+    ok(store.tasks().submit(wanted, kNoLimit));
+    ok(store.circuits().publish_circuit(term, circuit()));
+    EXPECT_TRUE(ok(claim_one(store, term, wanted.id, {1}, {"worker-1"}, now_)).has_value());
+    return wanted.id;
+  }
+
+  base::SeededRandom random_{1};
+  base::Time now_ = base::from_unix_ms(1'800'000'000'000);
+  PostgresOptions options_ = new_database();
+  // `outsider_` changes rows and takes locks, `watcher_` reads.
+  std::unique_ptr<Connection> outsider_ = connect(), watcher_ = connect();
+};
+
+}  // namespace zkp::cluster::store::postgres

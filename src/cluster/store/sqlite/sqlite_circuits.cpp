@@ -1,0 +1,500 @@
+#include "cluster/store/sqlite/sqlite_circuits.h"
+
+#include <algorithm>
+
+#include "cluster/store/sqlite/sqlite_accounts.h"
+#include "cluster/store/sqlite/sqlite_key_standing.h"
+#include "cluster/store/sqlite/transitions.h"
+
+namespace zkp::cluster::store::sqlite {
+namespace {
+
+base::Result<Circuit> find_live_circuit(Connection& connection, const CircuitId& id) {
+  constexpr const char* kSql = "SELECT " ZKP_CIRCUIT_COLUMNS " FROM live_circuits c WHERE id = ?";
+  ZKP_TRY(auto circuit, connection.first<Circuit>(read_circuit, kSql, id.to_string()));
+  if (!circuit) return no_circuit(id.to_string());
+  return *std::move(circuit);
+}
+
+// Returns the text for Circuit::failure, which must not be empty.
+std::string text_of(const task::Failure& failure) {
+  return failure.message.empty() ? name_of(failure.code) : failure.message;
+}
+
+// Returns 0 if no version is current.
+base::Result<std::uint64_t> current_version(Connection& connection, const CircuitName& name) {
+  return connection.number(
+      "SELECT version FROM circuit_names WHERE project = ? AND circuit_type = ?", name.project,
+      name.name);
+}
+
+// The audit log records only the replacement of another version.
+base::Status make_current(Connection& connection, const CircuitName& name,
+                          const VersionChange& change) {
+  ZKP_CHECK(connection.run("INSERT OR REPLACE INTO circuit_names VALUES (?, ?, ?)", name.project,
+                           name.name, change.to));
+  if (change.from == 0) return {};
+  return log_change(connection, {change.at, change.author, name.project,
+                                 text_of_version_change(name.name, change.from, change.to)});
+}
+
+// Chooses a current version if there is none or if it has failed. See
+// CircuitStore::current_circuit().
+base::Status replace_failed_version(Connection& connection, const CircuitName& name,
+                                    base::Time now) {
+  constexpr const char* kSql =
+      "SELECT version FROM next_versions WHERE project = ? AND circuit_type = ?";
+  ZKP_TRY(const auto next, connection.number(kSql, name.project, name.name));
+  if (next == 0) return {};
+  ZKP_TRY(const auto current, current_version(connection, name));
+  return make_current(connection, name, {current, next, {kNetworkAsAuthor}, now});
+}
+
+base::Result<Inventory> read_inventory(Connection& connection, const ProjectId& project,
+                                       const std::set<std::string>& digests) {
+  Query totals(connection,
+               "SELECT (SELECT count(*) FROM circuits INDEXED BY live_versions WHERE project = ?1 "
+               "AND version IS NOT NULL AND deleted_at IS NULL), "
+               "(SELECT sum(size_bytes) FROM project_files WHERE project = ?1)",
+               project);
+  ZKP_CHECK(totals.next());
+  Inventory found{totals.unsigned_number(0), totals.unsigned_number(1), {}};
+  for (const std::string& digest : digests) {
+    Query file(connection,
+               "SELECT (SELECT uses FROM project_files WHERE project = ?1 AND digest = ?2), "
+               "EXISTS (SELECT 1 FROM project_files WHERE digest = ?2) OR EXISTS (SELECT 1 FROM "
+               "circuits WHERE project = '' AND ?2 IN (circuit_digest, key_digest))",
+               project, digest);
+    ZKP_CHECK(file.next());
+    found.files[digest] = {.uses = file.unsigned_number(0), .is_used = file.flag(1)};
+  }
+  return found;
+}
+
+// Adds the files of a version to the project's inventory. Fails if VersionLimits::check() does.
+base::Status add_files(Connection& connection, const ProjectId& project, const Circuit& circuit,
+                       const VersionLimits& limits) {
+  ZKP_TRY(const Inventory before, read_inventory(connection, project, files_of(circuit)));
+  ZKP_CHECK(limits.check(before, limits.more_bytes(before)));
+  for (const auto& [digest, file] : before.files) {
+    const auto size = limits.file_bytes.find(digest);
+    ZKP_CHECK(
+        connection.run("INSERT INTO project_files VALUES (?, ?, 1, ?) "
+                       "ON CONFLICT DO UPDATE SET uses = uses + 1",
+                       project, digest, size == limits.file_bytes.end() ? 0 : size->second));
+  }
+  return {};
+}
+
+// Takes the files of a version out of the project's inventory.
+base::Status release_files(Connection& connection, const ProjectId& project,
+                           const Circuit& circuit) {
+  for (const std::string& digest : files_of(circuit)) {
+    for (const char* sql :
+         {"UPDATE project_files SET uses = uses - 1 WHERE project = ? AND digest = ?",
+          "DELETE FROM project_files WHERE project = ? AND digest = ? AND uses = 0"}) {
+      ZKP_CHECK(connection.run(sql, project, digest));
+    }
+  }
+  return {};
+}
+
+base::Result<Circuit> add_version(Connection& connection, const CircuitName& name, Circuit circuit,
+                                  const Author& author, const VersionLimits& limits) {
+  circuit.references_digest.clear();
+  constexpr const char* kSameFiles =
+      "SELECT version FROM live_circuits WHERE project = ? AND circuit_type = ? "
+      "AND circuit_digest = ? AND key_digest = ? AND program_digest = ?";
+  ZKP_TRY(const auto same,
+          connection.number(kSameFiles, name.project, name.name, circuit.circuit_digest,
+                            circuit.key_digest, circuit.program_digest));
+  if (same != 0) {
+    const CircuitId id = statement::RegisteredCircuit{name, same};
+    ZKP_CHECK(connection.run(
+        "UPDATE circuits SET failure = '', wire_count = max(wire_count, ?) WHERE id = ?",
+        circuit.wire_count, id.to_string()));
+    return find_live_circuit(connection, id);
+  }
+  ZKP_CHECK(add_files(connection, name.project, circuit, limits));
+  // Deleted versions count here, so that no number is used twice.
+  constexpr const char* kLastVersion =
+      "SELECT max(version) FROM circuits WHERE project = ? AND circuit_type = ?";
+  ZKP_TRY(const auto last, connection.number(kLastVersion, name.project, name.name));
+  const CircuitId id = statement::RegisteredCircuit{name, last + 1};
+  ZKP_CHECK(connection.run(
+      "INSERT INTO circuits (id, project, circuit_type, version, ready, circuit_digest, "
+      "key_digest, program_digest, verification_key_json, setup_kind, constraint_count, "
+      "memory_bytes, created_at, inputs_json, proof_system, wire_count, timing) "
+      "VALUES (?, ?, ?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ifnull(("
+      "SELECT timing FROM live_circuits WHERE project = ?2 AND circuit_type = ?3 "
+      "AND timing = 'uniform' AND version IN ("
+      "(SELECT version FROM circuit_names WHERE project = ?2 AND circuit_type = ?3), "
+      "(SELECT max(version) FROM live_circuits WHERE project = ?2 AND circuit_type = ?3))"
+      "), 'default'))",
+      id.to_string(), name.project, name.name, last + 1, circuit.circuit_digest, circuit.key_digest,
+      circuit.program_digest, circuit.verification_key_json, name_of(circuit.setup_kind),
+      circuit.constraint_count, circuit.memory_bytes, circuit.created_at,
+      statement::write_input_signals(circuit.inputs), circuit.proof_system, circuit.wire_count));
+  if (!circuit.flaw.empty()) {
+    ZKP_CHECK(
+        connection.run("INSERT INTO version_flaws VALUES (?, ?)", id.to_string(), circuit.flaw));
+  }
+  ZKP_CHECK(
+      log_change(connection, {circuit.created_at, author, name.project, text_of_registration(id)}));
+  ZKP_CHECK(replace_failed_version(connection, name, circuit.created_at));
+  return find_live_circuit(connection, id);
+}
+
+base::Result<Circuit> set_timing(Connection& connection, const Circuit& version,
+                                 statement::Timing timing, const Author& author, base::Time now) {
+  const std::string id = version.id.to_string(), name(name_of(timing));
+  ZKP_TRY(const auto same,
+          connection.number("SELECT timing = ? FROM circuits WHERE id = ?", name, id));
+  if (same != 0) return version;
+  ZKP_CHECK(connection.run("UPDATE circuits SET timing = ? WHERE id = ?", name, id));
+  ZKP_CHECK(
+      log_change(connection, {now, author, version.id.name().project,
+                              "set the timing of " + version.id.id_in_project() + " to " + name}));
+  return find_live_circuit(connection, version.id);
+}
+
+base::Result<Circuit> replace_references(Connection& connection, const ReferencesChange& change,
+                                         const VersionLimits& limits) {
+  ZKP_TRY(const Circuit before, find_live_circuit(connection, change.circuit));
+  Circuit after = before;
+  after.references_digest = change.digest;
+  if (before.references_digest == change.digest) return after;
+  // Only the growth needs room. A failure rolls the inventory back.
+  const ProjectId& project = change.circuit.name.project;
+  ZKP_TRY(const Inventory old_files, read_inventory(connection, project, {}));
+  ZKP_CHECK(add_files(connection, project, after, {.file_bytes = limits.file_bytes}));
+  ZKP_CHECK(release_files(connection, project, before));
+  ZKP_TRY(const Inventory new_files, read_inventory(connection, project, {}));
+  if (new_files.file_bytes > old_files.file_bytes) {
+    ZKP_CHECK(limits.check(old_files, new_files.file_bytes - old_files.file_bytes));
+  }
+  ZKP_CHECK(connection.run("UPDATE circuits SET references_digest = ? WHERE id = ?", change.digest,
+                           after.id.to_string()));
+  ZKP_CHECK(log_change(connection, change.audit_entry()));
+  return find_live_circuit(connection, after.id);
+}
+
+base::Result<Deletion::Facts> facts_for(Connection& connection, const Deletion& deletion) {
+  Query row(connection,
+            "SELECT c.version, c.version IS n.version, "
+            "(SELECT count(*) FROM tasks WHERE circuit_id = c.id AND status = 'pending') + "
+            "(SELECT count(*) FROM tasks WHERE circuit_id = c.id "
+            "AND status IN ('assigned', 'running')) "
+            "FROM live_circuits c LEFT JOIN circuit_names n USING (project, circuit_type) "
+            "WHERE c.project = ? AND c.circuit_type = ?",
+            deletion.name.project, deletion.name.name);
+  std::size_t deleted = 0, kept = 0;
+  bool deletes_current = false;
+  std::uint64_t unfinished = 0;
+  while (true) {
+    ZKP_TRY(const bool found, row.next());
+    if (!found) break;
+    const bool is_deleted = deletion.versions.contains(row.unsigned_number(0));
+    (is_deleted ? deleted : kept) += 1;
+    if (!is_deleted) continue;
+    deletes_current = deletes_current || row.flag(1);
+    unfinished += row.unsigned_number(2);
+  }
+  return Deletion::Facts{deleted == deletion.versions.size(), deletes_current && kept > 0,
+                         unfinished};
+}
+
+base::Status delete_version(Connection& connection, const Deletion& deletion,
+                            std::uint64_t version) {
+  const auto& [project, name] = deletion.name;
+  ZKP_TRY(const Circuit circuit,
+          find_live_circuit(connection, statement::RegisteredCircuit{deletion.name, version}));
+  ZKP_CHECK(release_files(connection, project, circuit));
+  const std::string id = circuit.id.to_string();
+  ZKP_CHECK(
+      connection.run("DELETE FROM uploads WHERE project = ? AND circuit_id = ? "
+                     "AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = uploads.id)",
+                     project, id));
+  ZKP_CHECK(connection.run(
+      "UPDATE circuits SET inputs_json = '[]', deleted_at = ?, file_bytes = ? WHERE id = ?",
+      deletion.at, deletion.versions.at(version), id));
+  return connection.run(
+      "DELETE FROM circuit_names WHERE project = ? AND circuit_type = ? AND version = ?", project,
+      name, version);
+}
+
+class SqliteCircuits final : public CircuitStore {
+ public:
+  explicit SqliteCircuits(Database& database) : database_(database) {}
+
+  base::Result<Circuit> find_circuit(const CircuitId& id) override {
+    return database_.read([&](Connection& c) { return find_live_circuit(c, id); });
+  }
+  base::Result<Circuit> find_circuit_by_key(const ProjectId& project, const std::string& key_digest,
+                                            const std::vector<std::string>& names) override {
+    constexpr const char* kSql = "SELECT " ZKP_CIRCUIT_COLUMNS
+                                 " FROM live_circuits c WHERE key_digest = ? AND ready = 1 "
+                                 "AND project IN ('', ?) "
+                                 "ORDER BY failure <> '', timing <> 'uniform', id";
+    ZKP_TRY(auto found, database_.all<Circuit>(read_circuit, kSql, key_digest, project));
+    for (Circuit& circuit : found) {
+      if (names.empty() || std::ranges::count(names, circuit.id.name().name) != 0)
+        return std::move(circuit);
+    }
+    return no_circuit_with_key(key_digest);
+  }
+  base::Result<Circuit> current_circuit(const CircuitName& name) override {
+    constexpr const char* kSql =
+        "SELECT " ZKP_CIRCUIT_COLUMNS
+        " FROM circuit_names m JOIN circuits c USING (project, circuit_type, version) "
+        "WHERE m.project = ? AND m.circuit_type = ?";
+    ZKP_TRY(auto found, database_.all<Circuit>(read_circuit, kSql, name.project, name.name));
+    if (found.empty()) return no_circuit(name.name);
+    return std::move(found.front());
+  }
+  base::Result<Circuit> deleted_circuit(const ProjectId& project,
+                                        const std::string& id_or_digest) override {
+    constexpr const char* kSql =
+        "SELECT " ZKP_DELETED_CIRCUIT_COLUMNS
+        " FROM circuits c WHERE (id = ?1 OR key_digest = ?1 AND ready = 1) AND +project = ?2 "
+        "AND deleted_at IS NOT NULL ORDER BY circuit_type, version LIMIT 1";
+    ZKP_TRY(auto found, database_.all<Circuit>(read_deleted_circuit, kSql, id_or_digest, project));
+    if (found.empty()) return no_deleted_circuit(id_or_digest);
+    return std::move(found.front());
+  }
+
+  base::Result<std::vector<Circuit>> circuits_of(const CircuitName& name,
+                                                 std::size_t limit) override {
+    constexpr const char* kSql = "SELECT " ZKP_LISTED_CIRCUIT_COLUMNS
+                                 " FROM live_circuits c WHERE project = ? AND circuit_type = ? "
+                                 "ORDER BY version DESC, created_at DESC, id DESC LIMIT ?";
+    ZKP_TRY(auto circuits,
+            database_.all<Circuit>(read_circuit, kSql, name.project, name.name, limit));
+    std::ranges::reverse(circuits);
+    return circuits;
+  }
+  base::Result<std::vector<Circuit>> registered_circuits(const CircuitName& after,
+                                                         std::size_t limit) override {
+    return database_.all<Circuit>(
+        read_circuit,
+        "SELECT " ZKP_LISTED_CIRCUIT_COLUMNS
+        " FROM live_circuits c WHERE c.project = ? AND c.circuit_type > ? "
+        "AND c.version = coalesce((SELECT n.version FROM circuit_names n "
+        "WHERE n.project = c.project AND n.circuit_type = c.circuit_type), "
+        "(SELECT max(l.version) FROM live_circuits l "
+        "WHERE l.project = c.project AND l.circuit_type = c.circuit_type)) "
+        "ORDER BY c.circuit_type LIMIT ?",
+        after.project, after.name, limit);
+  }
+  base::Result<std::set<std::string>> existing_names(
+      const ProjectId& project, const std::vector<std::string>& names) override {
+    return database_.read([&](Connection& c) -> base::Result<std::set<std::string>> {
+      std::set<std::string> existing;
+      for (const std::string& name : names) {
+        ZKP_TRY(const auto found,
+                c.number("SELECT 1 FROM live_circuits WHERE project = ? AND circuit_type = ?",
+                         project, name));
+        if (found > 0) existing.insert(name);
+      }
+      return existing;
+    });
+  }
+  base::Result<Inventory> inventory(const ProjectId& project,
+                                    const std::set<std::string>& digests) override {
+    return database_.read([&](Connection& c) { return read_inventory(c, project, digests); });
+  }
+  base::Result<std::set<std::string>> files_of_circuits() override {
+    constexpr const char* kSql =
+        "SELECT circuit_digest FROM live_circuits UNION SELECT key_digest FROM live_circuits "
+        "UNION SELECT program_digest FROM live_circuits "
+        "UNION SELECT references_digest FROM live_circuits EXCEPT SELECT ''";
+    ZKP_TRY(const auto digests, database_.all<std::string>(read_text, kSql));
+    return std::set(digests.begin(), digests.end());
+  }
+
+  base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
+                                         const Author& author, const VersionLimits& limits,
+                                         std::optional<statement::Timing> timing) override {
+    return database_.write([&](Connection& c, Notifications&) {
+      auto version = add_version(c, name, circuit, author, limits);
+      if (!version.ok() || !timing) return version;
+      return set_timing(c, *version, *timing, author, circuit.created_at);
+    });
+  }
+  base::Result<Circuit> set_references(const ReferencesChange& change,
+                                       const VersionLimits& limits) override {
+    return database_.write(
+        [&](Connection& c, Notifications&) { return replace_references(c, change, limits); });
+  }
+  base::Result<Outcome> set_current(const CircuitName& name, const VersionChange& change) override {
+    return database_.write([&](Connection& c, Notifications&) -> base::Result<Outcome> {
+      ZKP_TRY(const auto current, current_version(c, name));
+      if (current == change.to) return Outcome::applied;
+      if (current == 0 || current != change.from) return Outcome::superseded;
+      const auto next = find_live_circuit(c, statement::RegisteredCircuit{name, change.to});
+      if (!next.ok() && next.error().code == base::ErrorCode::not_found) return Outcome::superseded;
+      if (!next.ok()) return next.error();
+      ZKP_CHECK(make_current(c, name, change));
+      return Outcome::applied;
+    });
+  }
+  base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) override {
+    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+      // The condition matches statement::has_final_names().
+      ZKP_CHECK(
+          c.run("UPDATE circuits SET inputs_json = "
+                "CASE WHEN inputs_json LIKE '%\"dimensions\":%' THEN inputs_json ELSE ? END "
+                "WHERE id = ? AND version IS NOT NULL AND deleted_at IS NULL",
+                statement::write_input_signals(inputs), id.to_string()));
+      return c.changed() ? base::Status() : no_circuit(id.to_string());
+    });
+  }
+  base::Status delete_circuits(const Deletion& deletion) override {
+    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+      ZKP_TRY(const Deletion::Facts facts, facts_for(c, deletion));
+      ZKP_CHECK(deletion.check(facts));
+      for (const auto& entry : deletion.versions)
+        ZKP_CHECK(delete_version(c, deletion, entry.first));
+      return log_change(c, deletion.audit_entry());
+    });
+  }
+
+  base::Result<KeyStanding> standing_of(const ProjectKey& key) override {
+    return read_standing(database_, key);
+  }
+  base::Status lower_label(const LabelChange& change) override {
+    return write_lower_label(database_, change);
+  }
+  base::Status restore_label(const LabelRestoration& restoration) override {
+    return write_restored_label(database_, restoration);
+  }
+  base::Result<std::vector<CircuitId>> unjudged_versions() override {
+    return read_unjudged(database_);
+  }
+  base::Status mark_judged(const CircuitId& id) override { return write_judged(database_, id); }
+  base::Result<std::vector<CircuitId>> set_revoked(const Revocation& revocation) override {
+    return write_revocation(database_, revocation);
+  }
+  base::Result<std::size_t> cancel_tasks_with(const ProjectKey& key, base::Time now) override {
+    return cancel_unfinished(database_, key, now);
+  }
+
+  base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
+                               const BuiltInCharge& charge) override {
+    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+      ZKP_TRY(const auto known, c.number("SELECT 1 FROM circuits WHERE id = ?1 UNION ALL "
+                                         "SELECT 1 FROM built_in_charges WHERE circuit_id = ?1",
+                                         shape.id()));
+      if (known > 0) return {};
+      ZKP_TRY(const auto charged_bytes,
+              c.number("SELECT sum(size_bytes) FROM built_in_charges WHERE project = ?", project));
+      ZKP_CHECK(charge.check(charged_bytes));
+      return c.run("INSERT INTO built_in_charges VALUES (?, ?, ?)", shape.id(), project,
+                   charge.size_bytes);
+    });
+  }
+  base::Result<std::vector<Circuit>> wanted_circuits() override {
+    return database_.all<Circuit>(read_circuit,
+                                  "SELECT " ZKP_CIRCUIT_COLUMNS
+                                  " FROM circuits c WHERE ready = 0 AND failure = '' AND EXISTS "
+                                  "(SELECT 1 FROM tasks t WHERE t.circuit_id = c.id "
+                                  "AND t.status = 'pending') ORDER BY id");
+  }
+  base::Result<Circuit> publish_circuit(Term term, const Circuit& circuit) override {
+    const CircuitName name = circuit.id.name();
+    const auto publish = [&](Connection& c, Notifications& notifications) -> base::Result<Circuit> {
+      ZKP_CHECK(c.run(
+          "INSERT INTO circuits (id, project, circuit_type, ready, circuit_digest, key_digest, "
+          "verification_key_json, setup_kind, constraint_count, memory_bytes, created_at) "
+          "VALUES (?1, ?2, ?3, 1, ?4, ?5, ?6, ?7, ?8, ?9, ?10) ON CONFLICT (id) DO UPDATE SET "
+          "ready = 1, failure = '', circuit_digest = ?4, key_digest = ?5, "
+          "verification_key_json = ?6, setup_kind = ?7, constraint_count = ?8, memory_bytes = ?9 "
+          "WHERE ready = 0",
+          circuit.id.to_string(), name.project, name.name, circuit.circuit_digest,
+          circuit.key_digest, circuit.verification_key_json, name_of(circuit.setup_kind),
+          circuit.constraint_count, circuit.memory_bytes, circuit.created_at));
+      if (c.changed()) notifications.push_back(kCircuitChanged);
+      return find_live_circuit(c, circuit.id);
+    };
+    return database_.write_as_leader(term, publish);
+  }
+  base::Result<std::vector<TaskId>> fail_circuit(Term term, const CircuitId& id,
+                                                 const task::Failure& failure,
+                                                 base::Time now) override {
+    const auto fail = [&](Connection& c,
+                          Notifications& notifications) -> base::Result<std::vector<TaskId>> {
+      ZKP_CHECK(c.run("UPDATE circuits SET failure = ? WHERE id = ? AND ready = 0",
+                      text_of(failure), id.to_string()));
+      if (!c.changed()) return std::vector<TaskId>();
+      notifications.push_back(kCircuitChanged);
+      constexpr const char* kSql =
+          "SELECT id FROM tasks WHERE circuit_id = ? AND status = 'pending'";
+      ZKP_TRY(auto ids, c.all<TaskId>(read_id, kSql, id.to_string()));
+      ZKP_CHECK(fail_tasks(c, notifications, ids, failure, now));
+      return ids;
+    };
+    return database_.write_as_leader(term, fail);
+  }
+
+ private:
+  Database& database_;
+};
+
+}  // namespace
+
+std::unique_ptr<CircuitStore> make_circuits(Database& database) {
+  return std::make_unique<SqliteCircuits>(database);
+}
+
+base::Status check_not_deleted(Connection& connection, const CircuitId& id) {
+  ZKP_TRY(const auto deleted,
+          connection.number(
+              "SELECT 1 FROM circuits c WHERE id = ? AND (deleted_at IS NOT NULL OR " ZKP_IS_REVOKED
+              ")",
+              id.to_string()));
+  return deleted > 0 ? circuit_was_deleted(id) : base::Status();
+}
+
+base::Status rate_circuit(Connection& connection, const task::Task& task) {
+  const CircuitId& circuit = task.statement.circuit;
+  // The result for a secret share cannot be verified, so it says nothing about the circuit.
+  if (task.proof && task.statement.inputs != statement::InputKind::share) {
+    return connection.run(
+        "UPDATE circuits SET proven = 1, failure = '' WHERE id = ? AND proven = 0",
+        circuit.to_string());
+  }
+  if (!task.failure || !task.finished_at || !blames_circuit(task)) return {};
+  // A repeated trial can take back the verdict of an earlier one. The name stays where it is.
+  if (task.failure->code == task::FailureCode::wrong_constraints &&
+      task.labels.contains(task::kTrialLabel)) {
+    ZKP_CHECK(
+        connection.run("UPDATE circuits SET proven = 0, failure = ? WHERE id = ? AND proven = 1",
+                       text_of(*task.failure), circuit.to_string()));
+    if (connection.changed()) return {};
+  }
+  ZKP_CHECK(connection.run(
+      "UPDATE circuits SET failure = ? WHERE id = ? AND version IS NOT NULL AND proven = 0",
+      text_of(*task.failure), circuit.to_string()));
+  if (!connection.changed()) return {};
+  return replace_failed_version(connection, circuit.name(), *task.finished_at);
+}
+
+// A file that is lost counts as empty.
+base::Status fill_in_file_sizes(Connection& connection, const std::filesystem::path& artifacts) {
+  ZKP_TRY(const auto digests,
+          connection.all<std::string>(
+              read_text, "SELECT DISTINCT digest FROM project_files WHERE size_bytes IS NULL"));
+  if (digests.empty()) return {};
+  return connection.transact([&]() -> base::Status {
+    for (const std::string& digest : digests) {
+      std::error_code lost;
+      const std::uint64_t size_bytes =
+          std::filesystem::file_size(artifacts / digest.substr(digest.find(':') + 1), lost);
+      ZKP_CHECK(connection.run("UPDATE project_files SET size_bytes = ? WHERE digest = ?",
+                               lost ? 0 : size_bytes, digest));
+    }
+    return {};
+  });
+}
+
+}  // namespace zkp::cluster::store::sqlite

@@ -1,0 +1,133 @@
+#include "cluster/store/sqlite/submissions.h"
+
+#include "cluster/store/sqlite/search.h"
+#include "cluster/store/sqlite/sqlite_circuits.h"
+#include "cluster/store/sqlite/sqlite_uploads.h"
+
+namespace zkp::cluster::store::sqlite {
+namespace {
+
+base::Result<Earlier> read_earlier(const Row& row) {
+  ZKP_TRY(task::Task task, read_task(row));
+  return Earlier{std::move(task), row.text(kTaskColumns), row.text(kTaskColumns + 1)};
+}
+
+base::Result<std::optional<Earlier>> find_earlier(Connection& connection, const ProjectId& project,
+                                                  const std::string& idempotency_key) {
+  return connection.first<Earlier>(read_earlier,
+                                   "SELECT " ZKP_TASK_COLUMNS
+                                   ", t.request_digest, t.values_digest FROM tasks t "
+                                   "WHERE t.project = ? AND t.idempotency_key = ?",
+                                   project, idempotency_key);
+}
+
+base::Status want_circuit(Connection& connection, Notifications& notifications, const CircuitId& id,
+                          base::Time now) {
+  const CircuitName name = id.name();
+  ZKP_CHECK(
+      connection.run("INSERT INTO circuits (id, project, circuit_type, created_at) "
+                     "VALUES (?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET failure = '' "
+                     "WHERE failure <> '' AND ready = 0",
+                     id.to_string(), name.project, name.name, now));
+  if (connection.changed()) notifications.push_back(kCircuitChanged);
+  return {};
+}
+
+base::Status insert_task(Connection& connection, const task::Task& task,
+                         const Submission& submission) {
+  const std::string id = task.id.to_string();
+  const CircuitId& circuit = task.statement.circuit;
+  ZKP_CHECK(connection.run(
+      "INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, "
+      "max_attempts, queue_rank, created_at, not_before, deadline_at, input_bytes, "
+      "request_digest, values_digest, traceparent, is_of_visitor, has_upload, idempotency_key, "
+      "labels) VALUES (?, 'pending', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, "
+      "''), "
+      "nullif(?, ''))",
+      id, task.project, circuit.name().name, circuit.to_string(), name_of(task.statement.inputs),
+      task.priority, task.max_attempts, task::queue_rank(task.created_at, task.priority),
+      task.created_at, task.not_before, task.deadline_at, task.input_bytes,
+      submission.request_digest, submission.values_digest, task.trace.to_string(),
+      task.is_from_visitor, task.has_upload, submission.idempotency_key,
+      task::labels_to_text(task.labels)));
+  ZKP_CHECK(index_labels(connection, task));
+  return connection.run(
+      "INSERT INTO task_inputs (task_id, sealed, expected_signals) VALUES (?, ?, ?)", id,
+      submission.sealed_inputs, submission.expected.json);
+}
+
+// Stores a task, or refuses it and changes nothing. `inputs_fit` is the result of
+// check_input_bytes() for its batch.
+base::Result<Submitted> submit_one(Connection& connection, Notifications& notifications,
+                                   const Submission& submission, std::size_t max_pending,
+                                   const base::Status& inputs_fit) {
+  if (!submission.idempotency_key.empty()) {
+    ZKP_TRY(auto earlier, find_earlier(connection, submission.project, submission.idempotency_key));
+    if (earlier && (earlier->request_digest == submission.request_digest ||
+                    earlier->has_values(submission.values_digest))) {
+      return Submitted{std::move(earlier->task), false};
+    }
+    if (earlier) return key_was_used();
+  }
+  ZKP_CHECK(check_not_deleted(connection, submission.statement.circuit));
+  ZKP_TRY(const auto same_ids,
+          connection.number("SELECT 1 FROM tasks WHERE id = ?", submission.id.to_string()));
+  if (same_ids > 0) return task_id_is_taken();
+  if (submission.has_upload) ZKP_CHECK(find_upload(connection, submission.id));
+  ZKP_TRY(const AdmissionState before, admission_state(connection, submission.project, {}));
+  ZKP_CHECK(check_room(before.pending, {max_pending, submission.max_pending_of_project}));
+  ZKP_CHECK(inputs_fit);
+  task::Task task = accepted_task(submission);
+  ZKP_CHECK(want_circuit(connection, notifications, task.statement.circuit, submission.now));
+  ZKP_CHECK(insert_task(connection, task, submission));
+  notifications.push_back({Notification::Kind::submitted, task.id, task.status});
+  return Submitted{std::move(task), true};
+}
+
+}  // namespace
+
+base::Result<Submitted> submit(Connection& connection, Notifications& notifications,
+                               const Submission& submission, std::size_t max_pending) {
+  return submit_one(connection, notifications, submission, max_pending, {});
+}
+
+base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connection,
+                                                              Notifications& notifications,
+                                                              const Batch& batch,
+                                                              std::size_t max_pending) {
+  std::vector<base::Result<Submitted>> results;
+  base::Status inputs_fit;
+  if (const std::uint64_t more_bytes = batch.large_input_bytes(); more_bytes > 0) {
+    ZKP_TRY(const auto held, held_input_bytes(connection, batch.submissions.front().project));
+    inputs_fit = check_input_bytes(held, more_bytes, batch.max_input_bytes);
+  }
+  for (const Submission& submission : batch.submissions) {
+    const auto& result = results.emplace_back(
+        submit_one(connection, notifications, submission, max_pending, inputs_fit));
+    if (result.ok()) continue;
+    const base::ErrorCode code = result.error().code;
+    const bool is_refusal =
+        code == base::ErrorCode::conflict || code == base::ErrorCode::resource_exhausted;
+    if (!is_refusal || !connection.in_transaction()) return result.error();
+  }
+  return results;
+}
+
+base::Result<AdmissionState> admission_state(Connection& connection, const ProjectId& project,
+                                             const std::vector<std::string>& idempotency_keys) {
+  AdmissionState found;
+  ZKP_TRY(found.pending.total,
+          connection.number("SELECT tasks FROM task_counts WHERE status = 'pending'"));
+  ZKP_TRY(found.pending.in_project, count_pending(connection, project));
+  for (const std::string& key : idempotency_keys) {
+    ZKP_TRY(auto earlier, find_earlier(connection, project, key));
+    if (earlier) found.earlier[key] = *std::move(earlier);
+  }
+  return found;
+}
+
+base::Result<std::uint64_t> count_pending(Connection& connection, const ProjectId& project) {
+  return connection.number("SELECT tasks FROM queued_counts WHERE project = ?", project);
+}
+
+}  // namespace zkp::cluster::store::sqlite

@@ -1,0 +1,95 @@
+#pragma once
+
+#include "cluster/store/testing/conformance_fixture.h"
+
+// Tests for the records of webhooks.
+namespace zkp::cluster::store {
+
+inline Webhook webhook_named(const std::string& id, base::Time now) {
+  return {.id = id,
+          .project = statement::kDefaultProject,
+          .url = "https://shop.example/hooks/secret-path",
+          .filter = {{task::Status::completed, task::Status::failed}, "vote", {"a=1", "b=it's"}},
+          .created_at = now,
+          .secret = {"seed 1", "key 1", now}};
+}
+
+TEST_P(StoreConformance, ChangesOfAWebhookStayInItsProjectAndAreLogged) {
+  WebhookStore& webhooks = store_->webhooks();
+  EXPECT_TRUE(ok(webhooks.list({})).empty());
+  cancel(submit());
+  Webhook webhook = webhook_named("one", now_);
+  webhook.head = webhook.progress.position = 1;
+  ok(webhooks.add(webhook, kAnn));
+  ok(webhooks.add(webhook, kAnn));
+  const WebhookChange own{webhook.project, "one", kAnn, now_},
+      foreign{{"other"}, "one", kAnn, now_};
+  ok(webhooks.replace_secret(foreign, {"seed 9", "key 1", now_}));
+  ok(webhooks.resume(foreign));
+  ok(webhooks.remove(foreign));
+  EXPECT_EQ(ok(webhooks.list(webhook.project)), std::vector{webhook});
+  EXPECT_TRUE(ok(webhooks.list(foreign.project)).empty());
+
+  for (int i = 0; i < 2; ++i) ok(webhooks.replace_secret(own, {"seed 2", "key 1", now_}));
+  EXPECT_EQ(ok(webhooks.list({})).at(0).previous_seed, "seed 1");
+  ok(webhooks.replace_secret(own, {"seed 3", "key 2", now_}));
+  EXPECT_EQ(ok(webhooks.list({})).at(0).secret, (WebhookSecret{"seed 3", "key 2", now_}));
+  EXPECT_EQ(ok(webhooks.list({})).at(0).previous_seed, "");
+  ok(webhooks.remove(own));
+  EXPECT_TRUE(ok(webhooks.list({})).empty());
+  std::vector<std::string> changes;
+  for (const AuditEntry& entry : ok(store_->accounts().audit_log({})))
+    changes.push_back(entry.change);
+  EXPECT_THAT(changes,
+              testing::ElementsAre("deleted webhook one", "replaced the secret of webhook one",
+                                   "replaced the secret of webhook one",
+                                   "created webhook one for https://shop.example"));
+}
+
+TEST_P(StoreConformance, AProjectHasALimitedNumberOfWebhooks) {
+  for (std::size_t i = 0; i < kMaxWebhooksOfProject; ++i)
+    ok(store_->webhooks().add(webhook_named(std::to_string(i), now_), kAnn));
+  ok(store_->webhooks().add(webhook_named("0", now_), kAnn));
+  Webhook more = webhook_named("more", now_);
+  EXPECT_EQ(code_of(store_->webhooks().add(more, kAnn)), base::ErrorCode::conflict);
+  more.project = {"other"};
+  ok(store_->webhooks().add(more, kAnn));
+}
+
+TEST_P(StoreConformance, OnlyTheLatestRevisionOfAWebhookCanBeUpdated) {
+  using std::chrono::hours;
+  WebhookStore& webhooks = store_->webhooks();
+  ok(webhooks.add(webhook_named("one", now_), kAnn));
+  const Retry due{submission().id, 1, now_}, later{submission().id, 2, now_ + hours(1)},
+      misplaced{submission().id, 3, now_ + hours(9000)};
+  const auto due_now = [&] {
+    return ok(webhooks.due_retries("one", {now_, now_ + hours(48), 10}));
+  };
+  const WebhookProgress progress{
+      1, 2, 3, 4, 5, true, true, now_, due.due_at, later.due_at, "status 410"};
+  EXPECT_EQ(ok(webhooks.update({"one", 0, "a", progress, {misplaced, later, due}})),
+            Outcome::applied);
+  EXPECT_EQ(ok(webhooks.update({"one", 0, "b", {}, {{later.task, 0, now_}}, {due.task}})),
+            Outcome::superseded);
+  Webhook stored = ok(webhooks.list({})).at(0);
+  EXPECT_EQ(stored.progress, progress);
+  EXPECT_EQ(stored.holder, "a");
+  EXPECT_EQ(stored.first_retry_at, due.due_at);
+  EXPECT_EQ(stored.last_retry_at, misplaced.due_at);
+  EXPECT_EQ(due_now(), (std::vector{due, misplaced}));
+
+  const Retry again{due.task, 2, now_ + hours(2)};
+  EXPECT_EQ(ok(webhooks.update({"one", 1, "a", progress, {again}, {misplaced.task}})),
+            Outcome::applied);
+  EXPECT_TRUE(due_now().empty());
+  ok(webhooks.resume({stored.project, "one", kAnn, now_}));
+  EXPECT_EQ(due_now().size(), 2U);
+  stored = ok(webhooks.list({})).at(0);
+  EXPECT_FALSE(stored.progress.is_disabled);
+  EXPECT_EQ(stored.holder, "");
+  EXPECT_EQ(ok(webhooks.update({"one", 2, "a", progress})), Outcome::superseded);
+  ok(webhooks.remove({stored.project, "one", kAnn, now_}));
+  EXPECT_TRUE(due_now().empty());
+}
+
+}  // namespace zkp::cluster::store

@@ -1,0 +1,50 @@
+#pragma once
+
+#include <map>
+#include <memory>
+#include <mutex>
+#include <stop_token>
+#include <string>
+
+#include "cluster/worker/background_work.h"
+
+namespace zkp::cluster::worker {
+
+// Unrolls each witness program after its first proof, and keeps the result on disk once it has
+// given a right witness (decision 12 in docs/decisions). It has its own
+// thread, because the preparation of keys pauses on a busy worker. Thread-safe.
+class ProgramUnroller {
+ public:
+  explicit ProgramUnroller(BackgroundDependencies deps)
+      : deps_(std::move(deps)), jobs_(deps_.on_work) {}
+
+  // Registers a program that has been loaded. If it is on disk unrolled, it uses that from now on.
+  void add(const std::string& digest, const std::string& project, proofs::LoadedFileRef file);
+  // Unregisters a program that is evicted from memory, and stops its unrolling.
+  void drop(const std::string& digest);
+
+  // The circuit that has made a proof. Its project pays for the work that the proof sets off.
+  struct User {
+    std::string project, circuit;
+  };
+  // Counts a finished proof, and queues the work that is due. It does not wait.
+  void count_proof(const std::string& digest, const User& user);
+  // Unrolls a program on this thread for its first uniform proof, and logs a warning once if its time
+  // can depend on the inputs. The only error is `cancelled`.
+  base::Status make_uniform(const std::string& digest, const User& user,
+                            const std::stop_token& stop);
+
+ private:
+  struct Program;
+
+  void run(Program& program, const User& user, const std::stop_token& shutdown);
+  void unroll(Program& program, const User& user, const std::stop_source& stop);
+  void save(const Program& program, const User& user, const std::stop_source& stop) const;
+
+  const BackgroundDependencies deps_;
+  std::mutex mutex_;
+  std::map<std::string, std::shared_ptr<Program>> programs_;  // The map's key is the digest.
+  FairJobs jobs_;  // Its thread uses all other members, so it comes last.
+};
+
+}  // namespace zkp::cluster::worker

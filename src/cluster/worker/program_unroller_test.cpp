@@ -1,0 +1,235 @@
+#include "cluster/worker/program_unroller.h"
+
+#include <atomic>
+#include <thread>
+
+#include <gmock/gmock.h>
+
+#include "base/crypto/sha256.h"
+#include "base/os/system_random.h"
+#include "base/os/test_files.h"
+#include "base/test_timeout.h"
+#include "cluster/worker/circuit_cache.h"
+#include "cluster/worker/test_cpu_time.h"
+#include "prover/math/kernels/kernels.h"
+
+// Tests the unrolling, and how programs, keys and proofs share a worker's memory.
+namespace zkp::cluster::worker::unroller_test {
+namespace {
+
+using proofs::FileKind;
+using proofs::ProgramMode;
+
+constexpr std::uint64_t kFileBytes = 1000, kMemoryBytes = 32 * kFileBytes;
+
+// A fake prover whose files all have the same size in memory.
+class SizeProver final : public proofs::Prover {
+ public:
+  struct File final : proofs::LoadedFile {
+    explicit File(std::atomic<int>& counter) : alive(counter) { ++alive; }
+    ~File() override { --alive; }
+    [[nodiscard]] std::uint64_t memory_bytes() const override { return kFileBytes; }
+    [[nodiscard]] ProgramMode program_mode() const override { return mode; }
+    [[nodiscard]] std::uint64_t running_bytes() const override { return running; }
+    std::atomic<int>& alive;
+    mutable std::atomic<ProgramMode> mode = ProgramMode::interpreted;
+    mutable std::atomic<std::uint64_t> running = 0;
+  };
+  static const File& of(const proofs::LoadedFile& file) { return dynamic_cast<const File&>(file); }
+
+  [[nodiscard]] prover::Job new_job() const override {
+    static base::SystemRandom random;
+    return {prover::math::portable_kernels(), random};
+  }
+  [[nodiscard]] statement::ProofSystems proof_systems() const override { return {}; }
+  base::Result<proofs::LoadedFileRef> load(FileKind, base::MappedFile) const override {
+    return proofs::LoadedFileRef(std::make_shared<File>(alive));
+  }
+  base::Result<statement::Proof> prove(const proofs::ProofTask&, const proofs::GetFile&,
+                                       const prover::Job&) const override {
+    return base::Error{base::ErrorCode::internal, "makes no proofs"};
+  }
+  base::Result<proofs::NewKey> make_key(const statement::Shape&,
+                                        const prover::Job&) const override {
+    return base::Error{base::ErrorCode::internal, "makes no keys"};
+  }
+  base::Status unroll(const proofs::LoadedFile& program, std::uint64_t memory_bytes,
+                      const std::stop_token& stop) const override {
+    allowed_bytes = memory_bytes;
+    ++tries;
+    spend_cpu_time(std::chrono::milliseconds(2));
+    while (keeps_running && !stop.stop_requested()) std::this_thread::yield();
+    if (stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
+    if (memory_bytes < needed_bytes) return base::Error{base::ErrorCode::too_large, "too large"};
+    of(program).mode = ProgramMode::untested;
+    return {};
+  }
+  base::Status make_uniform(const proofs::LoadedFile&, const std::stop_token&) const override {
+    ++tries;
+    while (keeps_running) std::this_thread::yield();
+    return {};
+  }
+  [[nodiscard]] base::Bytes export_unrolled(const proofs::LoadedFile&) const override {
+    return {'s'};
+  }
+  base::Status use_unrolled(const proofs::LoadedFile& program, base::ByteView file) const override {
+    if (base::as_text(file) != "s") return base::Error{base::ErrorCode::data_loss, "damaged"};
+    of(program).mode = ProgramMode::untested;
+    return {};
+  }
+
+  std::atomic<bool> keeps_running = false;
+  std::atomic<std::uint64_t> needed_bytes = 0;
+  mutable std::atomic<std::uint64_t> allowed_bytes = 0;
+  mutable std::atomic<int> alive = 0, tries = 0;
+};
+
+class ProgramUnrollerTest : public testing::Test {
+ protected:
+  void SetUp() override { restart(); }
+  void restart() {
+    cache.reset();
+    const auto fetch = [this](const std::string& digest, std::uint64_t, const Sink& sink,
+                              const std::stop_token&) {
+      return sink(base::as_bytes(contents.at(digest)));
+    };
+    const auto bill = [this](const std::string& project, const std::string& circuit, auto) {
+      if (project == "shop" && circuit == "shop:vote@1") ++bills;
+    };
+    cache = CircuitCache::open({.folder = folder.path() / "artifacts",
+                                .max_disk_bytes = 1 << 20,
+                                .max_key_memory_bytes = 8 * kFileBytes,
+                                .preparing = {.memory_bytes = kMemoryBytes},
+                                .programs_folder = folder.path() / "programs",
+                                .on_background_work = bill},
+                               prover, fetch)
+                .value();
+  }
+  std::string digest_of(int number) {
+    const std::string content = std::to_string(number);
+    std::string digest = base::digest_name(base::sha256(base::as_bytes(content)));
+    contents[digest] = content;
+    return digest;
+  }
+  KeyPreparer::Sources sources() {
+    return {.program_digest = digest_of(0), .circuit = "shop:vote@1", .project = "shop"};
+  }
+  proofs::LoadedFileRef get(FileKind kind, int number) {
+    return cache->get(kind, digest_of(number), {}, {.program_digest = digest_of(0)}).value();
+  }
+  const SizeProver::File& program() { return SizeProver::of(*get(FileKind::program, 0)); }
+  // Counts proofs with the program until the condition holds.
+  bool prove_until(const std::function<bool()>& condition) {
+    return base::eventually([&] {
+      program();
+      cache->count_proof(digest_of(100), sources());
+      return condition();
+    });
+  }
+  void fill_memory() {
+    for (int number = 1; number <= 20; ++number) {
+      get(FileKind::key, 100 + number);
+      get(FileKind::program, number);
+    }
+  }
+  std::filesystem::path saved_file() {
+    return folder.path() / "programs" / (digest_of(0).substr(7) + ".steps");
+  }
+  bool is_saved() { return std::filesystem::exists(saved_file()); }
+
+  base::TemporaryFolder folder;
+  std::map<std::string, std::string> contents;
+  std::atomic<int> bills = 0;
+  SizeProver prover;
+  std::unique_ptr<CircuitCache> cache;
+};
+
+TEST_F(ProgramUnrollerTest, KeepsAProgramOnDiskFromItsConfirmationToItsRefutation) {
+  ASSERT_TRUE(prove_until([&] { return bills > 0; }));
+  EXPECT_EQ(program().mode, ProgramMode::untested);
+  EXPECT_FALSE(is_saved());
+  program().mode = ProgramMode::confirmed;
+  ASSERT_TRUE(prove_until([&] { return is_saved(); }));
+  restart();
+  EXPECT_EQ(program().mode, ProgramMode::untested);
+  program().mode = ProgramMode::refuted;
+  EXPECT_TRUE(prove_until([&] { return !is_saved(); }));
+  EXPECT_EQ(prover.tries, 1);
+}
+
+TEST_F(ProgramUnrollerTest, RemovesADamagedFile) {
+  std::filesystem::create_directory(saved_file().parent_path());
+  ASSERT_TRUE(base::write_file(saved_file(), base::as_bytes("x")).ok());
+  EXPECT_EQ(program().mode, ProgramMode::interpreted);
+  EXPECT_FALSE(is_saved());
+}
+
+TEST_F(ProgramUnrollerTest, TakesMoreMemoryOnlyIfItMust) {
+  prover.needed_bytes = kMemoryBytes / 2;
+  ASSERT_TRUE(prove_until([&] { return program().mode == ProgramMode::untested; }));
+  EXPECT_EQ(prover.tries, 3);
+  EXPECT_EQ(prover.allowed_bytes, kMemoryBytes / 2);
+}
+
+TEST_F(ProgramUnrollerTest, SlotsThatWaitForOneUniformProgramReserveItsMemoryOnce) {
+  fill_memory();
+  program();
+  KeyPreparer::Sources uniform = sources();
+  uniform.timing = statement::Timing::uniform;
+  prover.keeps_running = true;
+  const auto load = [&] {
+    EXPECT_TRUE(cache->get(FileKind::program, uniform.program_digest, {}, uniform).ok());
+  };
+  const std::jthread first(load), second(load);
+  EXPECT_TRUE(base::eventually([&] { return prover.tries == 2; }));
+  EXPECT_GE(prover.alive, 8);
+  prover.keeps_running = false;
+}
+
+TEST_F(ProgramUnrollerTest, GivesItsMemoryToAProofAndBeginsAgainLater) {
+  prover.keeps_running = true;
+  ASSERT_TRUE(prove_until([&] { return prover.tries == 1; }));
+  {
+    const KeyPreparer::Computation large(cache->preparer(), kMemoryBytes);
+    ASSERT_TRUE(base::eventually([&] { return bills == 1; }));
+  }
+  prover.keeps_running = false;
+  EXPECT_TRUE(prove_until([&] { return program().mode == ProgramMode::untested; }));
+}
+
+TEST_F(ProgramUnrollerTest, EvictionStopsItAndFreesTheProgram) {
+  prover.keeps_running = true;
+  ASSERT_TRUE(prove_until([&] { return prover.tries == 1; }));
+  for (int number = 1; number <= 8; ++number) get(FileKind::program, number);
+  EXPECT_TRUE(base::eventually([&] { return prover.alive == 8; }));
+}
+
+TEST_F(ProgramUnrollerTest, IdleFilesGiveWayToAProof) {
+  fill_memory();
+  EXPECT_EQ(prover.alive, 16);  // The keys have their setting, and the programs a quarter.
+  // The process keeps an eighth, and the proof's key is a part of its prediction.
+  const KeyPreparer::Computation proof(cache->preparer(), 25 * kFileBytes);
+  const auto key = get(FileKind::key, 115);
+  EXPECT_EQ(prover.alive, 1 + 3);
+  EXPECT_EQ(cache->key_loads(), 20U);
+}
+
+TEST_F(ProgramUnrollerTest, IdleFilesGiveWayToARunningProgram) {
+  fill_memory();
+  program().running = 25 * kFileBytes;
+  const auto running = get(FileKind::program, 0);
+  EXPECT_EQ(prover.alive, 1 + 2);
+}
+
+TEST_F(ProgramUnrollerTest, AProofThatFillsTheMemoryKeepsItsOwnFiles) {
+  for (int task = 0; task < 3; ++task) {
+    const KeyPreparer::Computation proof(cache->preparer(), kMemoryBytes);
+    const auto key = get(FileKind::key, 100);
+    program();
+  }
+  EXPECT_EQ(cache->key_loads(), 1U);
+  EXPECT_EQ(cache->program_loads(), 1U);
+}
+
+}  // namespace
+}  // namespace zkp::cluster::worker::unroller_test
